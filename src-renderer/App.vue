@@ -6,7 +6,7 @@ import { defineCommands, listenForKeys } from './commands/registry.ts';
 import { bookmarkCommands } from './features/bookmarks/bookmark-commands.ts';
 import BookmarkDialog from './features/bookmarks/BookmarkDialog.vue';
 import { clusterCommands } from './features/cluster/cluster-commands.ts';
-import { memberCommands } from './features/cluster/member-commands.ts';
+import { membershipCommands } from './features/cluster/member-commands.ts';
 import { compareCommands } from './features/compare/compare-commands.ts';
 import CompareDialog from './features/compare/CompareDialog.vue';
 import RunEnding from './features/ending/RunEnding.vue';
@@ -21,13 +21,13 @@ import { followingCommands } from './features/following/following-commands.ts';
 import FollowPrompt from './features/following/FollowPrompt.vue';
 import { forkCommands } from './features/fork/fork-commands.ts';
 import ForkDialog from './features/fork/ForkDialog.vue';
-import { mirrorAddress } from './features/places/address.ts';
+import { syncUrl } from './features/places/address.ts';
 import { linkCommands } from './features/places/link-commands.ts';
 import LinkPrompt from './features/places/LinkPrompt.vue';
 import { playbackCommands } from './features/playback/playback-commands.ts';
 import { reportCommands } from './features/report/report-commands.ts';
 import ReportDialog from './features/report/ReportDialog.vue';
-import { againCommands } from './features/runs/again-commands.ts';
+import { rerunCommands } from './features/runs/again-commands.ts';
 import AgainDialog from './features/runs/AgainDialog.vue';
 import ByHandDialog from './features/runs/ByHandDialog.vue';
 import RunNotices from './features/runs/RunNotices.vue';
@@ -75,15 +75,15 @@ const disposers = [
   defineCommands(bookmarkCommands()),
   defineCommands(linkCommands()),
   defineCommands(clusterCommands()),
-  defineCommands(memberCommands()),
+  defineCommands(membershipCommands()),
   defineCommands(faultCommands()),
   defineCommands(windowCommands()),
   defineCommands(reportCommands()),
   defineCommands(compareCommands()),
   defineCommands(forkCommands()),
-  defineCommands(againCommands()),
+  defineCommands(rerunCommands()),
   listenForKeys(window),
-  mirrorAddress(),
+  syncUrl(),
   announceElections(),
 ];
 // When the view changes, move the focus into the new view so that Tab navigation continues there.

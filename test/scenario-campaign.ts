@@ -15,7 +15,7 @@ import { parseArgs } from 'node:util';
 import type { TraceCheck } from '../src-main/checks/model/verdict.ts';
 import type { Engine, ScenarioResult } from '../src-main/scenarios/judge.ts';
 import type { ProtocolId } from '../src-main/consensus/protocols.ts';
-import { protocolsOf } from '../src-main/scenarios/beginning.ts';
+import { applicableProtocols } from '../src-main/scenarios/beginning.ts';
 import { bugScenarios, shippedScenarios, type ShippedScenario } from '../src-main/scenarios/scenario.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
@@ -109,7 +109,7 @@ async function held({ name, engine, seed, protocol, sound }: Run): Promise<boole
 function runsOf({ name, scenario }: ShippedScenario, sound = false): Run[] {
   const { engines, workload } = scenario;
   const places = workload.clients >= MANY_CLIENTS ? 2 : 1;
-  return protocolsOf(scenario).flatMap((protocol) => {
+  return applicableProtocols(scenario).flatMap((protocol) => {
     const of = { name, protocol, sound, places };
     return [
       ...Array.from({ length: Number(rounds) }, (_, at): Run => ({ ...of, engine: 'process', seed: at + 1 })),

@@ -9,7 +9,7 @@ import path from 'node:path';
 import type { TraceCheck } from '../src-main/checks/model/verdict.ts';
 import { ensureBuilt } from '../src-main/desktop/launcher/build.ts';
 import { addSqlite } from '../src-main/desktop/packaging/app.ts';
-import { stage } from '../src-main/desktop/packaging/stage.ts';
+import { stagePackageFiles } from '../src-main/desktop/packaging/stage.ts';
 import type { ScenarioResult } from '../src-main/scenarios/judge.ts';
 import { openDatabase } from '../src-main/trace/sqlite.ts';
 import { cached } from './e2e/runtime/cache.ts';
@@ -74,7 +74,7 @@ class WindowsLab {
     this.#wine = wine;
     this.#node = node;
     this.folder = path.join(wine.prefix, 'drive_c', 'Quorum Lab');
-    stage(root, this.folder);
+    stagePackageFiles(root, this.folder);
     addSqlite(root, this.folder, { platform: 'win32', arch: 'x64' });
     mkdirSync(this.path('home'));
   }

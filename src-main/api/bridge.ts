@@ -1,7 +1,7 @@
 /** The UI's side of the API. */
-import type { QueryAnswer, QueryName, QueryParams } from '../trace/model/queries.ts';
+import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type {
-  MethodAnswer,
+  MethodResult,
   MethodName,
   MethodParams,
   RunId,
@@ -31,7 +31,7 @@ export interface WindowReport {
 export interface LabBridge {
   readonly host: 'desktop' | 'browser';
   /** Calls an API method. Rejects with an Error that has a user-facing message. */
-  call<M extends MethodName>(method: M, params: MethodParams<M>): Promise<MethodAnswer<M>>;
+  call<M extends MethodName>(method: M, params: MethodParams<M>): Promise<MethodResult<M>>;
   /** Subscribes to a stream. Returns a function that unsubscribes. */
   subscribe<S extends StreamName>(
     stream: S,
@@ -62,6 +62,6 @@ export function queryTrace<Q extends QueryName>(
   runId: RunId,
   query: Q,
   params: QueryParams<Q>,
-): Promise<QueryAnswer<Q>> {
-  return bridge.call('query', { runId, query, params }) as Promise<QueryAnswer<Q>>;
+): Promise<QueryResult<Q>> {
+  return bridge.call('query', { runId, query, params }) as Promise<QueryResult<Q>>;
 }

@@ -22,7 +22,7 @@ import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { ForkedFrom, QueryName, TraceStatus } from '../trace/model/queries.ts';
 import type { BookmarkRow } from '../trace/model/rows.ts';
 import type { Command, CommandResult } from '../trace/model/commands.ts';
-import type { CourseShown, ExerciseAttempt, ExerciseNote } from './exercise-shown.ts';
+import type { CourseSummary, ExerciseAttempt, ExerciseNote } from './exercise-shown.ts';
 
 /** UUIDv7. */
 export type RunId = string;
@@ -123,7 +123,7 @@ export interface ScenarioSummary {
 }
 
 /** Recording options for any run on real processes. */
-export interface RecordingAsked {
+export interface RecordingRequest {
   /**
    * Stops the run gracefully when its trace reaches this size. By default, it stops only when the disk is
    * nearly full.
@@ -131,7 +131,7 @@ export interface RecordingAsked {
   traceBytesMax?: number;
 }
 
-export interface NewRun extends RecordingAsked {
+export interface NewRun extends RecordingRequest {
   nodes: number;
   /** Defaults to Raft. */
   protocol?: ProtocolId;
@@ -145,7 +145,7 @@ export interface NewRun extends RecordingAsked {
 }
 
 /** A request to fork a run at a point in time. Omitted settings keep their original values. */
-export interface ForkAsked extends RecordingAsked {
+export interface ForkRequest extends RecordingRequest {
   runId: RunId;
   atNs: number;
   options?: Partial<Timers> & { preVote?: boolean; checkQuorum?: boolean };
@@ -157,7 +157,7 @@ export interface ForkAsked extends RecordingAsked {
   clients?: number;
 }
 
-export interface ForkAnswer {
+export interface ForkResponse {
   runId: RunId;
   /** True if the new cluster is running, and false if the fork was simulated to its end. */
   live: boolean;
@@ -172,7 +172,7 @@ export interface ForkAnswer {
 /**
  * A request to run a recorded run again with different settings. Omitted settings keep their original values.
  */
-export interface AgainAsked extends RecordingAsked {
+export interface RerunRequest extends RecordingRequest {
   runId: RunId;
   protocol?: ProtocolId;
   profile?: string;
@@ -180,7 +180,7 @@ export interface AgainAsked extends RecordingAsked {
 }
 
 /** A preview of the run that a rerun would start. */
-export interface AgainPlan {
+export interface RerunPlan {
   protocol: ProtocolId;
   profile: string;
   seed: number;
@@ -191,7 +191,7 @@ export interface AgainPlan {
   notes: readonly string[];
 }
 
-export interface AgainAnswer {
+export interface RerunResponse {
   runId: RunId;
   live: boolean;
   notes: readonly string[];
@@ -219,7 +219,7 @@ export interface NewBookmark {
 }
 
 /** An export or import in progress. */
-export interface Transfer {
+export interface FileTransfer {
   id: number;
   kind: 'export' | 'import';
   /** The file name. */
@@ -229,7 +229,7 @@ export interface Transfer {
   share: number;
 }
 
-export interface ExportAnswer {
+export interface ExportResponse {
   /** The file name. */
   name: string;
   bytes: number;
@@ -264,7 +264,7 @@ export interface LabMethods {
    * finding.
    */
   startScenario: {
-    params: { name: string; stopAtFinding?: boolean } & RecordingAsked;
+    params: { name: string; stopAtFinding?: boolean } & RecordingRequest;
     answer: StartedRun;
   };
   /**
@@ -272,18 +272,18 @@ export interface LabMethods {
    * line and column.
    */
   startOwnScenario: {
-    params: { file: string; text: string; stopAtFinding?: boolean } & RecordingAsked;
+    params: { file: string; text: string; stopAtFinding?: boolean } & RecordingRequest;
     answer: StartedRun;
   };
   /** Lists the exercises in course order. */
-  listExercises: { params: object; answer: CourseShown };
+  listExercises: { params: object; answer: CourseSummary };
   /**
    * Replaces the built-in course with an exercise pack or a single exercise. If it is invalid, the error
    * gives the line and column.
    */
-  openCourse: { params: { file: string; text: string }; answer: CourseShown };
+  openCourse: { params: { file: string; text: string }; answer: CourseSummary };
   /** Returns to the built-in course. */
-  closeCourse: { params: object; answer: CourseShown };
+  closeCourse: { params: object; answer: CourseSummary };
   /** Returns the results file for the student to submit. `name` may be empty. */
   handInResults: { params: { name: string }; answer: { file: string; text: string } };
   /** Parses a submitted results file. If it is invalid, the error gives the line and column. */
@@ -291,9 +291,9 @@ export interface LabMethods {
   /**
    * Resets the machine for the next student by moving the results and recorded attempts to the trash folder.
    */
-  nextGroup: { params: object; answer: CourseShown };
+  nextGroup: { params: object; answer: CourseSummary };
   /** Sets up an exercise's cluster for the student. With `shown`, the lab demonstrates the solution. */
-  startExercise: { params: { name: string; shown?: boolean } & RecordingAsked; answer: StartedRun };
+  startExercise: { params: { name: string; shown?: boolean } & RecordingRequest; answer: StartedRun };
   /**
    * Returns the progress of a live or saved attempt, or null if the run is not an exercise. For a live run,
    * the most recent events are not graded yet.
@@ -310,11 +310,11 @@ export interface LabMethods {
    * Forks a run at a point in time, stopping it first if it is live. A run on real processes gives a live
    * fork, and a simulated run gives a saved one.
    */
-  forkRun: { params: ForkAsked; answer: ForkAnswer };
+  forkRun: { params: ForkRequest; answer: ForkResponse };
   /** Previews a rerun. Rejects if the new protocol does not support something that the original run did. */
-  planAgain: { params: Omit<AgainAsked, 'traceBytesMax'>; answer: AgainPlan };
+  planAgain: { params: Omit<RerunRequest, 'traceBytesMax'>; answer: RerunPlan };
   /** Starts a rerun, stopping the original run if it is live. */
-  runAgain: { params: AgainAsked; answer: AgainAnswer };
+  runAgain: { params: RerunRequest; answer: RerunResponse };
   /** Cancels a simulated rerun of this run and removes its files. The pending `runAgain` call rejects. */
   cancelAgain: { params: { runId: RunId }; answer: object };
   /** Returns a scenario that repeats the commands of a live or saved run. `name` is a suggested file name. */
@@ -334,7 +334,7 @@ export interface LabMethods {
    */
   exportTrace: {
     params: { runId: RunId; format: ExportFormat; table?: ExportTable; redact: boolean };
-    answer: ExportAnswer | null;
+    answer: ExportResponse | null;
   };
   /** Reveals an exported file in its folder. Rejects if the file no longer exists. */
   showExport: { params: { shownAs: string }; answer: object };
@@ -407,7 +407,7 @@ export interface LabMethods {
 }
 export type MethodName = keyof LabMethods;
 export type MethodParams<M extends MethodName> = LabMethods[M]['params'];
-export type MethodAnswer<M extends MethodName> = LabMethods[M]['answer'];
+export type MethodResult<M extends MethodName> = LabMethods[M]['answer'];
 
 /**
  * Maps each stream to its parameters and snapshot type. Only the latest snapshot is sent, at most 30 times
@@ -418,7 +418,7 @@ export interface LabStreams {
   /** The list of runs, sent whenever it changes. */
   runs: { params: object; snapshot: { runs: RunSummary[]; incoming?: IncomingTrace[] } };
   /** The exports and imports in progress. */
-  transfers: { params: object; snapshot: { transfers: Transfer[] } };
+  transfers: { params: object; snapshot: { transfers: FileTransfer[] } };
   /**
    * Experiment results, newest first, and the running experiment. `error` is why the last one ended early.
    */

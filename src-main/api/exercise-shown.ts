@@ -1,6 +1,6 @@
 /** The exercise types that the API sends to the UI. */
-import type { Graded, OfferAnswer } from '../exercises/model/graded.ts';
-import type { Note } from '../trace/model/commands.ts';
+import type { AttemptGrade, OfferAnswer } from '../exercises/model/graded.ts';
+import type { RunAnnotation } from '../trace/model/commands.ts';
 
 export interface ExerciseSummary {
   name: string;
@@ -14,7 +14,7 @@ export interface ExerciseSummary {
 }
 
 /** The available exercises, and the student whose results are shown. */
-export interface CourseShown {
+export interface CourseSummary {
   title: string;
   /** True for the built-in course, and false for an exercise pack. */
   isOwn: boolean;
@@ -32,7 +32,7 @@ export interface CourseShown {
 
 /** An action of the student that is recorded in the trace. */
 export type ExerciseNote =
-  | Extract<Note, { kind: 'answer' | 'hint' | 'stuck' }>
+  | Extract<RunAnnotation, { kind: 'answer' | 'hint' | 'stuck' }>
   | { kind: 'point'; event: string };
 
 /** An exercise and the progress of an attempt, as shown in the exercise panel. */
@@ -57,7 +57,7 @@ export interface ExerciseAttempt extends ExerciseSummary {
   /** The explanation to show once the exercise is solved. */
   explain: string;
   source: string;
-  graded: Graded;
+  graded: AttemptGrade;
   /** The time since the student took control of the cluster. */
   sinceMs: number;
 }

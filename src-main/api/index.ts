@@ -14,41 +14,41 @@ export type * from '../trace/model/timeline-rows.ts';
 export type * from '../trace/model/rows.ts';
 export { leaderlessMs } from '../trace/model/leaderless-stretches.ts';
 export type * from '../trace/model/state.ts';
-export { appliedOf, termText, toldIndex } from '../trace/model/state.ts';
-export { toldCommand } from '../trace/model/told-command.ts';
-export { inRows } from '../trace/model/columns.ts';
+export { getAppliedIndex, formatEntryTerm, getRecordedIndex } from '../trace/model/state.ts';
+export { parseRecordedCommand } from '../trace/model/told-command.ts';
+export { columnsToRows } from '../trace/model/columns.ts';
 export type { Columns } from '../trace/model/columns.ts';
-export { importedFrom } from '../trace/model/imported.ts';
+export { getImportFormat } from '../trace/model/imported.ts';
 export * from '../trace/model/certainty.ts';
 export * from '../trace/model/coverage.ts';
 export * from '../trace/model/rule-outcome.ts';
-export { countHeld } from '../trace/model/held.ts';
+export { countHeldMessages } from '../trace/model/held.ts';
 export type * from '../trace/model/stories.ts';
 export type * from '../trace/model/events.ts';
 export { EVENT_KINDS } from '../trace/model/events.ts';
 export * from '../consensus/members.ts';
 export * from '../trace/model/members.ts';
-export { MAJORITIES, neededOf, quorumsIn, suffice } from '../trace/model/quorums.ts';
-export { grouped, sizeText } from '../trace/model/amounts.ts';
+export { MAJORITY_QUORUMS, resolveQuorumSize, readQuorums, formsQuorum } from '../trace/model/quorums.ts';
+export { formatInteger, formatSize } from '../trace/model/amounts.ts';
 export * from '../trace/model/time-format.ts';
-export { csvFile, csvLine } from '../trace/model/csv.ts';
+export { addBomIfNeeded, formatCsvRow } from '../trace/model/csv.ts';
 export { describeCommand } from '../trace/model/describe-command.ts';
-export { formatNamed } from '../trace/model/file-formats.ts';
-export { NotText, replaceUnprintable, textOf } from '../trace/model/text.ts';
+export { readDeclaredFormat } from '../trace/model/file-formats.ts';
+export { TextDecodingError, replaceUnprintable, decodeTextFile } from '../trace/model/text.ts';
 export type * from '../checks/model/verdict.ts';
 export { describeRepeats, groupFindings, RELATED_FINDINGS } from '../checks/model/finding-groups.ts';
 export type { RuleFindings } from '../checks/model/finding-groups.ts';
 export type { ExplainedOperation, Explanation } from '../checks/model/linearizability/explain.ts';
-export { LINEARIZABILITY, RULE_BOOK, ruleIn, rulesOf } from '../checks/model/rule-book.ts';
+export { LINEARIZABILITY, RULE_BOOK, describeRule, rulesForProtocol } from '../checks/model/rule-book.ts';
 export type { RuleText } from '../checks/model/rule-book.ts';
-export { stalenessText } from '../checks/model/staleness.ts';
-export { effectSize } from '../experiments/model/effect-size.ts';
+export { describeStaleness } from '../checks/model/staleness.ts';
+export { formatEffectSize } from '../experiments/model/effect-size.ts';
 export * from '../experiments/model/results.ts';
-export { ascending, quantile } from '../experiments/statistics/quantiles.ts';
+export { sortAscending, quantile } from '../experiments/statistics/quantiles.ts';
 export type { Configuration, ProgressState, ReadMode } from '../consensus/replica.ts';
 export type { Entry, LogIndex, NodeId, OperationId, Role, Term } from '../consensus/replica.ts';
 export * from '../trace/model/exchange-formats.ts';
-export type { CourseScope, CourseStep } from '../trace/model/course.ts';
+export type { OutlineScope, OutlineStep } from '../trace/model/course.ts';
 export * from '../trace/model/divergence.ts';
 export * from '../trace/model/faults/fault.ts';
 export { faultSchema } from '../trace/model/faults/fault-schema.ts';
@@ -56,25 +56,25 @@ export * from '../trace/model/faults/links.ts';
 export * from '../trace/model/faults/regions.ts';
 export * from '../trace/model/faults/death-points.ts';
 export { canCommit } from '../trace/model/can-commit.ts';
-export { keepsMessages, stopsLink } from '../trace/model/faults/stopping.ts';
-export { conflictOf } from '../trace/model/faults/conflicts.ts';
+export { holdsBackMessages, blocksLink } from '../trace/model/faults/stopping.ts';
+export { findFaultConflict } from '../trace/model/faults/conflicts.ts';
 export * from '../trace/model/faults/describe-fault.ts';
-export { recordedFault } from '../trace/model/faults/recorded-fault.ts';
+export { parseRecordedFault } from '../trace/model/faults/recorded-fault.ts';
 export {
   hasBallots,
-  nobodyLeads,
-  lackOf,
-  messageForm,
+  isLeaderlessProtocol,
+  whyUnsupported,
+  getMessageTypeInfo,
   messageGroups,
   MESSAGE_TYPES,
   PROTOCOL_IDS,
   protocolName,
-  READ_PROTOCOLS,
-  wordsOf,
+  PROTOCOL_INFO,
+  getVocabulary,
 } from '../trace/model/protocols.ts';
-export { valueInWords } from '../trace/model/value-words.ts';
-export { capital, RAFT_WORDS } from '../trace/model/protocol-words.ts';
-export type { ProtocolWords } from '../trace/model/protocol-words.ts';
+export { formatFieldValue } from '../trace/model/value-words.ts';
+export { capitalize, RAFT_VOCABULARY } from '../trace/model/protocol-words.ts';
+export type { ProtocolVocabulary } from '../trace/model/protocol-words.ts';
 export type { ProtocolId } from '../consensus/protocols.ts';
 export type { MessageType } from '../trace/model/protocols.ts';
 export type { MessageMark } from '../trace/model/message-form.ts';

@@ -14,7 +14,7 @@ export type RunView = (typeof VIEWS)[number];
 const LINK_VERSION = 1;
 
 /** A location in a run: the time, the selection, the visible range and the followed item. */
-export interface RunPlace {
+export interface RunLocation {
   atNs?: number;
   /** The selection, such as `message:n3/1/204`. */
   select?: string;
@@ -36,7 +36,7 @@ export interface RunPlace {
   alignB?: string;
 }
 
-export interface RunLink extends RunPlace {
+export interface RunLink extends RunLocation {
   runId: string;
   view: RunView;
   /** Set if the link comes from a later version, so it may have fields that were ignored. */
@@ -49,7 +49,7 @@ const FILTER_LENGTH_MAX = 400;
 
 export function formatLink(link: RunLink): string {
   const query = new URLSearchParams();
-  putPlace(query, link);
+  writeRunLocation(query, link);
   if (query.size > 0) query.set('v', String(LINK_VERSION));
   const tail = query.size > 0 ? `?${query}` : '';
   return `quorum-lab://run/${link.runId}/${link.view}${tail}`;
@@ -65,14 +65,14 @@ export function parseLink(text: string): RunLink | undefined {
   return {
     runId: match[1],
     view,
-    ...takePlace(query),
+    ...readRunLocation(query),
     ...(version > LINK_VERSION ? { later: true as const } : {}),
   };
 }
 
 /** Writes a location to URL parameters. */
-export function putPlace(query: URLSearchParams, place: RunPlace): void {
-  const { atNs, select, fromNs, toNs, filter, follow, layout, alignA, alignB } = place;
+export function writeRunLocation(query: URLSearchParams, location: RunLocation): void {
+  const { atNs, select, fromNs, toNs, filter, follow, layout, alignA, alignB } = location;
   if (atNs !== undefined) query.set('at', String(atNs));
   if (select !== undefined) query.set('select', select);
   if (fromNs !== undefined && toNs !== undefined) {
@@ -82,33 +82,33 @@ export function putPlace(query: URLSearchParams, place: RunPlace): void {
   if (filter !== undefined && filter !== '') query.set('filter', filter);
   if (follow !== undefined) query.set('follow', follow);
   if (layout !== undefined) query.set('layout', layout);
-  if (place.with !== undefined) query.set('with', place.with);
+  if (location.with !== undefined) query.set('with', location.with);
   if (alignA !== undefined) query.set('alignA', alignA);
   if (alignB !== undefined) query.set('alignB', alignB);
 }
 
 /** Reads a location from URL parameters, ignoring invalid fields. */
-export function takePlace(query: URLSearchParams): RunPlace {
-  const place: RunPlace = {};
+export function readRunLocation(query: URLSearchParams): RunLocation {
+  const location: RunLocation = {};
   const atNs = nanosecondsIn(query, 'at');
-  if (atNs !== undefined) place.atNs = atNs;
+  if (atNs !== undefined) location.atNs = atNs;
   const fromNs = nanosecondsIn(query, 'from');
   const toNs = nanosecondsIn(query, 'to');
-  if (fromNs !== undefined && toNs !== undefined && toNs > fromNs) Object.assign(place, { fromNs, toNs });
+  if (fromNs !== undefined && toNs !== undefined && toNs > fromNs) Object.assign(location, { fromNs, toNs });
   const select = query.get('select');
-  if (select !== null && select.length <= SELECT_LENGTH_MAX) place.select = select;
+  if (select !== null && select.length <= SELECT_LENGTH_MAX) location.select = select;
   const follow = query.get('follow');
-  if (follow !== null && follow.length <= SELECT_LENGTH_MAX) place.follow = follow;
+  if (follow !== null && follow.length <= SELECT_LENGTH_MAX) location.follow = follow;
   const filter = query.get('filter');
-  if (filter !== null && filter.length <= FILTER_LENGTH_MAX) place.filter = filter;
-  if (query.get('layout') === 'causal') place.layout = 'causal';
+  if (filter !== null && filter.length <= FILTER_LENGTH_MAX) location.filter = filter;
+  if (query.get('layout') === 'causal') location.layout = 'causal';
   const other = query.get('with');
-  if (other !== null && RUN_ID.test(other)) place.with = other;
+  if (other !== null && RUN_ID.test(other)) location.with = other;
   for (const name of ['alignA', 'alignB'] as const) {
     const moment = query.get(name);
-    if (moment !== null && moment.length <= SELECT_LENGTH_MAX) place[name] = moment;
+    if (moment !== null && moment.length <= SELECT_LENGTH_MAX) location[name] = moment;
   }
-  return place;
+  return location;
 }
 
 function nanosecondsIn(query: URLSearchParams, name: string): number | undefined {

@@ -158,7 +158,7 @@ const query = z
   });
 
 const bookmarkId = z.uuid('the bookmark id must be a UUID');
-const bookmarkWords = {
+const bookmarkFields = {
   title: z.string().trim().min(1, 'a bookmark needs a title').max(120),
   note: z.string().max(4_000),
 };
@@ -291,12 +291,12 @@ const methodSchemas = {
     bookmark: z.strictObject({
       atNs: ns,
       event: id.optional(),
-      ...bookmarkWords,
+      ...bookmarkFields,
       fromNs: ns.optional(),
       toNs: ns.optional(),
     }),
   }),
-  changeBookmark: z.strictObject({ runId, id: bookmarkId, ...bookmarkWords }),
+  changeBookmark: z.strictObject({ runId, id: bookmarkId, ...bookmarkFields }),
   removeBookmark: z.strictObject({ runId, id: bookmarkId }),
   listExperiments: nothing,
   listPublished: nothing,
@@ -353,30 +353,30 @@ const report = z.strictObject({
 });
 
 /** Thrown when a call does not match its schema. The message names the method and the field. */
-export class InvalidCall extends Error {}
+export class InvalidCallError extends Error {}
 
 export type ParsedCall = { [M in MethodName]: { method: M; params: MethodParams<M> } }[MethodName];
 export type ParsedSubscription = { [S in StreamName]: { stream: S; params: StreamParams<S> } }[StreamName];
 
-/** Validates a call from the UI. Throws {@link InvalidCall} if it is invalid. */
+/** Validates a call from the UI. Throws {@link InvalidCallError} if it is invalid. */
 export function parseCall(method: unknown, params: unknown): ParsedCall {
   if (typeof method !== 'string' || !Object.hasOwn(methodSchemas, method)) {
-    throw new InvalidCall(`The lab has no method ${JSON.stringify(String(method).slice(0, 40))}.`);
+    throw new InvalidCallError(`The lab has no method ${JSON.stringify(String(method).slice(0, 40))}.`);
   }
   const name = method as MethodName;
   return { method: name, params: parse(methodSchemas[name], name, params) } as ParsedCall;
 }
 
-/** Validates a subscription from the UI. Throws {@link InvalidCall} if it is invalid. */
+/** Validates a subscription from the UI. Throws {@link InvalidCallError} if it is invalid. */
 export function parseSubscription(stream: unknown, params: unknown): ParsedSubscription {
   if (typeof stream !== 'string' || !Object.hasOwn(streamSchemas, stream)) {
-    throw new InvalidCall(`The lab has no stream ${JSON.stringify(String(stream).slice(0, 40))}.`);
+    throw new InvalidCallError(`The lab has no stream ${JSON.stringify(String(stream).slice(0, 40))}.`);
   }
   const name = stream as StreamName;
   return { stream: name, params: parse(streamSchemas[name], name, params) } as ParsedSubscription;
 }
 
-/** Validates a report from the UI. Throws {@link InvalidCall} if it is invalid. */
+/** Validates a report from the UI. Throws {@link InvalidCallError} if it is invalid. */
 export function parseReport(given: unknown): WindowReport {
   return parse(report, 'saveReport', given) as WindowReport;
 }
@@ -386,5 +386,5 @@ function parse(schema: z.ZodType, name: string, params: unknown): unknown {
   if (result.success) return result.data;
   const issue = result.error.issues[0];
   const place = issue && issue.path.length > 0 ? ` (${issue.path.join('.')})` : '';
-  throw new InvalidCall(`${name}${place}: ${issue?.message ?? 'invalid value'}.`);
+  throw new InvalidCallError(`${name}${place}: ${issue?.message ?? 'invalid value'}.`);
 }

@@ -12,21 +12,21 @@ import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { allLinks } from '../trace/model/faults/links.ts';
 import { openDatabase } from '../trace/sqlite.ts';
-import { runHeader } from '../scenarios/header.ts';
-import { leaderOf, LiveState } from '../control/live-state.ts';
+import { createRunHeader } from '../scenarios/header.ts';
+import { findLeader, LiveState } from '../control/live-state.ts';
 import { readProfile } from '../scenarios/profile.ts';
 
-export interface Spread {
+export interface MeanAndDeviation {
   readonly meanMs: number;
   readonly deviationMs: number;
 }
 
-export interface FaultBench {
+export interface FaultBenchResult {
   /**
    * The configured delay is 20 ms ± 5 ms, normally distributed. `timersLate` is how late the nodes' timers
    * fired during the test, beyond 1 ms.
    */
-  readonly delay: Spread & { messages: number; inOrder: boolean; timersLate: Spread };
+  readonly delay: MeanAndDeviation & { messages: number; inOrder: boolean; timersLate: MeanAndDeviation };
   /** The configured loss is 10%. `otherwise` counts messages lost for reasons other than the fault. */
   readonly loss: { messages: number; share: number; otherwise: number };
   /**
@@ -89,22 +89,27 @@ const TIMER_MS = 1;
  * Measures each fault on its own cluster. `folder` must exist, and files created in it are removed
  * afterwards.
  */
-export async function benchFaults(folder: string, tell: (line: string) => void): Promise<FaultBench> {
+export async function benchFaults(
+  folder: string,
+  onProgress: (line: string) => void,
+): Promise<FaultBenchResult> {
   const delay = await measureDelay(folder);
-  tell(`delay: ${delay.meanMs.toFixed(2)} ms ± ${delay.deviationMs.toFixed(2)} ms`);
+  onProgress(`delay: ${delay.meanMs.toFixed(2)} ms ± ${delay.deviationMs.toFixed(2)} ms`);
   const loss = await measureLoss(folder);
-  tell(`loss: ${(loss.share * 100).toFixed(2)} %`);
+  onProgress(`loss: ${(loss.share * 100).toFixed(2)} %`);
   const oneWay = await measureOneWay(folder);
-  tell(`one-way partition: ${oneWay.along.delivered} delivered forward, ${oneWay.back.delivered} in reverse`);
+  onProgress(
+    `one-way partition: ${oneWay.along.delivered} delivered forward, ${oneWay.back.delivered} in reverse`,
+  );
   const rate = await measureRate(folder);
-  tell(`rate: ${Math.round(rate.measuredBytesPerSecond)} bytes per second`);
+  onProgress(`rate: ${Math.round(rate.measuredBytesPerSecond)} bytes per second`);
   return { delay, loss, oneWay, rate };
 }
 
 /** Measures delay using only heartbeats. They cause no writes, so no delivery waits for a disk. */
-export async function measureDelay(folder: string, messages = 3_000): Promise<FaultBench['delay']> {
+export async function measureDelay(folder: string, messages = 3_000): Promise<FaultBenchResult['delay']> {
   const delay = { kind: 'normal', meanMs: 20, deviationMs: 5 } as const;
-  const { copies, timersLateMs } = await underFault(folder, {
+  const { copies, timersLateMs } = await runWithFault(folder, {
     options: { heartbeatMs: 10, electionTimeoutMs: { min: 1_000, max: 2_000 } },
     clients: 0,
     fault: () => ({ type: 'delay', links: everyLink(), delay }),
@@ -122,8 +127,8 @@ export async function measureDelay(folder: string, messages = 3_000): Promise<Fa
   return { messages: took.length, ...spreadOf(took), inOrder, timersLate: spreadOf(timersLateMs) };
 }
 
-export async function measureLoss(folder: string, messages = 12_000): Promise<FaultBench['loss']> {
-  const { copies, fault } = await underFault(folder, {
+export async function measureLoss(folder: string, messages = 12_000): Promise<FaultBenchResult['loss']> {
+  const { copies, fault } = await runWithFault(folder, {
     // Lost messages are resent with the next heartbeat, so frequent heartbeats reach the message count in
     // seconds.
     options: { heartbeatMs: 5, electionTimeoutMs: { min: 1_000, max: 2_000 } },
@@ -137,8 +142,8 @@ export async function measureLoss(folder: string, messages = 12_000): Promise<Fa
   return { messages: copies.length, share: (lost.length - otherwise) / copies.length, otherwise };
 }
 
-export async function measureOneWay(folder: string, messages = 1_000): Promise<FaultBench['oneWay']> {
-  const { copies, leader, follower } = await underFault(folder, {
+export async function measureOneWay(folder: string, messages = 1_000): Promise<FaultBenchResult['oneWay']> {
+  const { copies, leader, follower } = await runWithFault(folder, {
     clients: 2,
     fault: (to, from) => ({ type: 'partition', links: [`${from}>${to}`] }),
     messages,
@@ -154,9 +159,9 @@ export async function measureOneWay(folder: string, messages = 1_000): Promise<F
   return { along: count(follower, leader), back: count(leader, follower) };
 }
 
-export async function measureRate(folder: string, messages = 400): Promise<FaultBench['rate']> {
+export async function measureRate(folder: string, messages = 400): Promise<FaultBenchResult['rate']> {
   const bytesPerSecond = 20_000;
-  const { copies, endedNs, leader, follower } = await underFault(folder, {
+  const { copies, endedNs, leader, follower } = await runWithFault(folder, {
     // Heartbeats queue behind entries on the slow link. The follower must not start an election that deposes
     // the leader being measured.
     options: { electionTimeoutMs: { min: 1_000, max: 2_000 }, preVote: true, checkQuorum: true },
@@ -186,7 +191,7 @@ export async function measureRate(folder: string, messages = 400): Promise<Fault
   return { bytesPerSecond, measuredBytesPerSecond: bytes / (ns / 1e9), seconds: ns / 1e9 };
 }
 
-async function underFault(folder: string, trial: Trial): Promise<Outcome> {
+async function runWithFault(folder: string, trial: Trial): Promise<Outcome> {
   const here = path.join(folder, 'run');
   const traceFile = path.join(here, 'run.qlab');
   mkdirSync(here);
@@ -195,7 +200,7 @@ async function underFault(folder: string, trial: Trial): Promise<Outcome> {
   const options = { ...readProfile('raft-paper').options, ...trial.options };
   const cluster = await Cluster.start(
     {
-      header: runHeader({ title: 'faults', profile: 'raft-paper', options, nodes: NODES, seed: 1 }),
+      header: createRunHeader({ title: 'faults', profile: 'raft-paper', options, nodes: NODES, seed: 1 }),
       options,
       folder: here,
       traceFile,
@@ -210,7 +215,7 @@ async function underFault(folder: string, trial: Trial): Promise<Outcome> {
   );
   try {
     cluster.watch(SNAPSHOTS_PER_SECOND);
-    const leader = await live.until(leaderOf, WAIT_MS_MAX);
+    const leader = await live.until(findLeader, WAIT_MS_MAX);
     const follower = nodes().find((node) => node !== leader);
     if (leader === undefined || follower === undefined) throw new Error('No leader was elected');
     const { clients, perSecond, valueBytes = VALUE_BYTES } = trial;
@@ -222,14 +227,17 @@ async function underFault(folder: string, trial: Trial): Promise<Outcome> {
       throw new Error(`Fewer than ${trial.messages} messages were sent within ${WAIT_MS_MAX / 1000} s`);
     await cluster.endFault(fault);
     await cluster.stop('the measurement finished');
-    return { fault, leader, follower, ...whatCameOf(traceFile, fault) };
+    return { fault, leader, follower, ...readOutcome(traceFile, fault) };
   } finally {
     await cluster.stop('the measurement failed').catch(() => undefined);
     rmSync(here, { recursive: true, force: true });
   }
 }
 
-function whatCameOf(traceFile: string, fault: FaultId): Pick<Outcome, 'copies' | 'endedNs' | 'timersLateMs'> {
+function readOutcome(
+  traceFile: string,
+  fault: FaultId,
+): Pick<Outcome, 'copies' | 'endedNs' | 'timersLateMs'> {
   const database = openDatabase(traceFile, { readonly: true });
   try {
     const copies = database.prepare(
@@ -261,7 +269,7 @@ function everyLink(): string[] {
   return allLinks(nodes());
 }
 
-function spreadOf(values: readonly number[]): Spread {
+function spreadOf(values: readonly number[]): MeanAndDeviation {
   const meanMs = values.reduce((sum, value) => sum + value, 0) / values.length;
   const squares = values.reduce((sum, value) => sum + (value - meanMs) ** 2, 0);
   return { meanMs, deviationMs: Math.sqrt(squares / values.length) };

@@ -8,9 +8,9 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { ProtocolId } from '../consensus/protocols.ts';
 import type { RunningCluster } from '../cluster/running-cluster.ts';
 import { Cluster } from '../cluster/cluster.ts';
-import type { Measured } from '../node/node-messages.ts';
+import type { WorkloadMetrics } from '../node/node-messages.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
-import { drawSeed, runHeader } from '../scenarios/header.ts';
+import { randomSeed, createRunHeader } from '../scenarios/header.ts';
 import { LiveState } from '../control/live-state.ts';
 import { readProfile } from '../scenarios/profile.ts';
 import { operationTimeoutMs } from '../scenarios/run-scenario.ts';
@@ -50,7 +50,7 @@ export interface TracedLevel extends ThroughputLevel {
   gaps: number;
 }
 
-export interface Throughput {
+export interface ThroughputResult {
   nodes: number;
   valueBytes: number;
   keys: number;
@@ -64,7 +64,7 @@ export interface Throughput {
   untraced: ThroughputLevel[];
 }
 
-export type Mode = 'traced' | 'untraced';
+export type TracingMode = 'traced' | 'untraced';
 
 const VALUE_BYTES = 128;
 const KEYS = 1_000;
@@ -86,18 +86,18 @@ const SETTLE_MS = 500;
  */
 export async function measureThroughput(
   plan: ThroughputPlan,
-  tell: (mode: Mode, level: ThroughputLevel) => void,
+  onLevel: (mode: TracingMode, level: ThroughputLevel) => void,
   signal?: AbortSignal,
-): Promise<Throughput> {
+): Promise<ThroughputResult> {
   const traced: TracedLevel[] = [];
   const untraced: ThroughputLevel[] = [];
   for (const [turn, clients] of plan.clients.entries()) {
-    const modes: Mode[] = turn % 2 === 0 ? ['traced', 'untraced'] : ['untraced', 'traced'];
+    const modes: TracingMode[] = turn % 2 === 0 ? ['traced', 'untraced'] : ['untraced', 'traced'];
     for (const mode of modes) {
       const { events, gaps, ...level } = await measureLevel(plan, clients, mode, signal);
       if (mode === 'traced') traced.push({ ...level, events, gaps });
       else untraced.push(level);
-      tell(mode, level);
+      onLevel(mode, level);
     }
   }
   const { nodes, seconds, warmUpSeconds, profile } = plan;
@@ -110,15 +110,15 @@ export async function measureThroughput(
 function headerOf(
   { profile, protocol: asked, nodes }: ThroughputPlan,
   title: string,
-): ReturnType<typeof runHeader> {
+): ReturnType<typeof createRunHeader> {
   const { protocol, options } = readProfile(profile, asked);
-  return runHeader({ title, protocol, profile, options, nodes, seed: drawSeed() });
+  return createRunHeader({ title, protocol, profile, options, nodes, seed: randomSeed() });
 }
 
 async function measureLevel(
   plan: ThroughputPlan,
   clients: number,
-  mode: Mode,
+  mode: TracingMode,
   signal: AbortSignal | undefined,
 ): Promise<TracedLevel> {
   const header = headerOf(plan, `throughput, ${clients} clients, ${mode}`);
@@ -143,7 +143,7 @@ async function measureLevel(
         recordingFailed: (error) => (recordingError = error),
       },
     );
-    let measured: Measured;
+    let measured: WorkloadMetrics;
     let closed: { events: number; gaps: number };
     try {
       measured = await load(cluster, live, clients, plan, signal);
@@ -166,7 +166,7 @@ async function load(
   clients: number,
   { seconds, warmUpSeconds }: ThroughputPlan,
   signal: AbortSignal | undefined,
-): Promise<Measured> {
+): Promise<WorkloadMetrics> {
   setClients(cluster, Math.max(clients, WARM_UP_CLIENTS));
   await firstAcknowledged(cluster, signal);
   await pause(warmUpSeconds * 1000, signal);
@@ -187,10 +187,10 @@ function setClients(cluster: RunningCluster, clients: number): void {
 }
 
 async function firstAcknowledged(cluster: RunningCluster, signal: AbortSignal | undefined): Promise<void> {
-  const giveUpMs = performance.now() + FIRST_MS_MAX;
+  const deadlineMs = performance.now() + FIRST_MS_MAX;
   while ((await cluster.measure(FIRST_LOOK_MS)).acknowledged === 0) {
     signal?.throwIfAborted();
-    if (performance.now() > giveUpMs) {
+    if (performance.now() > deadlineMs) {
       const nodes = cluster.nodes.length;
       throw new Error(
         `A cluster of ${nodes} nodes acknowledged no operation within ${FIRST_MS_MAX / 1000} s.`,

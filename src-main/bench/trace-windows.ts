@@ -2,7 +2,7 @@
 import type { ReaderProcess } from '../cluster/reader-process.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 
-export interface Zoom {
+export interface ZoomLevelResult {
   /** The time span of the viewport. */
   spanNs: Nanoseconds;
   samples: number;
@@ -17,7 +17,7 @@ interface Window {
 
 const ZOOMS = 8;
 const NARROWEST_NS = 20_000;
-const WINDOWS_A_ZOOM = 20;
+const WINDOWS_PER_ZOOM = 20;
 
 /**
  * The viewport width on a large screen. This and the following drawing limits mirror
@@ -35,14 +35,14 @@ const OPERATIONS_MAX = 500;
  * Returns windows at random positions for eight geometrically spaced zoom levels, from the whole run down to
  * microseconds.
  */
-export function windowsOf(
+export function generateWindows(
   durationNs: Nanoseconds,
   random: () => number,
 ): { spanNs: Nanoseconds; windows: Window[] }[] {
   const step = (NARROWEST_NS / durationNs) ** (1 / (ZOOMS - 1));
   return Array.from({ length: ZOOMS }, (_, zoom) => {
     const spanNs = Math.round(durationNs * step ** zoom);
-    const windows = Array.from({ length: WINDOWS_A_ZOOM }, () => {
+    const windows = Array.from({ length: WINDOWS_PER_ZOOM }, () => {
       const fromNs = Math.floor(random() * (durationNs - spanNs));
       return { fromNs, toNs: fromNs + spanNs };
     });
@@ -54,7 +54,7 @@ export function windowsOf(
  * Runs the queries that the app makes for one window, which is three viewports wide. As in the app, the
  * responses stay as text. Queries about the whole run are excluded, because the app makes them only once.
  */
-export async function askWindow(
+export async function queryWindow(
   trace: ReaderProcess,
   { fromNs, toNs }: Window,
   endNs: Nanoseconds,

@@ -6,14 +6,14 @@ import { mkdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { Reaper } from '../cluster/reaper.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
-import { Verification } from '../cluster/verification.ts';
+import { TraceVerifier } from '../cluster/verification.ts';
 import { randomStream } from '../node/random.ts';
-import { longSchedule, runLong } from '../simulation/long-run.ts';
-import { Spools } from '../simulation/spools.ts';
+import { generateLongSchedule, runLongSchedule } from '../simulation/long-run.ts';
+import { SimulatedSpools } from '../simulation/spools.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
-import { runHeader } from '../scenarios/header.ts';
-import { askWindow, windowsOf, type Zoom } from './trace-windows.ts';
+import { createRunHeader } from '../scenarios/header.ts';
+import { queryWindow, generateWindows, type ZoomLevelResult } from './trace-windows.ts';
 
 export interface TraceBenchPlan {
   events: number;
@@ -24,7 +24,7 @@ export interface TraceBenchPlan {
   file: string;
 }
 
-export interface TraceBench {
+export interface TraceBenchResult {
   events: number;
   fileBytes: number;
   bytesPerEvent: number;
@@ -47,7 +47,7 @@ export interface TraceBench {
   /**
    * The time for all Timeline queries of one window, at zoom levels from the whole run down to microseconds.
    */
-  zooms: Zoom[];
+  zooms: ZoomLevelResult[];
   /**
    * The rate at which an external trace is verified, in millions of bytes per second, including process
    * startup.
@@ -55,7 +55,7 @@ export interface TraceBench {
   verifyMBPerSecond: number;
 }
 
-type Answers = Pick<TraceBench, 'stateAtMsP95' | 'windowQueryMsP95' | 'zooms'>;
+type Answers = Pick<TraceBenchResult, 'stateAtMsP95' | 'windowQueryMsP95' | 'zooms'>;
 
 const READERS = 3;
 const STATES = 100;
@@ -63,22 +63,25 @@ const STATES = 100;
 /**
  * Creates the trace and measures it.
  *
- * @param tell Receives progress messages.
+ * @param onProgress Receives progress messages.
  */
-export async function benchTrace(plan: TraceBenchPlan, tell: (text: string) => void): Promise<TraceBench> {
+export async function benchTrace(
+  plan: TraceBenchPlan,
+  onProgress: (text: string) => void,
+): Promise<TraceBenchResult> {
   const spoolFolder = path.join(plan.folder, 'spools');
   mkdirSync(spoolFolder);
-  tell(`Simulating a run of ${plan.events} events.`);
+  onProgress(`Simulating a run of ${plan.events} events.`);
   writeSpools(plan, spoolFolder);
-  tell('Recording the trace.');
+  onProgress('Recording the trace.');
   const recorded = await record(plan, spoolFolder);
   rmSync(spoolFolder, { recursive: true });
-  tell('Querying the trace.');
+  onProgress('Querying the trace.');
   const reaper = new Reaper();
   try {
     const openMs = await measureOpening(plan.file, reaper);
     const asked = await measureAnswers(plan, reaper);
-    tell('Verifying the trace.');
+    onProgress('Verifying the trace.');
     const verifyMBPerSecond = await measureVerification(plan.file, recorded.fileBytes, reaper);
     return { ...recorded, openMs, ...asked, verifyMBPerSecond };
   } finally {
@@ -87,17 +90,17 @@ export async function benchTrace(plan: TraceBenchPlan, tell: (text: string) => v
 }
 
 function writeSpools({ seed, events }: TraceBenchPlan, folder: string): void {
-  const spools = new Spools(folder, true);
-  runLong(longSchedule(seed, events), events, (event) => spools.take(event));
+  const spools = new SimulatedSpools(folder, true);
+  runLongSchedule(generateLongSchedule(seed, events), events, (event) => spools.take(event));
   spools.close();
 }
 
 async function record(
   { seed, events, file }: TraceBenchPlan,
   spoolFolder: string,
-): Promise<Omit<TraceBench, 'openMs' | 'verifyMBPerSecond' | keyof Answers>> {
-  const { options, voters } = longSchedule(seed, 1);
-  const header = runHeader({
+): Promise<Omit<TraceBenchResult, 'openMs' | 'verifyMBPerSecond' | keyof Answers>> {
+  const { options, voters } = generateLongSchedule(seed, 1);
+  const header = createRunHeader({
     title: `A simulated run of ${events} events`,
     profile: 'simulation',
     options,
@@ -135,7 +138,7 @@ async function measureOpening(file: string, reaper: Reaper): Promise<number> {
 /** @throws If the trace that was just recorded is damaged. */
 async function measureVerification(file: string, bytes: number, reaper: Reaper): Promise<number> {
   const startedMs = performance.now();
-  const problems = await new Verification(file, reaper, () => undefined).ended;
+  const problems = await new TraceVerifier(file, reaper, () => undefined).ended;
   const seconds = (performance.now() - startedMs) / 1000;
   if (problems?.length !== 0)
     throw new Error(`${file} is damaged: ${problems?.join('; ') ?? 'not verified'}.`);
@@ -154,18 +157,18 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: Reaper): P
       await trace.query('stateAt', { atNs });
       states.push(performance.now() - startedMs);
     }
-    const zooms: Zoom[] = [];
-    for (const { spanNs, windows } of windowsOf(info.durationNs, random)) {
+    const zooms: ZoomLevelResult[] = [];
+    for (const { spanNs, windows } of generateWindows(info.durationNs, random)) {
       const took: number[] = [];
       for (const window of windows) {
         const startedMs = performance.now();
-        await askWindow(trace, window, info.durationNs);
+        await queryWindow(trace, window, info.durationNs);
         took.push(performance.now() - startedMs);
       }
-      zooms.push({ spanNs, samples: took.length, p50Ms: share(took, 0.5), p95Ms: share(took, 0.95) });
+      zooms.push({ spanNs, samples: took.length, p50Ms: quantile(took, 0.5), p95Ms: quantile(took, 0.95) });
     }
     return {
-      stateAtMsP95: share(states, 0.95),
+      stateAtMsP95: quantile(states, 0.95),
       windowQueryMsP95: Math.max(...zooms.map(({ p95Ms }) => p95Ms)),
       zooms,
     };
@@ -175,7 +178,7 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: Reaper): P
 }
 
 /** Returns the nearest-rank quantile, for `of` between 0 and 1. */
-function share(values: readonly number[], of: number): number {
+function quantile(values: readonly number[], of: number): number {
   const ascending = [...values].sort((a, b) => a - b);
   return round(ascending[Math.ceil(of * ascending.length) - 1] ?? 0);
 }

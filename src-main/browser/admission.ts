@@ -5,7 +5,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 
-export class Admission {
+export class BrowserAuth {
   readonly #hosts: ReadonlySet<string>;
   readonly #cookieName: string;
   readonly #session = randomBytes(32).toString('base64url');
@@ -27,14 +27,14 @@ export class Admission {
    * True if the Host and Origin headers match this server. A missing Origin is accepted unless
    * `originRequired` is set, because plain page loads send none.
    */
-  isOurs(request: IncomingMessage, originRequired: boolean): boolean {
+  isSameOrigin(request: IncomingMessage, originRequired: boolean): boolean {
     const { host, origin } = request.headers;
     if (host === undefined || !this.#hosts.has(host)) return false;
     if (origin === undefined) return !originRequired;
     return origin === `http://${host}`;
   }
 
-  isAdmitted(request: IncomingMessage): boolean {
+  isAuthenticated(request: IncomingMessage): boolean {
     const cookies = (request.headers.cookie ?? '').split(';').map((part) => part.trim());
     const given = cookies
       .find((part) => part.startsWith(`${this.#cookieName}=`))
@@ -46,7 +46,7 @@ export class Admission {
    * Exchanges the one-time token for a Set-Cookie header. Returns undefined if the token is wrong or already
    * used.
    */
-  exchange(token: string): string | undefined {
+  redeemToken(token: string): string | undefined {
     if (this.#token === undefined || !equal(token, this.#token)) return undefined;
     this.#token = undefined;
     return `${this.#cookieName}=${this.#session}; HttpOnly; SameSite=Strict; Path=/`;

@@ -22,7 +22,7 @@ interface Subscription {
  * Serves one window until its socket closes. Each snapshot is sent only after the window has acknowledged the
  * previous one.
  */
-export function serveWindow(socket: WebSocket, lab: Lab): void {
+export function serveApiOverWebSocket(socket: WebSocket, lab: Lab): void {
   const subscriptions = new Map<number, Subscription>();
   const send = (message: object) => {
     if (socket.readyState === socket.OPEN) socket.send(JSON.stringify(message));

@@ -9,10 +9,10 @@ import { CALL_BYTES_MAX } from '../api/limits.ts';
 import { formatLink, parseLink } from '../api/links.ts';
 import { commandText } from '../runtime/started-as.ts';
 import { createLab, type Lab } from '../lab/lab.ts';
-import { TooLarge } from '../lab/upload.ts';
-import { pageFolder, readPageFile } from '../lab/page.ts';
-import { Admission } from './admission.ts';
-import { serveWindow } from './carrier.ts';
+import { UploadTooLargeError } from '../lab/upload.ts';
+import { getUiFolder, readUiFile } from '../lab/page.ts';
+import { BrowserAuth } from './admission.ts';
+import { serveApiOverWebSocket } from './carrier.ts';
 
 const CLOSE_MS_MAX = 1_000;
 
@@ -36,7 +36,7 @@ export interface BrowserHostOptions {
  * file to open is not a trace.
  */
 export async function startBrowserHost(options: BrowserHostOptions): Promise<BrowserHost> {
-  pageFolder();
+  getUiFolder();
   const lab = createLab({ kind: 'browser', log: options.log });
   try {
     const links = await linksTo(lab, options.open);
@@ -77,27 +77,27 @@ async function listen(lab: Lab, links: string[], port: number): Promise<BrowserH
     server.listen(port, '127.0.0.1', resolve);
   });
   const bound = (server.address() as AddressInfo).port;
-  const admission = new Admission(bound);
+  const auth = new BrowserAuth(bound);
   const sockets = new WebSocketServer({ noServer: true, maxPayload: CALL_BYTES_MAX });
   server.on('request', (request, response) => {
-    answer(request, response, admission, lab).catch((error: Error) => refuse(response, 500, error.message));
+    answer(request, response, auth, lab).catch((error: Error) => sendError(response, 500, error.message));
   });
   server.on('upgrade', (request, socket, head) => {
     // The socket has no error listener until the WebSocket takes over, so a connection reset would crash the
     // lab.
     socket.on('error', () => socket.destroy());
-    if (request.url !== '/api' || !admission.isOurs(request, true) || !admission.isAdmitted(request)) {
+    if (request.url !== '/api' || !auth.isSameOrigin(request, true) || !auth.isAuthenticated(request)) {
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n');
       return;
     }
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      serveWindow(webSocket, lab);
+      serveApiOverWebSocket(webSocket, lab);
       // Traces and links from the command line open only in the first window.
       for (const link of links.splice(0)) webSocket.send(JSON.stringify({ t: 'link', link }));
     });
   });
   return {
-    address: `http://127.0.0.1:${bound}/?token=${admission.token}`,
+    address: `http://127.0.0.1:${bound}/?token=${auth.token}`,
     lab,
     close: async () => {
       server.close();
@@ -111,16 +111,16 @@ async function listen(lab: Lab, links: string[], port: number): Promise<BrowserH
 async function answer(
   request: IncomingMessage,
   response: ServerResponse,
-  admission: Admission,
+  auth: BrowserAuth,
   lab: Lab,
 ): Promise<void> {
-  if (!admission.isOurs(request, false))
-    return refuse(response, 403, 'This address is only for Quorum Lab on this machine.');
+  if (!auth.isSameOrigin(request, false))
+    return sendError(response, 403, 'This address is only for Quorum Lab on this machine.');
   const url = new URL(request.url ?? '/', 'http://lab');
   const token = url.searchParams.get('token');
   if (request.method === 'GET' && url.pathname === '/' && token !== null) {
-    const cookie = admission.exchange(token);
-    if (cookie === undefined && !admission.isAdmitted(request)) return refuse(response, 403, USED);
+    const cookie = auth.redeemToken(token);
+    if (cookie === undefined && !auth.isAuthenticated(request)) return sendError(response, 403, USED);
     // Use a meta refresh, because a redirect that started at another site would not send a SameSite=Strict
     // cookie.
     response.writeHead(200, {
@@ -133,14 +133,14 @@ async function answer(
     );
     return;
   }
-  if (!admission.isAdmitted(request)) return refuse(response, 403, USED);
+  if (!auth.isAuthenticated(request)) return sendError(response, 403, USED);
   if (request.method === 'POST' && url.pathname === '/upload')
-    return takeUpload(request, response, admission, lab);
+    return receiveUpload(request, response, auth, lab);
   if (request.method !== 'GET' && request.method !== 'HEAD')
-    return refuse(response, 405, 'Method not allowed. Only GET requests and trace uploads are supported.');
+    return sendError(response, 405, 'Method not allowed. Only GET requests and trace uploads are supported.');
   if (request.method === 'GET' && url.pathname.startsWith('/download/'))
-    return giveDownload(url.pathname, response, lab);
-  const file = await readPageFile(url.pathname);
+    return sendDownload(url.pathname, response, lab);
+  const file = await readUiFile(url.pathname);
   response.writeHead(file.status, { ...file.headers, 'content-length': file.body.length });
   response.end(request.method === 'HEAD' ? undefined : file.body);
 }
@@ -151,10 +151,10 @@ const FILES_MAX = 200;
 const USED = `This browser is not authorised, because the printed link works only once. Run "${commandText('serve')}" again to get a new link.`;
 
 /** Sends an exported file once. The file is deleted after it is sent or the browser disconnects. */
-async function giveDownload(address: string, response: ServerResponse, lab: Lab): Promise<void> {
+async function sendDownload(address: string, response: ServerResponse, lab: Lab): Promise<void> {
   const download = lab.takeDownload(address);
   if (download === undefined)
-    return refuse(response, 404, 'This file has already been downloaded. Export it again.');
+    return sendError(response, 404, 'This file has already been downloaded. Export it again.');
   const { file, name, done } = download;
   try {
     const { size } = await stat(file);
@@ -170,14 +170,14 @@ async function giveDownload(address: string, response: ServerResponse, lab: Lab)
   }
 }
 
-async function takeUpload(
+async function receiveUpload(
   request: IncomingMessage,
   response: ServerResponse,
-  admission: Admission,
+  auth: BrowserAuth,
   lab: Lab,
 ): Promise<void> {
-  if (!admission.isOurs(request, true))
-    return refuse(response, 403, 'Uploads are accepted only from the Quorum Lab page.');
+  if (!auth.isSameOrigin(request, true))
+    return sendError(response, 403, 'Uploads are accepted only from the Quorum Lab page.');
   const header = request.headers['x-file-name'];
   const names = typeof header === 'string' ? header.split(',').map(decodeName) : ['the file'];
   const ofBytes = Number(request.headers['content-length']);
@@ -194,7 +194,7 @@ async function takeUpload(
   } catch (error) {
     // Close the connection instead of waiting for the rest of the upload.
     if (!request.complete) response.setHeader('connection', 'close');
-    if (error instanceof TooLarge)
+    if (error instanceof UploadTooLargeError)
       return json(response, 413, {
         error: `${error.message} Open it from the command line instead: ${commandText('serve FILE')}`,
       });
@@ -226,7 +226,7 @@ function json(response: ServerResponse, status: number, value: object): void {
   response.end(JSON.stringify(value));
 }
 
-function refuse(response: ServerResponse, status: number, text: string): void {
+function sendError(response: ServerResponse, status: number, text: string): void {
   if (response.headersSent) {
     response.end();
     return;

@@ -3,19 +3,19 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
-import { benchFaults, type FaultBench } from '../bench/faults.ts';
+import { benchFaults, type FaultBenchResult } from '../bench/faults.ts';
 import { PROTOCOLS } from '../consensus/protocols.ts';
-import { makeScratch, type Scratch } from '../runtime/scratch.ts';
-import { leftOutWords } from '../scenarios/beginning.ts';
+import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
+import { describeIgnoredOptions } from '../scenarios/beginning.ts';
 import { readProfile } from '../scenarios/profile.ts';
 import { countSplits, type CountedSplits } from '../experiments/split-votes/count-splits.ts';
-import { measureThroughput, type Throughput, type ThroughputLevel } from '../bench/throughput.ts';
-import { benchTrace, type TraceBench } from '../bench/traces.ts';
+import { measureThroughput, type ThroughputResult, type ThroughputLevel } from '../bench/throughput.ts';
+import { benchTrace, type TraceBenchResult } from '../bench/traces.ts';
 import { protocolName } from '../trace/model/protocols.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { onInterrupt } from './interruptible.ts';
 import { readProtocol } from './option-flag.ts';
-import { print, printJson, progress, table, UsageError, wholeNumber } from './output.ts';
+import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
 
 interface BenchFlags {
   nodes: string;
@@ -38,7 +38,7 @@ const SPLIT_TRIALS_MAX = 10_000_000;
 const EVENTS_MIN = 10_000;
 const EVENTS_MAX = 100_000_000;
 
-export function addBench(program: Command, finish: (code: number) => void): void {
+export function addBenchCommand(program: Command, finish: (code: number) => void): void {
   program
     .command('bench')
     .description(
@@ -62,45 +62,49 @@ export function addBench(program: Command, finish: (code: number) => void): void
 }
 
 async function bench(name: string, flags: BenchFlags): Promise<number> {
-  if (name === 'trace') return benchOfTrace(flags);
-  if (name === 'faults') return benchOfFaults(flags);
-  if (name === 'split-votes') return benchOfSplitVotes(flags);
+  if (name === 'trace') return runTraceBench(flags);
+  if (name === 'faults') return runFaultBench(flags);
+  if (name === 'split-votes') return runSplitVoteBench(flags);
   if (name !== 'throughput')
     throw new UsageError(`Unknown benchmark "${name}". Use throughput, trace, faults or split-votes.`);
-  const nodes = wholeNumber('--nodes', flags.nodes, NODES_MIN, NODES_MAX);
-  const seconds = wholeNumber('--seconds', flags.seconds, 1, SECONDS_MAX);
+  const nodes = parseIntegerFlag('--nodes', flags.nodes, NODES_MIN, NODES_MAX);
+  const seconds = parseIntegerFlag('--seconds', flags.seconds, 1, SECONDS_MAX);
   const clients = flags.clients
     .split(',')
-    .map((text) => wholeNumber('--clients', text.trim(), 1, CLIENTS_MAX));
+    .map((text) => parseIntegerFlag('--clients', text.trim(), 1, CLIENTS_MAX));
   const { profile } = flags;
   const protocol = readProtocol(flags.protocol);
   // `readProfile` throws with the list of valid profiles if the name is unknown.
-  const leftOut = leftOutWords(readProfile(profile, protocol));
-  if (leftOut !== undefined) progress(leftOut);
+  const leftOut = describeIgnoredOptions(readProfile(profile, protocol));
+  if (leftOut !== undefined) printProgress(leftOut);
   const { folder, remove } = makeFolder();
   const ended = new AbortController();
-  const deafen = onInterrupt(() =>
+  const stopListening = onInterrupt(() =>
     ended.abort(new Error('The benchmark was interrupted, so there are no results.')),
   );
   try {
     const plan = { nodes, clients, seconds, warmUpSeconds: WARM_UP_SECONDS, profile, protocol, folder };
-    const result = await measureThroughput(plan, (mode, level) => progress(line(mode, level)), ended.signal);
+    const result = await measureThroughput(
+      plan,
+      (mode, level) => printProgress(line(mode, level)),
+      ended.signal,
+    );
     if (flags.json) printJson(result);
     else print(describe(result));
     return result.traced.every(({ gaps }) => gaps === 0) ? 0 : 1;
   } finally {
-    deafen();
+    stopListening();
     remove();
   }
 }
 
-async function benchOfTrace({ events, seed, keep, json }: BenchFlags): Promise<number> {
-  const count = wholeNumber('--events', events, EVENTS_MIN, EVENTS_MAX);
+async function runTraceBench({ events, seed, keep, json }: BenchFlags): Promise<number> {
+  const count = parseIntegerFlag('--events', events, EVENTS_MIN, EVENTS_MAX);
   const { folder, remove } = makeFolder();
   try {
     const file = keep === undefined ? path.join(folder, 'bench.qlab') : path.resolve(keep);
-    const plan = { events: count, seed: wholeNumber('--seed', seed, 0, 2 ** 48), folder, file };
-    const result = await benchTrace(plan, progress);
+    const plan = { events: count, seed: parseIntegerFlag('--seed', seed, 0, 2 ** 48), folder, file };
+    const result = await benchTrace(plan, printProgress);
     if (json) printJson(result);
     else print(describeTrace(result));
     return 0;
@@ -110,10 +114,10 @@ async function benchOfTrace({ events, seed, keep, json }: BenchFlags): Promise<n
 }
 
 /** Returns exit code 0 if every fault behaved as configured. */
-async function benchOfFaults({ json }: BenchFlags): Promise<number> {
+async function runFaultBench({ json }: BenchFlags): Promise<number> {
   const { folder, remove } = makeFolder();
   try {
-    const result = await benchFaults(folder, progress);
+    const result = await benchFaults(folder, printProgress);
     if (json) printJson(result);
     else print(describeFaults(result));
     const { delay, loss, oneWay, rate } = result;
@@ -133,10 +137,10 @@ async function benchOfFaults({ json }: BenchFlags): Promise<number> {
 }
 
 /** Returns exit code 0 if every split-vote rate agrees with the closed-form prediction. */
-async function benchOfSplitVotes({ trials, json }: BenchFlags): Promise<number> {
-  const count = wholeNumber('--trials', trials, 100, SPLIT_TRIALS_MAX);
+async function runSplitVoteBench({ trials, json }: BenchFlags): Promise<number> {
+  const count = parseIntegerFlag('--trials', trials, 100, SPLIT_TRIALS_MAX);
   const counted = await countSplits(count, availableParallelism(), (one) =>
-    progress(
+    printProgress(
       `${one.alive} of ${one.servers} servers up: ${one.splits} of ${one.trials} elections had a split vote`,
     ),
   );
@@ -147,7 +151,7 @@ async function benchOfSplitVotes({ trials, json }: BenchFlags): Promise<number> 
 
 function describeSplits(counted: readonly CountedSplits[]): string {
   const percent = (share: number): string => `${(share * 100).toFixed(2)} %`;
-  return table([
+  return formatTextTable([
     ['servers', 'up', 'latency', 'measured', 'interval', 'expected', ''],
     ...counted.map(({ servers, alive, latency, splitVoteRate, from, to, expected, holds }) => [
       ...[servers, alive, percent(latency), percent(splitVoteRate)],
@@ -156,9 +160,9 @@ function describeSplits(counted: readonly CountedSplits[]): string {
   ]);
 }
 
-function describeFaults({ delay, loss, oneWay, rate }: FaultBench): string {
+function describeFaults({ delay, loss, oneWay, rate }: FaultBenchResult): string {
   const { along, back } = oneWay;
-  return table([
+  return formatTextTable([
     ['fault', 'configured', 'measured', 'messages'],
     ['delay', '20 ± 5 ms', `${ms(delay.meanMs)} ± ${ms(delay.deviationMs)} ms`, delay.messages],
     ['loss', '10 %', `${(loss.share * 100).toFixed(2)} %`, loss.messages],
@@ -168,7 +172,7 @@ function describeFaults({ delay, loss, oneWay, rate }: FaultBench): string {
   ]);
 }
 
-function describeTrace(result: TraceBench): string {
+function describeTrace(result: TraceBenchResult): string {
   const { events, bytesPerEvent, openMs, stateAtMsP95, zooms, verifyMBPerSecond } = result;
   return [
     `${events} events, ${bytesPerEvent} bytes each`,
@@ -177,7 +181,7 @@ function describeTrace(result: TraceBench): string {
     `state at  ${ms(stateAtMsP95)} ms p95`,
     `verified  ${whole(verifyMBPerSecond)} MB/s`,
     '',
-    table([
+    formatTextTable([
       ['window ms', 'p50 ms', 'p95 ms'],
       ...zooms.map(({ spanNs, p50Ms, p95Ms }) => [(spanNs / 1e6).toFixed(3), ms(p50Ms), ms(p95Ms)]),
     ]),
@@ -188,9 +192,9 @@ function describeTrace(result: TraceBench): string {
  * Creates a scratch folder inside the data folder, where runs keep their disks. On another file system an
  * fsync may be much faster or slower.
  */
-function makeFolder(): Scratch {
+function makeFolder(): ScratchFolder {
   try {
-    return makeScratch('bench', openDataRoot().folder);
+    return createScratchFolder('bench', openDataRoot().folder);
   } catch (error) {
     throw new UsageError((error as Error).message);
   }
@@ -200,7 +204,7 @@ function line(mode: string, { clients, opsPerSecond, p50Ms, p99Ms }: ThroughputL
   return `${clients} clients, ${mode}: ${whole(opsPerSecond)} puts/s, p50 ${ms(p50Ms)} ms, p99 ${ms(p99Ms)} ms`;
 }
 
-function describe(result: Throughput): string {
+function describe(result: ThroughputResult): string {
   const { nodes, valueBytes, seconds, protocol, profile, machine, traced, untraced } = result;
   const rows = traced.map((level, at) => {
     const bare = untraced[at];
@@ -219,7 +223,7 @@ function describe(result: Throughput): string {
   return [
     `Puts of ${valueBytes} bytes to ${nodes} ${protocolName(protocol)} nodes (profile ${profile}), ${seconds} s per measurement, on ${machine.cores} × ${machine.cpu}`,
     '',
-    table([heading, ...rows]),
+    formatTextTable([heading, ...rows]),
   ].join('\n');
 }
 

@@ -1,15 +1,15 @@
 /** `quorum-lab check-history`: checks whether a recorded history is linearizable. */
 import { Option, type Command } from 'commander';
-import { Malformed, Unfit } from '../checks/histories/history-call.ts';
-import { NoBeginning, type Interpretation } from '../checks/histories/interpret.ts';
-import { judgeCalls, type JudgedHistory } from '../checks/histories/judge-history.ts';
+import { MalformedCallError, UnsupportedCallError } from '../checks/histories/history-call.ts';
+import { InitialValueError, type ModelOptions } from '../checks/histories/interpret.ts';
+import { checkHistoryCalls, type HistoryCheckResult } from '../checks/histories/judge-history.ts';
 import { HISTORY_FORMATS, openHistory, type HistoryFormat } from '../checks/histories/read-history.ts';
-import { JUDGE_LIMITS } from '../checks/judge/judge.ts';
-import { refused } from '../trace/exchange/json-line.ts';
-import { ExchangeRefused } from '../trace/exchange/output-file.ts';
+import { DEFAULT_SEARCH_LIMITS } from '../checks/judge/judge.ts';
+import { createLineError } from '../trace/exchange/json-line.ts';
+import { ExchangeError } from '../trace/exchange/output-file.ts';
 import { formatDuration, formatEventTimestamp } from '../trace/model/time-format.ts';
-import { INITIAL_OPTION, interpretationOf, modelOption } from './model-flags.ts';
-import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
+import { INITIAL_OPTION, readModelFlags, createModelOption } from './model-flags.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
 interface Flags {
   format?: HistoryFormat;
@@ -19,7 +19,7 @@ interface Flags {
   json?: true;
 }
 
-export function addCheckHistory(program: Command, finish: (exit: number) => void): void {
+export function addCheckHistoryCommand(program: Command, finish: (exit: number) => void): void {
   program
     .command('check-history <file>')
     .description('Check whether a recorded history of client operations is linearizable.')
@@ -28,7 +28,7 @@ export function addCheckHistory(program: Command, finish: (exit: number) => void
         HISTORY_FORMATS,
       ),
     )
-    .addOption(modelOption())
+    .addOption(createModelOption())
     .option(...INITIAL_OPTION)
     .option('--seconds <n>', 'time limit, after which the verdict is unknown', '60')
     .option('--json', 'print one JSON object')
@@ -39,9 +39,9 @@ async function checkHistory(
   named: string,
   { format, model, initial, seconds, json }: Flags,
 ): Promise<number> {
-  const msMax = wholeNumber('--seconds', seconds, 1, 86_400) * 1_000;
-  const asked = interpretationOf({ model, initial });
-  const { calls, file, ...judged } = await judgeFile(named, format, msMax, asked);
+  const msMax = parseIntegerFlag('--seconds', seconds, 1, 86_400) * 1_000;
+  const asked = readModelFlags({ model, initial });
+  const { calls, file, ...judged } = await checkFile(named, format, msMax, asked);
   const { verdict, keys, ms, reason, explanation } = judged;
   if (json)
     printJson({
@@ -57,41 +57,45 @@ async function checkHistory(
   else {
     const by = judged.model === null ? '' : `, using the ${judged.model} model`;
     print(`${file}: ${verdict}, ${calls} operations on ${keys} keys in ${formatDuration(ms * 1e6)}${by}`);
-    if (reason !== undefined) progress(`The verdict is unknown because ${reason}.`);
+    if (reason !== undefined) printProgress(`The verdict is unknown because ${reason}.`);
     if (explanation !== null) print(explanation.text);
   }
   return verdict === 'linearizable' ? 0 : 1;
 }
 
-async function judgeFile(
+async function checkFile(
   named: string,
   format: HistoryFormat | undefined,
   msMax: number,
-  asked: Interpretation,
-): Promise<JudgedHistory & { readonly calls: number; readonly file: string }> {
+  asked: ModelOptions,
+): Promise<HistoryCheckResult & { readonly calls: number; readonly file: string }> {
   let file = named;
   let isTimed = false;
   try {
     const history = openHistory(named, format);
     ({ file, isTimed } = history);
     const { calls, taken } = history;
-    if (taken !== undefined) progress(taken);
+    if (taken !== undefined) printProgress(taken);
     const moment = (at: number): string => (isTimed ? formatEventTimestamp(at) : `line ${Math.floor(at)}`);
-    const judged = await judgeCalls(calls, asked, { limits: { ...JUDGE_LIMITS, msMax }, moment });
+    const judged = await checkHistoryCalls(calls, asked, {
+      limits: { ...DEFAULT_SEARCH_LIMITS, msMax },
+      moment,
+    });
     return { ...judged, calls: calls.length, file };
   } catch (error) {
-    if (error instanceof ExchangeRefused || error instanceof NoBeginning) throw new UsageError(error.message);
-    if (!(error instanceof Unfit)) throw error;
+    if (error instanceof ExchangeError || error instanceof InitialValueError)
+      throw new UsageError(error.message);
+    if (!(error instanceof UnsupportedCallError)) throw error;
     const line = error.call.line ?? 1;
     const remedy =
-      error instanceof Malformed
+      error instanceof MalformedCallError
         ? 'Write the expected value and the new value, such as [1 2].'
         : 'Remove --model, specify the model that was tested, or fix the line.';
     throw new UsageError(
-      refused(
+      createLineError(
         file,
         line,
-        error instanceof Malformed ? error.message : `the operation ${error.message}`,
+        error instanceof MalformedCallError ? error.message : `the operation ${error.message}`,
         remedy,
       ).message,
     );

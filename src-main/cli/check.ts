@@ -8,27 +8,27 @@ import {
   type RuleFindings,
 } from '../checks/model/finding-groups.ts';
 import { LINEARIZABILITY, type RuleId } from '../checks/model/rule-book.ts';
-import { coverageDoubt } from '../checks/model/rule-needs.ts';
-import { stalenessText } from '../checks/model/staleness.ts';
-import type { CheckProgress, ShownFinding } from '../checks/model/verdict.ts';
-import { checkTraceFile, verdictOf, type TraceCheck } from '../cluster/checking.ts';
+import { explainCoverageGap } from '../checks/model/rule-needs.ts';
+import { describeStaleness } from '../checks/model/staleness.ts';
+import type { CheckProgress, FindingWithEvidence } from '../checks/model/verdict.ts';
+import { checkTraceFile, toRunVerdict, type TraceCheck } from '../cluster/checking.ts';
 import { migrateTrace } from '../cluster/migration.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
 import { isClientHistory, isProtocolTrace } from '../trace/model/coverage.ts';
-import { wordsOf } from '../trace/model/protocols.ts';
-import { outcomeOf } from '../trace/model/rule-outcome.ts';
+import { getVocabulary } from '../trace/model/protocols.ts';
+import { getRuleOutcome } from '../trace/model/rule-outcome.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
-import { isOfEarlierVersion } from '../trace/reader/refusal.ts';
-import { INITIAL_OPTION, interpretationOf, modelOption, type ModelFlags } from './model-flags.ts';
-import { print, printJson, table, UsageError } from './output.ts';
+import { fileNeedsMigration } from '../trace/reader/refusal.ts';
+import { INITIAL_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';
+import { print, printJson, formatTextTable, UsageError } from './output.ts';
 
-export function addCheck(program: Command, finish: (exit: number) => void): void {
+export function addCheckCommand(program: Command, finish: (exit: number) => void): void {
   program
     .command('check <trace>')
     .description('Check the invariants of a trace and the linearizability of its client history.')
-    .addOption(modelOption())
+    .addOption(createModelOption())
     .option(...INITIAL_OPTION)
     .option('--write', 'save new findings in the trace')
     .option('--json', 'print one JSON object')
@@ -43,13 +43,13 @@ interface CheckFlags extends ModelFlags {
 async function check(file: string, { write, json, ...model }: CheckFlags): Promise<number> {
   const reaper = new Reaper();
   try {
-    const options = { tell, foreign: true, asked: interpretationOf(model) };
+    const options = { tell, foreign: true, asked: readModelFlags(model) };
     const found = await checkTraceFile(file, reaper, options).catch((error: Error) => {
       throw new UsageError(error.message);
     });
-    if (write) await keep(file, found, reaper);
+    if (write) await saveFindings(file, found, reaper);
     if (json) printJson({ trace: file, ...found });
-    else print(inWords(found));
+    else print(formatCheck(found));
     return isClean(found) ? 0 : 1;
   } finally {
     reaper.close();
@@ -63,15 +63,17 @@ function tell({ phase, share }: CheckProgress): void {
   process.stderr.write(`\r${what}: ${Math.floor(100 * share)} %${share === 1 ? '\n' : '  '}`);
 }
 
-async function keep(file: string, found: TraceCheck, reaper: Reaper): Promise<void> {
+async function saveFindings(file: string, found: TraceCheck, reaper: Reaper): Promise<void> {
   const reader = await ReaderProcess.open(file, reaper, { foreign: true });
   try {
     const [{ runId }, known] = await Promise.all([reader.query('info', {}), reader.query('findings', {})]);
     // Keep only one linearizability finding, because a second search may cite different operations.
-    const isTold = known.findings.some(({ rule }) => rule === LINEARIZABILITY);
-    const findings = verdictOf(found).findings.filter(({ rule }) => !isTold || rule !== LINEARIZABILITY);
+    const isRecorded = known.findings.some(({ rule }) => rule === LINEARIZABILITY);
+    const findings = toRunVerdict(found).findings.filter(
+      ({ rule }) => !isRecorded || rule !== LINEARIZABILITY,
+    );
     // Findings can only be written to a trace in the current format.
-    if (findings.length > 0 && isOfEarlierVersion(file)) await migrateTrace(file, file, reaper);
+    if (findings.length > 0 && fileNeedsMigration(file)) await migrateTrace(file, file, reaper);
     await writeFindings(file, runId, findings, reaper);
   } catch (error) {
     throw new UsageError((error as Error).message);
@@ -89,13 +91,13 @@ function isClean({ rules, linearizability, coverage }: TraceCheck): boolean {
     return rules.every(
       ({ id, verdict, checked, reason }) =>
         verdict === 'holds' ||
-        (verdict === 'unknown' && reason === coverageDoubt(id as RuleId, coverage, checked)),
+        (verdict === 'unknown' && reason === explainCoverageGap(id as RuleId, coverage, checked)),
     );
-  const areRulesKept = isClientHistory(coverage) || rules.every(({ verdict }) => verdict === 'holds');
-  return linearizability.verdict === 'linearizable' && areRulesKept;
+  const doRulesHold = isClientHistory(coverage) || rules.every(({ verdict }) => verdict === 'holds');
+  return linearizability.verdict === 'linearizable' && doRulesHold;
 }
 
-function inWords({
+function formatCheck({
   protocol,
   rules,
   linearizability,
@@ -107,7 +109,7 @@ function inWords({
   const { verdict, model, keys, operations, reason, explanation } = linearizability;
   const rows = [
     ['rule', 'verdict', 'checked'],
-    ...rules.map((rule) => [rule.id, outcomeOf(rule), rule.checked]),
+    ...rules.map((rule) => [rule.id, getRuleOutcome(rule), rule.checked]),
     [
       'linearizability',
       verdict === 'linearizable' && operations === 0 ? 'not exercised' : verdict,
@@ -126,12 +128,12 @@ function inWords({
       : [],
   );
   return [
-    table(rows),
+    formatTextTable(rows),
     isToldLive
       ? `${events} events and ${operations} operations on ${keys} keys were checked during the run. The check cannot be repeated, because only time windows of the run were kept.`
       : `Checked ${events} events and ${operations} operations on ${keys} keys in ${formatDuration(ms * 1e6)}.`,
     ...(model === null || model === 'kv' ? [] : [`The client history was checked with the ${model} model.`]),
-    ...(staleness === null ? [] : [`Stale reads: ${stalenessText(staleness, wordsOf(protocol))}`]),
+    ...(staleness === null ? [] : [`Stale reads: ${describeStaleness(staleness, getVocabulary(protocol))}`]),
     ...groupFindings(findings).flatMap(formatGroup),
     ...more,
     ...doubts,
@@ -143,7 +145,7 @@ function inWords({
 }
 
 /** Formats the first finding of each rule in a group. `--json` lists the repeats. */
-function formatGroup(group: readonly RuleFindings<ShownFinding>[]): string[] {
+function formatGroup(group: readonly RuleFindings<FindingWithEvidence>[]): string[] {
   return group.flatMap(({ first, repeats }, place) => [
     ...(place === 1 ? [`\n${RELATED_FINDINGS}:`] : []),
     findingText(first),
@@ -152,7 +154,7 @@ function formatGroup(group: readonly RuleFindings<ShownFinding>[]): string[] {
 }
 
 /** Formats a finding, followed by the events that prove it. */
-function findingText({ rule, atNs: foundNs, text, evidence }: ShownFinding): string {
+function findingText({ rule, atNs: foundNs, text, evidence }: FindingWithEvidence): string {
   const lines = evidence.map(
     ({ atNs, text: what }) => `  ${formatEventTimestamp(atNs).padStart(14)}  ${what}`,
   );

@@ -4,17 +4,17 @@
  */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { claimFiles, type ClaimFile } from '../experiments/claims/claim-file.ts';
+import { readBuiltInClaims, type ClaimFile } from '../experiments/claims/claim-file.ts';
 import { claimsRoot } from '../experiments/claims/reports.ts';
-import { claimsBy, folderForClaims, runClaims } from '../experiments/claims/run-claims.ts';
+import { withClaimsEngine, folderForClaims, runClaims } from '../experiments/claims/run-claims.ts';
 import { CLAIMS_SOURCE } from '../experiments/model/claim.ts';
 import { ENGINES, type Engine } from '../scenarios/judge.ts';
-import type { ClaimFigure, ClaimReport } from '../experiments/model/claim.ts';
-import { ResultsRefused } from '../experiments/trials/results-file.ts';
+import type { ClaimMetric, ClaimReport } from '../experiments/model/claim.ts';
+import { ResultsFileError } from '../experiments/trials/results-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
-import { noiseInWords } from './experiment-words.ts';
-import { interruptible, teller } from './interruptible.ts';
-import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
+import { formatNoise } from './experiment-words.ts';
+import { runInterruptibly, createProgressReporter } from './interruptible.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
 export interface ClaimsFlags {
   engine?: string;
@@ -28,21 +28,21 @@ export interface ClaimsFlags {
 }
 
 /** Returns the exit code: 0 if every claim could be evaluated, whatever its verdict. */
-export async function experimentClaims(flags: ClaimsFlags): Promise<number> {
-  const engine = engineAsked(flags);
-  const chosen = claimsAsked(flags);
-  const claims = engine === undefined ? chosen : claimsBy(chosen, engine);
-  const threads = wholeNumber('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
+export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
+  const engine = readEngineFlag(flags);
+  const chosen = selectClaims(flags);
+  const claims = engine === undefined ? chosen : withClaimsEngine(chosen, engine);
+  const threads = parseIntegerFlag('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
   const root = flags.out === undefined ? claimsRoot(openDataRoot().experiments) : path.resolve(flags.out);
   const folder = folderForClaims(root, claims);
-  const tell = teller();
-  const reports = await interruptible((signal) =>
+  const tell = createProgressReporter();
+  const reports = await runInterruptibly((signal) =>
     runClaims({ claims, folder, threads, engine, signal, progress: (what, at) => tell(at, what) }),
   ).catch((error: unknown) => {
-    throw error instanceof ResultsRefused ? new UsageError(error.message) : error;
+    throw error instanceof ResultsFileError ? new UsageError(error.message) : error;
   });
   if (reports.length < claims.length) {
-    progress(`Interrupted. The results so far are in ${folder}. Run the same command again to resume.`);
+    printProgress(`Interrupted. The results so far are in ${folder}. Run the same command again to resume.`);
     return 1;
   }
   if (flags.json) printJson({ claims: reports, results: folder });
@@ -50,18 +50,18 @@ export async function experimentClaims(flags: ClaimsFlags): Promise<number> {
   return reports.some(({ verdict }) => verdict === 'unknown') ? 1 : 0;
 }
 
-function engineAsked({ engine: name }: ClaimsFlags): Engine | undefined {
+function readEngineFlag({ engine: name }: ClaimsFlags): Engine | undefined {
   const engine = ENGINES.find((known) => known === name);
   if (name === undefined || engine !== undefined) return engine;
   throw new UsageError(`Unknown engine "${name}". Use ${ENGINES.join(' or ')}.`);
 }
 
-function claimsAsked({ trials, quantiles, against, only = [] }: ClaimsFlags): ClaimFile[] {
+function selectClaims({ trials, quantiles, against, only = [] }: ClaimsFlags): ClaimFile[] {
   if ([trials, quantiles, against].some((flag) => flag !== undefined))
     throw new UsageError(
       'Each claim defines its own trials and statistics. Remove --trials, --quantiles and --against.',
     );
-  const all = claimFiles();
+  const all = readBuiltInClaims();
   const ids = all.map(({ claim }) => claim.id);
   const asked = only.flatMap((given) => {
     const [, list] = /^claim=(.+)$/.exec(given) ?? [];
@@ -90,13 +90,13 @@ function describe({
   return [
     `${id}  ${verdict}${rest}`,
     `  "${says}" (${where})`,
-    ...measured.map((figure) => `  ${inWords(figure)}`),
+    ...measured.map((figure) => `  ${formatMeasurement(figure)}`),
     ...(comment === null ? [] : [`  ${comment}`]),
     ...(traces[0] === undefined ? [] : [`  ${traces.length} traces, such as ${traces[0]}`]),
   ].join('\n');
 }
 
-function inWords({
+function formatMeasurement({
   text,
   at,
   value,
@@ -109,7 +109,7 @@ function inWords({
   met,
   noise,
   warning,
-}: ClaimFigure): string {
+}: ClaimMetric): string {
   const of = unit === '' ? '' : ` ${unit}`;
   const number = (some: number): string => String(Number(some.toPrecision(4)));
   const range = from === null || to === null || from === to ? '' : ` (${number(from)} to ${number(to)})`;
@@ -118,7 +118,7 @@ function inWords({
   const unknown = met === null ? 'unknown' : 'timed out';
   return [
     `${text}${at === '' ? '' : `, ${at}`}: ${value === null ? unknown : `${number(value)}${of}`}${range}${judged}`,
-    ` [${trials} trials, ${engine}${noise === null ? '' : `; ${noiseInWords(noise)}`}]`,
+    ` [${trials} trials, ${engine}${noise === null ? '' : `; ${formatNoise(noise)}`}]`,
     warning === null ? '' : ` ${warning}`,
   ].join('');
 }

@@ -9,16 +9,16 @@ export type AddCommand = (program: Command, finish: (code: number) => void) => v
  * run.
  */
 export const COMMANDS: Readonly<Record<string, () => Promise<AddCommand>>> = {
-  run: async () => (await import('./run.ts')).addRun,
-  simulate: async () => (await import('./simulate.ts')).addSimulate,
-  experiment: async () => (await import('./experiment.ts')).addExperiment,
-  exercise: async () => (await import('./exercise.ts')).addExercise,
-  fork: async () => (await import('./fork.ts')).addFork,
-  trace: async () => (await import('./trace.ts')).addTrace,
-  check: async () => (await import('./check.ts')).addCheck,
-  'check-history': async () => (await import('./check-history.ts')).addCheckHistory,
-  serve: async () => (await import('./serve.ts')).addServe,
-  bench: async () => (await import('./bench.ts')).addBench,
-  schema: async () => (await import('./schema.ts')).addSchema,
-  doctor: async () => (await import('./doctor.ts')).addDoctor,
+  run: async () => (await import('./run.ts')).addRunCommand,
+  simulate: async () => (await import('./simulate.ts')).addSimulateCommand,
+  experiment: async () => (await import('./experiment.ts')).addExperimentCommand,
+  exercise: async () => (await import('./exercise.ts')).addExerciseCommand,
+  fork: async () => (await import('./fork.ts')).addForkCommand,
+  trace: async () => (await import('./trace.ts')).addTraceCommand,
+  check: async () => (await import('./check.ts')).addCheckCommand,
+  'check-history': async () => (await import('./check-history.ts')).addCheckHistoryCommand,
+  serve: async () => (await import('./serve.ts')).addServeCommand,
+  bench: async () => (await import('./bench.ts')).addBenchCommand,
+  schema: async () => (await import('./schema.ts')).addSchemaCommand,
+  doctor: async () => (await import('./doctor.ts')).addDoctorCommand,
 };

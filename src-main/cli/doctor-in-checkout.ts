@@ -4,18 +4,18 @@
  */
 import path from 'node:path';
 import {
-  binaryObstacle,
-  displayObstacle,
-  sandboxObstacle,
+  checkElectronBinary,
+  checkDisplay,
+  checkSandbox,
   thisMachine,
 } from '../desktop/launcher/can-start.ts';
 import { findElectron } from '../desktop/launcher/electron-binary.ts';
 import { resourceFolder } from '../runtime/resources.ts';
-import type { Ailment } from './doctor.ts';
+import type { DiagnosticResult } from './doctor.ts';
 
-export async function electronOfCheckout(): Promise<Ailment> {
+export async function diagnoseElectron(): Promise<DiagnosticResult> {
   const finding = { weight: 'optional', what: 'Desktop window (Electron)' } as const;
-  const obstacle = displayObstacle(thisMachine);
+  const obstacle = checkDisplay(thisMachine);
   const binary = findElectron(path.join(resourceFolder(), '..'));
   if (obstacle)
     return {
@@ -34,8 +34,8 @@ export async function electronOfCheckout(): Promise<Ailment> {
   if (!binary.found)
     return { ...finding, ok: false, found: binary.reason, remedy: `To fix this, ${binary.remedy}.` };
   const stopped =
-    (await sandboxObstacle(thisMachine, binary.executable)) ??
-    (await binaryObstacle(thisMachine, binary.executable));
+    (await checkSandbox(thisMachine, binary.executable)) ??
+    (await checkElectronBinary(thisMachine, binary.executable));
   if (stopped)
     return { ...finding, ok: false, found: stopped.reason, remedy: `To fix this, ${stopped.remedy}.` };
   return { ...finding, ok: true, found: binary.executable };

@@ -4,17 +4,17 @@ import { cpus, totalmem } from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
 import { ClusterPorts } from '../cluster/ports.ts';
-import { makeScratch, type Scratch } from '../runtime/scratch.ts';
+import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
 import { isCheckout } from '../runtime/started-as.ts';
 import { openDataRoot } from '../lab/data-root.ts';
-import { pageFolder } from '../lab/page.ts';
+import { getUiFolder } from '../lab/page.ts';
 import { formatMilliseconds } from '../trace/model/time-format.ts';
 import { openDatabase } from '../trace/sqlite.ts';
-import { electronOfCheckout } from './doctor-in-checkout.ts';
+import { diagnoseElectron } from './doctor-in-checkout.ts';
 import { print, printJson } from './output.ts';
-import { pauseObstacle } from '../runtime/platform.ts';
+import { explainPauseUnsupported } from '../runtime/platform.ts';
 
-export interface Ailment {
+export interface DiagnosticResult {
   /** `needed`: clusters cannot run without it. `optional`: without it a feature is unavailable or slower. */
   weight: 'needed' | 'optional';
   what: string;
@@ -29,7 +29,7 @@ const FREE_BYTES_MIN = 1024 ** 3;
 const SYNCS = 50;
 const SYNC_MS_SLOW = 20;
 
-export function addDoctor(program: Command, finish: (code: number) => void): void {
+export function addDoctorCommand(program: Command, finish: (code: number) => void): void {
   program
     .command('doctor')
     .description('Check that this machine can run the lab, and suggest fixes.')
@@ -43,12 +43,12 @@ export function addDoctor(program: Command, finish: (code: number) => void): voi
     });
 }
 
-function line({ ok, weight, what, found, remedy }: Ailment): string {
+function line({ ok, weight, what, found, remedy }: DiagnosticResult): string {
   const mark = ok ? 'ok     ' : weight === 'needed' ? 'MISSING' : 'warning';
   return `${mark}  ${what}: ${found}${ok || !remedy ? '' : `\n         ${remedy}`}`;
 }
 
-async function examine(): Promise<Ailment[]> {
+async function examine(): Promise<DiagnosticResult[]> {
   return [
     nodeVersion(),
     processors(),
@@ -59,11 +59,11 @@ async function examine(): Promise<Ailment[]> {
     pause(),
     window(),
     // The installed command shows its window in a browser, so it does not need Electron.
-    ...(isCheckout() ? [await electronOfCheckout()] : []),
+    ...(isCheckout() ? [await diagnoseElectron()] : []),
   ];
 }
 
-function nodeVersion(): Ailment {
+function nodeVersion(): DiagnosticResult {
   const major = Number(process.versions.node.split('.')[0]);
   return {
     weight: 'needed',
@@ -76,7 +76,7 @@ function nodeVersion(): Ailment {
   };
 }
 
-function processors(): Ailment {
+function processors(): DiagnosticResult {
   const all = cpus();
   const gib = (totalmem() / 1024 ** 3).toFixed(1);
   return {
@@ -89,7 +89,7 @@ function processors(): Ailment {
   };
 }
 
-function sqlite(): Ailment {
+function sqlite(): DiagnosticResult {
   const finding = {
     weight: 'needed',
     what: 'SQLite',
@@ -105,7 +105,7 @@ function sqlite(): Ailment {
   }
 }
 
-function dataFolder(): Ailment {
+function dataFolder(): DiagnosticResult {
   const finding = {
     weight: 'needed',
     what: 'Data folder',
@@ -126,15 +126,15 @@ function dataFolder(): Ailment {
 }
 
 /** Measures the time to write and fsync one page, as a node does for each batch of entries. */
-function disk(): Ailment {
+function disk(): DiagnosticResult {
   const finding = {
     weight: 'optional',
     what: 'Disk',
     remedy: 'Put QUORUM_LAB_HOME on a faster disk, or expect slower commits.',
   } as const;
-  let scratch: Scratch | undefined;
+  let scratch: ScratchFolder | undefined;
   try {
-    scratch = makeScratch('doctor', openDataRoot().folder);
+    scratch = createScratchFolder('doctor', openDataRoot().folder);
     const file = openSync(path.join(scratch.folder, 'sync'), 'w');
     const page = Buffer.alloc(4096, 1);
     const took: number[] = [];
@@ -160,7 +160,7 @@ function disk(): Ailment {
   }
 }
 
-async function ports(): Promise<Ailment> {
+async function ports(): Promise<DiagnosticResult> {
   const finding = {
     weight: 'needed',
     what: 'Ports',
@@ -175,8 +175,8 @@ async function ports(): Promise<Ailment> {
   }
 }
 
-function pause(): Ailment {
-  const obstacle = pauseObstacle();
+function pause(): DiagnosticResult {
+  const obstacle = explainPauseUnsupported();
   return {
     weight: 'optional',
     what: 'Pausing nodes',
@@ -185,14 +185,14 @@ function pause(): Ailment {
   };
 }
 
-function window(): Ailment {
+function window(): DiagnosticResult {
   const finding = {
     weight: 'optional',
     what: 'Window',
     remedy: isCheckout() ? 'Run "npm start" to build it.' : 'Reinstall Quorum Lab.',
   } as const;
   try {
-    const built = readFileSync(path.join(pageFolder(), 'index.html'));
+    const built = readFileSync(path.join(getUiFolder(), 'index.html'));
     return { ...finding, ok: built.length > 0, found: 'built' };
   } catch (error) {
     return { ...finding, ok: false, found: (error as Error).message };

@@ -7,20 +7,20 @@ import path from 'node:path';
 import { ReaderProcess } from '../cluster/reader-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
 import type { Exercise } from '../exercises/exercise.ts';
-import { exerciseOfTrace, gradeTrace, type AskTrace } from '../exercises/graded-trace.ts';
-import type { Graded, GradedObjective, GradedRun } from '../exercises/model/graded.ts';
+import { findExerciseId, gradeTrace, type TraceQueryFunction } from '../exercises/graded-trace.ts';
+import type { AttemptGrade, GradedObjective, GradedRun } from '../exercises/model/graded.ts';
 import { resultRows, resultsCsv, resultWarnings } from '../exercises/model/result-rows.ts';
 import type { Student } from '../exercises/model/results.ts';
 import { readResults } from '../exercises/results-file.ts';
 import { readText } from '../scenarios/text-file.ts';
-import { writeWhole } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/whole-file.ts';
 import { labVersion } from '../runtime/version.ts';
-import { csvFile, printableCsv } from '../trace/model/csv.ts';
-import { formatNamed } from '../trace/model/file-formats.ts';
+import { addBomIfNeeded, printableCsv } from '../trace/model/csv.ts';
+import { readDeclaredFormat } from '../trace/model/file-formats.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
-import { print, printJson, progress, UsageError } from './output.ts';
+import { print, printJson, printProgress, UsageError } from './output.ts';
 
-export interface GradeForm {
+export interface GradeOutputOptions {
   /** The CSV output file, or `-` for standard output. */
   readonly csv?: string;
   readonly each?: 'exercise' | 'objective';
@@ -35,10 +35,10 @@ interface Found extends GradedRun {
 export async function gradeFiles(
   given: readonly string[],
   known: readonly Exercise[],
-  { csv, each, json }: GradeForm,
+  { csv, each, json }: GradeOutputOptions,
 ): Promise<number> {
   const traces: Found[] = [];
-  const handedIn: { readonly file: string; readonly student: Student }[] = [];
+  const submitted: { readonly file: string; readonly student: Student }[] = [];
   for (const one of given)
     for (const file of filesIn(one)) {
       const found = await readOne(file, known).catch((error: Error) => {
@@ -47,30 +47,32 @@ export async function gradeFiles(
       });
       // A folder may contain unrelated files, and one bad file should not stop the others from being graded.
       if (typeof found !== 'string') {
-        if ('seat' in found) handedIn.push({ file, student: found });
+        if ('seat' in found) submitted.push({ file, student: found });
         else traces.push(found);
       } else if (file === one) throw new UsageError(found);
-      else progress(found);
+      else printProgress(found);
     }
   const students = withTraces(
-    handedIn.map(({ student }) => student),
+    submitted.map(({ student }) => student),
     traces,
   );
-  for (const sentence of resultWarnings(students)) progress(sentence);
+  for (const sentence of resultWarnings(students)) printProgress(sentence);
   const results = students.flatMap(({ seat, name, attempts }) =>
     attempts.map((attempt) => ({ seat, name, ...attempt })),
   );
   const table = csv === undefined ? '' : resultsCsv(resultRows(students), each);
   if (csv === '-') process.stdout.write(printableCsv(table));
   else if (csv !== undefined) {
-    writeWhole(path.resolve(csv), csvFile(table));
-    progress(`Wrote the table to ${csv}`);
+    writeFileAtomically(path.resolve(csv), addBomIfNeeded(table));
+    printProgress(`Wrote the table to ${csv}`);
   }
   if (json) printJson({ results });
   else if (csv === undefined) {
-    for (const trace of traces) print(gradeInWords(trace.file, trace));
-    for (const { file, student } of handedIn)
-      print(`${file}: seat ${student.seat}${student.name && `, ${student.name}`}: ${solvedWords(student)}`);
+    for (const trace of traces) print(formatGrade(trace.file, trace));
+    for (const { file, student } of submitted)
+      print(
+        `${file}: seat ${student.seat}${student.name && `, ${student.name}`}: ${formatSolvedCount(student)}`,
+      );
   }
   return results.length > 0 && results.every(({ solved }) => solved) ? 0 : 1;
 }
@@ -79,18 +81,18 @@ export async function gradeFiles(
  * Merges graded traces into the submitted results. A trace overrides the submitted grade. Traces that match
  * no submission are grouped under a seat with no code.
  */
-function withTraces(handedIn: readonly Student[], traces: readonly Found[]): Student[] {
-  const anew = new Map(traces.map(({ file: _, ...graded }) => [graded.runId, graded]));
-  const students = handedIn.map((student) => ({
+function withTraces(submitted: readonly Student[], traces: readonly Found[]): Student[] {
+  const regraded = new Map(traces.map(({ file: _, ...graded }) => [graded.runId, graded]));
+  const students = submitted.map((student) => ({
     ...student,
-    attempts: student.attempts.map((attempt) => anew.get(attempt.runId) ?? attempt),
+    attempts: student.attempts.map((attempt) => regraded.get(attempt.runId) ?? attempt),
   }));
-  for (const { attempts } of students) for (const { runId } of attempts) anew.delete(runId);
-  if (anew.size === 0) return students;
-  return [...students, { lab: labVersion(), seat: '', name: '', attempts: [...anew.values()] }];
+  for (const { attempts } of students) for (const { runId } of attempts) regraded.delete(runId);
+  if (regraded.size === 0) return students;
+  return [...students, { lab: labVersion(), seat: '', name: '', attempts: [...regraded.values()] }];
 }
 
-function solvedWords({ attempts }: Student): string {
+function formatSolvedCount({ attempts }: Student): string {
   const solved = new Set(
     attempts.flatMap((one) => (one.solved && one.played === null ? [one.exercise] : [])),
   );
@@ -114,14 +116,14 @@ function filesIn(given: string): string[] {
 async function readOne(file: string, known: readonly Exercise[]): Promise<Found | Student | string> {
   if (!/\.json$/i.test(file)) return gradeFile(file, known);
   const text = readText(file);
-  return formatNamed(text)?.startsWith('quorum-lab/') === true
+  return readDeclaredFormat(text)?.startsWith('quorum-lab/') === true
     ? readResults(file, text)
     : `${file} is not a results file. Students save their results in the Exercises view.`;
 }
 
 function gradeFile(file: string, known: readonly Exercise[]): Promise<Found | string> {
-  return reading(file, async (ask) => {
-    const id = await exerciseOfTrace(ask);
+  return withTraceReader(file, async (ask) => {
+    const id = await findExerciseId(ask);
     if (id === undefined) return `${file} is not an exercise attempt: no exercise was started in this run.`;
     const exercise = known.find((one) => one.id === id);
     if (exercise === undefined)
@@ -137,20 +139,20 @@ const MARKS: Readonly<Record<GradedObjective['verdict'], string>> = {
   failed: 'failed',
 };
 
-export function gradeInWords(title: string, { solved, objectives, bonus }: Graded): string {
-  const inWords = ({ verdict, text, reason, atNs }: GradedObjective): string => {
+export function formatGrade(title: string, { solved, objectives, bonus }: AttemptGrade): string {
+  const formatObjective = ({ verdict, text, reason, atNs }: GradedObjective): string => {
     const when = atNs === null ? '' : ` at ${formatTimestamp(atNs)}`;
     return `${MARKS[verdict]}${when}: ${text}${verdict === 'met' ? '' : `\n    ${reason}`}`;
   };
   return [
     `${title}: ${solved ? 'solved' : 'not solved'}`,
-    ...objectives.map((one) => `  ${inWords(one)}`),
-    ...bonus.map((one) => `  bonus, ${inWords(one)}`),
+    ...objectives.map((one) => `  ${formatObjective(one)}`),
+    ...bonus.map((one) => `  bonus, ${formatObjective(one)}`),
   ].join('\n');
 }
 
 /** Opens a trace, runs `work` with a function that queries it, and closes the trace. */
-async function reading<T>(file: string, work: (ask: AskTrace) => Promise<T>): Promise<T> {
+async function withTraceReader<T>(file: string, work: (ask: TraceQueryFunction) => Promise<T>): Promise<T> {
   const reaper = new Reaper();
   try {
     const reader = await ReaderProcess.open(file, reaper, { foreign: true });

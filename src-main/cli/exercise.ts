@@ -3,16 +3,22 @@ import { existsSync } from 'node:fs';
 import { Option, type Command } from 'commander';
 import { readCourse, shippedCourse, type Course } from '../exercises/course.ts';
 import { shippedExercise, type Exercise } from '../exercises/exercise.ts';
-import { preparationOf } from '../exercises/exercise-scenario.ts';
-import { BONUS, bonusPart, partsOf, SOLUTION, type Part } from '../exercises/play.ts';
+import { buildSetupScenario } from '../exercises/exercise-scenario.ts';
+import {
+  BONUS_SCRIPT,
+  bonusScript,
+  listScripts,
+  SOLUTION_SCRIPT,
+  type AttemptScript,
+} from '../exercises/play.ts';
 import { playRecorded } from '../exercises/play-recorded.ts';
-import { prove, type Proof } from '../exercises/proof.ts';
-import { drawSeed } from '../scenarios/header.ts';
+import { verifyExercise, type ExerciseVerification } from '../exercises/proof.ts';
+import { randomSeed } from '../scenarios/header.ts';
 import { ENGINES, type Engine } from '../scenarios/judge.ts';
-import { gradeFiles, gradeInWords, type GradeForm } from './exercise-grades.ts';
+import { gradeFiles, formatGrade, type GradeOutputOptions } from './exercise-grades.ts';
 import { onInterrupt } from './interruptible.ts';
-import { print, printJson, progress, table, UsageError, wholeNumber } from './output.ts';
-import { choosePlace } from './run-place.ts';
+import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
+import { chooseRunLocation } from './run-place.ts';
 
 interface EngineFlags {
   engine: string;
@@ -21,7 +27,7 @@ interface EngineFlags {
   json?: true;
 }
 
-export function addExercise(program: Command, finish: (code: number) => void): void {
+export function addExerciseCommand(program: Command, finish: (code: number) => void): void {
   const exercise = program.command('exercise').description('List, run, grade and verify workshop exercises.');
   exercise
     .command('list')
@@ -38,8 +44,8 @@ export function addExercise(program: Command, finish: (code: number) => void): v
     .argument('<exercise>', 'a built-in exercise name, or a file')
     .option(
       '--play <what>',
-      `${SOLUTION}, ${BONUS} (the solution, then the bonus task), nothing, or the name of a decoy`,
-      SOLUTION,
+      `${SOLUTION_SCRIPT}, ${BONUS_SCRIPT} (the solution, then the bonus task), nothing, or the name of a decoy`,
+      SOLUTION_SCRIPT,
     )
     .option('--engine <engine>', 'process: real processes; simulation: virtual time', 'process')
     .option('--seed <n>', 'seed for all random choices')
@@ -56,13 +62,15 @@ export function addExercise(program: Command, finish: (code: number) => void): v
     .option('--csv <file>', 'write a CSV table to this file; - for standard output')
     .addOption(new Option('--each <what>', 'what each CSV row represents').choices(['exercise', 'objective']))
     .option('--json', 'print one JSON object')
-    .action(async (files: string[], { exercise: own, ...form }: GradeForm & { exercise?: string }) => {
-      if (form.each !== undefined && form.csv === undefined) throw new UsageError('--each requires --csv.');
-      if (form.csv === '-' && form.json)
-        throw new UsageError('--json and --csv - both write to standard output. Give --csv a file name.');
-      const { exercises } = own === undefined ? shippedCourse() : open(own);
-      finish(await gradeFiles(files, exercises, form));
-    });
+    .action(
+      async (files: string[], { exercise: own, ...form }: GradeOutputOptions & { exercise?: string }) => {
+        if (form.each !== undefined && form.csv === undefined) throw new UsageError('--each requires --csv.');
+        if (form.csv === '-' && form.json)
+          throw new UsageError('--json and --csv - both write to standard output. Give --csv a file name.');
+        const { exercises } = own === undefined ? shippedCourse() : open(own);
+        finish(await gradeFiles(files, exercises, form));
+      },
+    );
   exercise
     .command('check')
     .description('Verify that the solution solves an exercise and that the decoys do not.')
@@ -97,7 +105,7 @@ function engineOf({ engine: asked }: Pick<EngineFlags, 'engine'>): Engine {
 function list(course: Course, json: boolean): void {
   const exercises = course.exercises.map((exercise) => {
     const { id, order, title, minutes, group, goal } = exercise;
-    const { nodes } = preparationOf(exercise).cluster;
+    const { nodes } = buildSetupScenario(exercise).cluster;
     return {
       ...{ id, order, title, minutes, group, goal, nodes },
       engines: exercise.engines,
@@ -108,15 +116,18 @@ function list(course: Course, json: boolean): void {
   if (json) printJson({ exercises });
   else
     print(
-      table([
+      formatTextTable([
         ['exercise', 'minutes', 'title'],
         ...exercises.map(({ id, minutes, title }) => [id, minutes, title]),
       ]),
     );
 }
 
-function partOf(exercise: Exercise, wanted: string, engine: Engine): Part {
-  const parts = [...partsOf(exercise, engine), ...[bonusPart(exercise)].filter((part) => part !== undefined)];
+function partOf(exercise: Exercise, wanted: string, engine: Engine): AttemptScript {
+  const parts = [
+    ...listScripts(exercise, engine),
+    ...[bonusScript(exercise)].filter((part) => part !== undefined),
+  ];
   const part = parts.find(({ name }) => name === wanted);
   if (part !== undefined) return part;
   throw new UsageError(
@@ -128,47 +139,47 @@ async function run(name: string, flags: EngineFlags & { play: string; trace?: st
   const exercise = openOne(name);
   const engine = engineOf(flags);
   const part = partOf(exercise, flags.play, engine);
-  const seed = flags.seed === undefined ? drawSeed() : wholeNumber('--seed', flags.seed, 0, 2 ** 48);
+  const seed = flags.seed === undefined ? randomSeed() : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
   const ended = new AbortController();
-  const deafen = onInterrupt(() => ended.abort());
+  const stopListening = onInterrupt(() => ended.abort());
   try {
     const trace = flags.trace === undefined ? {} : { trace: flags.trace };
-    const place = (runId: string) => choosePlace(trace, runId, engine);
+    const place = (runId: string) => chooseRunLocation(trace, runId, engine);
     const played = await playRecorded(exercise, part, { engine, seed, place, signal: ended.signal });
-    if (played.failure !== null) progress(played.failure);
+    if (played.failure !== null) printProgress(played.failure);
     if (flags.json) printJson(played);
     else {
-      print(gradeInWords(exercise.title, played));
-      progress(`Trace: ${played.trace}`);
+      print(formatGrade(exercise.title, played));
+      printProgress(`Trace: ${played.trace}`);
     }
     return played.solved ? 0 : 1;
   } finally {
-    deafen();
+    stopListening();
   }
 }
 
 async function check(name: string, flags: EngineFlags): Promise<number> {
   const { exercises } = name === 'all' ? shippedCourse() : open(name);
-  const count = wholeNumber('--seeds', flags.seeds, 1, 10_000);
+  const count = parseIntegerFlag('--seeds', flags.seeds, 1, 10_000);
   const seeds = Array.from({ length: count }, (_, at) => at + 1);
   const engine = engineOf(flags);
-  const proofs: Proof[] = [];
+  const proofs: ExerciseVerification[] = [];
   for (const exercise of exercises) {
     const isReal = engine === 'process' || !exercise.engines.includes(engine);
     const some = engine === 'simulation' && isReal ? seeds.slice(0, SEEDS_ON_PROCESSES) : seeds;
-    const proof = await prove(exercise, some, isReal ? 'process' : 'simulation');
+    const proof = await verifyExercise(exercise, some, isReal ? 'process' : 'simulation');
     proofs.push(proof);
-    if (!flags.json) print(proofInWords(proof));
-    else progress(`${proof.id}: ${proof.ok ? 'ok' : 'not ok'}`);
+    if (!flags.json) print(formatProof(proof));
+    else printProgress(`${proof.id}: ${proof.ok ? 'ok' : 'not ok'}`);
   }
   if (flags.json) printJson({ exercises: proofs });
   return proofs.every(({ ok }) => ok) ? 0 : 1;
 }
 
-function proofInWords({ id, ok, solution, bonus, decoys, problems }: Proof): string {
+function formatProof({ id, ok, solution, bonus, decoys, problems }: ExerciseVerification): string {
   const { solved, runs, seconds } = solution;
-  const said = ok
+  const summary = ok
     ? `solved in ${solved} of ${runs} runs, in at most ${seconds} s${bonus === null ? '' : `; bonus met in ${bonus.met} of ${bonus.runs} runs`}; not solved by doing nothing or by ${decoys.length === 1 ? 'its decoy' : `its ${decoys.length} decoys`}`
     : problems.map((problem) => `\n  ${problem}`).join('');
-  return `${id}: ${said}`;
+  return `${id}: ${summary}`;
 }

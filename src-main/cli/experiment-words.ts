@@ -1,14 +1,14 @@
 /** Formats the results of an experiment for the terminal. */
 import { MEASURES } from '../experiments/measures/measures.ts';
-import { effectSize } from '../experiments/model/effect-size.ts';
-import { SPLITS_EXPECTED } from '../experiments/model/results.ts';
-import type { FigureInterval, NoiseFigures } from '../experiments/model/results.ts';
+import { formatEffectSize } from '../experiments/model/effect-size.ts';
+import { EXPECTED_SPLIT_RATE } from '../experiments/model/results.ts';
+import type { ConfidenceInterval, NoiseMetrics } from '../experiments/model/results.ts';
 import type { Experiment } from '../experiments/trials/experiment.ts';
 import type { PointSummary } from '../experiments/trials/summary.ts';
 import { formatMilliseconds } from '../trace/model/time-format.ts';
-import { table } from './output.ts';
+import { formatTextTable } from './output.ts';
 
-export interface Outcome {
+export interface ExperimentOutcome {
   readonly points: readonly PointSummary[];
   /** The index of the grid point that the others are compared with. */
   readonly reference: number;
@@ -16,19 +16,19 @@ export interface Outcome {
 
 type Cell = string | number;
 
-export function describeOutcome(experiment: Experiment, { points, reference }: Outcome): string {
+export function describeOutcome(experiment: Experiment, { points, reference }: ExperimentOutcome): string {
   const { title, engine, measures } = experiment;
   const [first = ''] = measures;
   const names = Object.keys(points[0]?.labels ?? {});
   /** Builds a table with one row per grid point, starting with its parameter values. */
   const byPoint = (heading: readonly string[], cells: (point: PointSummary) => readonly Cell[]): string =>
-    table([
+    formatTextTable([
       [...names, ...heading],
       ...points.map((point) => [...names.map((name) => String(point.labels[name])), ...cells(point)]),
     ]);
   const parts = [
     `${title}: ${first} (${engine} engine)`,
-    figures(experiment, points, byPoint),
+    resultsTable(experiment, points, byPoint),
     `95 % confidence intervals:\n${intervals(experiment, byPoint)}`,
     ...(points.length > 1 ? [comparisons(experiment, reference, byPoint)] : []),
     ...[points.flatMap(notes).join('\n')].filter((text) => text !== ''),
@@ -38,7 +38,7 @@ export function describeOutcome(experiment: Experiment, { points, reference }: O
 
 type ByPoint = (heading: readonly string[], cells: (point: PointSummary) => readonly Cell[]) => string;
 
-function figures(
+function resultsTable(
   { measures, quantiles }: Experiment,
   points: readonly PointSummary[],
   byPoint: ByPoint,
@@ -50,20 +50,21 @@ function figures(
     const found = point.figures[measures[0] ?? ''];
     return [
       point.trials,
-      ...quantiles.map((percent) => inWords(found?.quantiles[`p${percent}`])),
-      ...[inWords(found?.max), inWords(found?.mean)],
-      ...rates.map((name) => inPercent(point.rates[name])),
-      ...(isNoisy ? [lateness(point.noise), inPercent(point.noise?.stolen)] : []),
+      ...quantiles.map((percent) => formatNumber(found?.quantiles[`p${percent}`])),
+      ...[formatNumber(found?.max), formatNumber(found?.mean)],
+      ...rates.map((name) => formatPercentage(point.rates[name])),
+      ...(isNoisy ? [lateness(point.noise), formatPercentage(point.noise?.stolen)] : []),
     ];
   });
-  return rates.includes(SPLITS_EXPECTED.rate)
-    ? `${rows}\n${SPLITS_EXPECTED.rate}: ${SPLITS_EXPECTED.assumes}.`
+  return rates.includes(EXPECTED_SPLIT_RATE.rate)
+    ? `${rows}\n${EXPECTED_SPLIT_RATE.rate}: ${EXPECTED_SPLIT_RATE.assumes}.`
     : rows;
 }
 
 function intervals({ measures, quantiles }: Experiment, byPoint: ByPoint): string {
   const names = quantiles.map((percent) => `p${percent}`);
-  const inRange = ({ from, to }: FigureInterval): string => `${inWords(from)} to ${inWords(to)}`;
+  const inRange = ({ from, to }: ConfidenceInterval): string =>
+    `${formatNumber(from)} to ${formatNumber(to)}`;
   return byPoint(names, ({ figures: found }) =>
     names.map((name) => inRange(found[measures[0] ?? '']?.intervals[name] ?? { from: null, to: null })),
   );
@@ -80,8 +81,15 @@ function comparisons({ measures, points }: Experiment, reference: number, byPoin
     const comparison = found[first]?.comparison ?? null;
     if (comparison === null) return [trials, '-', '-', '-', '-', '-'];
     const { larger: share, largerP, distance, distanceP } = comparison;
-    const effect = effectSize(comparison, unit === 'count' ? '' : unit) ?? '-';
-    return [trials, effect, inPercent(share), chance(largerP), distance.toFixed(2), chance(distanceP)];
+    const effect = formatEffectSize(comparison, unit === 'count' ? '' : unit) ?? '-';
+    return [
+      trials,
+      effect,
+      formatPercentage(share),
+      formatPValue(largerP),
+      distance.toFixed(2),
+      formatPValue(distanceP),
+    ];
   });
   return [
     `Compared with ${there.join(', ')}:`,
@@ -100,7 +108,7 @@ function notes(point: PointSummary): string[] {
   return [
     ...(censored === 0
       ? []
-      : [`${where}: ${censored} of the trials timed out after ${inWords(censoredAt)} ms or more`]),
+      : [`${where}: ${censored} of the trials timed out after ${formatNumber(censoredAt)} ms or more`]),
     ...(failed === 0
       ? []
       : [
@@ -109,30 +117,30 @@ function notes(point: PointSummary): string[] {
     ...(medianNotWithin === null
       ? []
       : [
-          `${where}: the median is still not accurate to within ${inPercent(medianNotWithin)} after the maximum of ${trials + failed} trials`,
+          `${where}: the median is still not accurate to within ${formatPercentage(medianNotWithin)} after the maximum of ${trials + failed} trials`,
         ]),
     ...(noise === null || noise.warning === null ? [] : [`${where}: ${noise.warning}`]),
   ];
 }
 
 /** Formats machine noise, such as `timer lag 0.1 ms, CPU steal 0.0 %`. */
-export function noiseInWords(noise: NoiseFigures): string {
-  return `timer lag ${lateness(noise)}, CPU steal ${inPercent(noise.stolen)}`;
+export function formatNoise(noise: NoiseMetrics): string {
+  return `timer lag ${lateness(noise)}, CPU steal ${formatPercentage(noise.stolen)}`;
 }
 
-function lateness(noise: Pick<NoiseFigures, 'timerLateMsP50'> | null): string {
+function lateness(noise: Pick<NoiseMetrics, 'timerLateMsP50'> | null): string {
   const late = noise?.timerLateMsP50 ?? null;
   return late === null ? '-' : formatMilliseconds(late);
 }
 
-function inPercent(share: number | null | undefined): string {
+function formatPercentage(share: number | null | undefined): string {
   return share === null || share === undefined ? '-' : `${(share * 100).toFixed(1)} %`;
 }
 
-function chance(p: number): string {
+function formatPValue(p: number): string {
   return p < 0.001 ? '< 0.001' : p.toFixed(3);
 }
 
-function inWords(value: number | null | undefined): string {
+function formatNumber(value: number | null | undefined): string {
   return value === null || value === undefined ? '-' : value.toFixed(1);
 }

@@ -3,30 +3,30 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { whereItRuns } from '../scenarios/header.ts';
+import { describeEnvironment } from '../scenarios/header.ts';
 import { ENGINES } from '../scenarios/judge.ts';
 import { TIMEOUT_MS, TRIALS_MAX, type TimeoutRange } from '../experiments/model/results.ts';
 import {
   assertTrialsRunHere,
-  flawOfTrials,
+  validateTrialCount,
   parseExperiment,
   readExperiment,
   shippedExperimentFile,
   trialsMax,
   withEngine,
-  withOnly,
+  filterGridPoints,
   type Experiment,
 } from '../experiments/trials/experiment.ts';
-import { experimentOfRanges, RANGES_EXPERIMENT } from '../experiments/trials/own-ranges.ts';
-import { placeFor, resultsFileIn, type Place } from '../experiments/trials/place.ts';
-import { ResultsFile, ResultsRefused } from '../experiments/trials/results-file.ts';
+import { buildTimeoutExperiment, RANGES_EXPERIMENT } from '../experiments/trials/own-ranges.ts';
+import { chooseResultsFolder, resultsFileIn, type ResultsLocation } from '../experiments/trials/place.ts';
+import { ResultsFile, ResultsFileError } from '../experiments/trials/results-file.ts';
 import { runExperiment } from '../experiments/trials/run-experiment.ts';
-import { summarise, type PointSummary } from '../experiments/trials/summary.ts';
+import { summarizeExperiment, type PointSummary } from '../experiments/trials/summary.ts';
 import { openDataRoot } from '../lab/data-root.ts';
-import { experimentClaims } from './claims.ts';
-import { describeOutcome, type Outcome } from './experiment-words.ts';
-import { interruptible, teller } from './interruptible.ts';
-import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
+import { runClaimsCommand } from './claims.ts';
+import { describeOutcome, type ExperimentOutcome } from './experiment-words.ts';
+import { runInterruptibly, createProgressReporter } from './interruptible.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
 interface ExperimentFlags {
   engine?: string;
@@ -40,7 +40,7 @@ interface ExperimentFlags {
   json?: boolean;
 }
 
-export function addExperiment(program: Command, finish: (code: number) => void): void {
+export function addExperimentCommand(program: Command, finish: (code: number) => void): void {
   program
     .command('experiment')
     .description('Run a scenario many times over a grid of parameters and print statistics.')
@@ -74,32 +74,32 @@ function several(given: string, before: readonly string[] | undefined): string[]
 
 async function experiment(name: string, flags: ExperimentFlags): Promise<number> {
   const isName = /^[a-z0-9-]+$/.test(name) && !existsSync(name);
-  if (isName && name === 'claims') return experimentClaims(flags);
+  if (isName && name === 'claims') return runClaimsCommand(flags);
   const { file, ...read } = readFrom(name, isName, flags.timeouts);
   const asked = withFlags(read.experiment, flags);
   assertTrialsRunHere(asked);
   const [reference = 0] = pointsWith(asked, '--against', flags.against).chosen;
-  const threads = wholeNumber('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
+  const threads = parseIntegerFlag('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
   const title = path.basename(file, '.yaml');
-  const { folder, leftBehind }: Place =
+  const { folder, leftBehind }: ResultsLocation =
     flags.out === undefined
-      ? placeFor(path.join(rootOrUsage(), title), asked)
+      ? chooseResultsFolder(path.join(rootOrUsage(), title), asked)
       : { folder: path.resolve(flags.out), leftBehind: undefined };
   if (leftBehind !== undefined)
-    progress(
+    printProgress(
       `Starting a new run, because the experiment file, a profile or the lab has changed since the last one was interrupted. Its results remain in ${leftBehind}.`,
     );
   const results = openResults(resultsFileIn(folder), asked, read.text);
   try {
-    const plan = { experiment: asked, results, folder, threads, progress: teller() };
-    const isWhole = await interruptible((signal) => runExperiment({ ...plan, signal }));
+    const plan = { experiment: asked, results, folder, threads, progress: createProgressReporter() };
+    const isWhole = await runInterruptibly((signal) => runExperiment({ ...plan, signal }));
     if (!isWhole) {
-      progress(
+      printProgress(
         `Interrupted. The results so far are in ${results.file}. Run the same command again to resume.`,
       );
       return 1;
     }
-    const points = summarise(asked, results, reference);
+    const points = summarizeExperiment(asked, results, reference);
     const outcome = { points, reference };
     if (flags.json) printJson(inJson(title, asked, outcome, results.file));
     else print(`${describeOutcome(asked, outcome)}\nresults  ${results.file}`);
@@ -122,7 +122,7 @@ function readFrom(
     throw new UsageError(
       `--timeouts applies only to ${RANGES_EXPERIMENT}. Other experiments set their options in their files.`,
     );
-  const { file, text } = experimentOfRanges(rangesIn(timeouts));
+  const { file, text } = buildTimeoutExperiment(rangesIn(timeouts));
   return { file, text, experiment: parseExperiment(file, text, null) };
 }
 
@@ -143,10 +143,10 @@ function withFlags(read: Experiment, { engine: name, trials, quantiles, only }: 
   if (engine === undefined) throw new UsageError(`Unknown engine "${name}". Use ${ENGINES.join(' or ')}.`);
   const asked = {
     ...pointsWith(withEngine(read, engine), '--only', only),
-    ...(trials === undefined ? {} : { trials: wholeNumber('--trials', trials, 1, TRIALS_MAX) }),
+    ...(trials === undefined ? {} : { trials: parseIntegerFlag('--trials', trials, 1, TRIALS_MAX) }),
     ...(quantiles === undefined ? {} : { quantiles: readQuantiles(quantiles) }),
   };
-  const flaw = flawOfTrials(trialsMax(asked), asked);
+  const flaw = validateTrialCount(trialsMax(asked), asked);
   if (flaw !== undefined) throw new UsageError(`--trials: ${flaw} (--quantiles 50,90).`);
   return asked;
 }
@@ -161,7 +161,7 @@ function pointsWith(experiment: Experiment, flag: string, given: readonly string
     const [, parameter, values] = /^([^=]+)=(.+)$/.exec(one) ?? [];
     if (parameter === undefined || values === undefined)
       throw new UsageError(`${flag} ${one}: give a parameter and its values, such as nodes=3,5.`);
-    return withOnly(some, parameter, values.split(','));
+    return filterGridPoints(some, parameter, values.split(','));
   }, experiment);
 }
 
@@ -185,9 +185,9 @@ function rootOrUsage(): string {
 
 function openResults(file: string, experiment: Experiment, text: string): ResultsFile {
   try {
-    return ResultsFile.open(file, experiment, { text, ...whereItRuns() });
+    return ResultsFile.open(file, experiment, { text, ...describeEnvironment() });
   } catch (error) {
-    throw error instanceof ResultsRefused ? new UsageError(error.message) : error;
+    throw error instanceof ResultsFileError ? new UsageError(error.message) : error;
   }
 }
 
@@ -198,7 +198,7 @@ function openResults(file: string, experiment: Experiment, text: string): Result
 function inJson(
   name: string,
   { title, engine, seed, measures, rows, points: all }: Experiment,
-  { points, reference }: Outcome,
+  { points, reference }: ExperimentOutcome,
   results: string,
 ): object {
   const [first = '', ...others] = measures;

@@ -1,6 +1,6 @@
 /** Reports on standard error what an interrupted simulation is still doing. */
 import type { FinishingProgress } from '../scenarios/run-simulated.ts';
-import { progress } from './output.ts';
+import { printProgress } from './output.ts';
 
 const REPORT_MS = 1_000;
 
@@ -25,7 +25,7 @@ export class FinishingReport {
   }
 
   #print(): void {
-    if (this.#latest !== undefined) progress(describe(this.#latest));
+    if (this.#latest !== undefined) printProgress(describe(this.#latest));
   }
 }
 

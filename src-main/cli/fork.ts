@@ -5,42 +5,42 @@
 import { existsSync, realpathSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { Refused } from '../cluster/cluster.ts';
+import { RejectedError } from '../cluster/cluster.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
 import { parseDuration } from '../scenarios/duration.ts';
 import {
   describeCommitted,
   describeReplayed,
-  ForkRefused,
+  ForkRejectedError,
   forkSimulatedScenario,
   forkSimulation,
   idleScenario,
   prepareFork,
-  replayOf,
+  readReplaySource,
   replayOrRestore,
-  type Moment,
+  type ForkPoint,
   type PreparedFork,
-  type Replay,
+  type ReplaySource,
 } from '../scenarios/fork.ts';
-import { scenarioOfActions } from '../scenarios/forking/scenario-of-actions.ts';
-import { changesOf } from '../scenarios/options.ts';
+import { actionsToScenario } from '../scenarios/forking/scenario-of-actions.ts';
+import { toOptionChanges } from '../scenarios/options.ts';
 import type { OptionOverrides } from '../scenarios/options-schema.ts';
-import type { MetExpectation } from '../scenarios/performing/met.ts';
+import type { ExpectationResult } from '../scenarios/performing/met.ts';
 import { runScenario } from '../scenarios/run-scenario.ts';
 import { parseScenario, readScenario, type Scenario } from '../scenarios/scenario.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
-import { Recordings } from '../lab/recordings.ts';
-import { inRunFolder } from '../lab/run-folder.ts';
+import { RecordingRegistry } from '../lab/recordings.ts';
+import { withRunFolder } from '../lab/run-folder.ts';
 import type { OptionChanges } from '../consensus/protocols.ts';
 import { readActions } from '../simulation/schedule/read.ts';
-import type { Action, Schedule } from '../simulation/schedule/schedule.ts';
+import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
-import { interruptible } from './interruptible.ts';
+import { runInterruptibly } from './interruptible.ts';
 import { addOptionFlag, readOptionFlags } from './option-flag.ts';
-import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
-import { checkTraceFile, choosePlace, type RunPlace } from './run-place.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import { validateTracePath, chooseRunLocation, type RunOutputLocation } from './run-place.ts';
 import { assertRunsHere } from '../scenarios/beginning.ts';
 
 interface ForkFlags {
@@ -72,7 +72,7 @@ interface Report {
 
 const FOR_MS = 10_000;
 
-export function addFork(program: Command, finish: (code: number) => void): void {
+export function addForkCommand(program: Command, finish: (code: number) => void): void {
   addOptionFlag(program.command('fork'), 'change a timer or option from the fork point on')
     .description('Continue a recorded run from a point in time with different faults, timers or seed.')
     .argument('<trace>', 'the trace of the run')
@@ -95,7 +95,7 @@ export function addFork(program: Command, finish: (code: number) => void): void 
 async function fork(file: string, flags: ForkFlags): Promise<number> {
   const atNs = durationNs('--at', flags.at);
   const forNs = flags.for === undefined ? undefined : durationNs('--for', flags.for);
-  const seed = flags.seed === undefined ? undefined : wholeNumber('--seed', flags.seed, 0, 2 ** 48);
+  const seed = flags.seed === undefined ? undefined : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
   const options = flags.option === undefined ? undefined : readOptionFlags(flags.option);
   const reaper = new Reaper();
   try {
@@ -109,7 +109,8 @@ async function fork(file: string, flags: ForkFlags): Promise<number> {
     else print(describe(report));
     return report.ok ? 0 : 1;
   } catch (error) {
-    if (error instanceof ForkRefused || error instanceof Refused) throw new UsageError(error.message);
+    if (error instanceof ForkRejectedError || error instanceof RejectedError)
+      throw new UsageError(error.message);
     throw error;
   } finally {
     reaper.close();
@@ -130,7 +131,7 @@ async function momentOf(
   atNs: number,
   to: string | undefined,
   reaper: Reaper,
-): Promise<Moment> {
+): Promise<ForkPoint> {
   if (!existsSync(traceFile))
     throw new UsageError(`${traceFile} does not exist. Specify a trace file (.qlab).`);
   if (to !== undefined && existsSync(to) && realpathSync.native(to) === realpathSync.native(traceFile))
@@ -138,7 +139,7 @@ async function momentOf(
       `--trace: ${to} is the run being forked and cannot be overwritten. Choose another file.`,
     );
   // If the run ended abruptly, first record the events that are still in its spools.
-  await new Recordings(openDataRoot().recordings).finish(traceFile, reaper);
+  await new RecordingRegistry(openDataRoot().recordings).finish(traceFile, reaper);
   const reader = await ReaderProcess.open(traceFile, reaper, { foreign: true });
   try {
     return { traceFile, info: await reader.query('info', {}), atNs };
@@ -148,11 +149,11 @@ async function momentOf(
 }
 
 /** Returns what to replay in the simulation, or undefined if the fork runs on real processes. */
-function engineOf(engine: string | undefined, { info, traceFile }: Moment): Replay | undefined {
+function engineOf(engine: string | undefined, { info, traceFile }: ForkPoint): ReplaySource | undefined {
   if (engine === 'process') return undefined;
   if (engine !== undefined && engine !== 'simulation')
     throw new UsageError(`Unknown engine "${engine}". Use process or simulation.`);
-  const replay = replayOf(info);
+  const replay = readReplaySource(info);
   if (replay === undefined && engine === 'simulation')
     throw new UsageError(
       `${traceFile} contains no schedule or simulated scenario to replay. Fork it on real processes with --engine process.`,
@@ -160,7 +161,7 @@ function engineOf(engine: string | undefined, { info, traceFile }: Moment): Repl
   return replay;
 }
 
-function ofSimulated(moment: Moment, replay: Replay, asked: Asked): Promise<Report> {
+function ofSimulated(moment: ForkPoint, replay: ReplaySource, asked: Asked): Promise<Report> {
   const { scenario: file } = asked.flags;
   const actions = replay.kind === 'schedule' && file !== undefined ? actionsOf(file) : undefined;
   return replayOrRestore(
@@ -169,17 +170,17 @@ function ofSimulated(moment: Moment, replay: Replay, asked: Asked): Promise<Repo
         ? inSimulation(moment, replay.schedule, asked, actions)
         : ofScenario(moment, replay, asked),
     async (replayMismatch) => {
-      progress(replayMismatch);
+      printProgress(replayMismatch);
       return { ...(await onProcesses(moment, asked, actions)), sameEvents: 0, replayMismatch };
     },
   );
 }
 
 async function inSimulation(
-  moment: Moment,
+  moment: ForkPoint,
   schedule: Schedule,
   asked: Asked,
-  actions: readonly Action[] | undefined,
+  actions: readonly ScheduleAction[] | undefined,
 ): Promise<Report> {
   const { flags, forNs, seed, options, reaper } = asked;
   const continuation = {
@@ -189,7 +190,7 @@ async function inSimulation(
     ...(forNs === undefined ? {} : { forNs }),
   };
   const forked = await inPlace(flags, (place) =>
-    interruptible((signal) => forkSimulation(moment, schedule, continuation, place, reaper, signal)),
+    runInterruptibly((signal) => forkSimulation(moment, schedule, continuation, place, reaper, signal)),
   );
   const { header, file, finding, sameEvents, events, endedNs } = forked;
   return {
@@ -208,19 +209,19 @@ async function inSimulation(
 }
 
 async function ofScenario(
-  moment: Moment,
-  replay: Extract<Replay, { kind: 'scenario' }>,
+  moment: ForkPoint,
+  replay: Extract<ReplaySource, { kind: 'scenario' }>,
   asked: Asked,
 ): Promise<Report> {
   const { flags, forNs, seed, options, reaper } = asked;
   const continuation = {
-    ...(options === undefined ? {} : { options: changesOf(options) }),
+    ...(options === undefined ? {} : { options: toOptionChanges(options) }),
     ...(seed === undefined ? {} : { seed }),
     ...(flags.scenario === undefined ? {} : { scenario: readScenario(flags.scenario).text }),
     ...(forNs === undefined ? {} : { forMs: forNs / 1e6 }),
   };
   const forked = await inPlace(flags, (place) =>
-    interruptible((signal) => forkSimulatedScenario(moment, replay, continuation, place, reaper, signal)),
+    runInterruptibly((signal) => forkSimulatedScenario(moment, replay, continuation, place, reaper, signal)),
   );
   const { result, sameEvents, file } = forked;
   return {
@@ -239,12 +240,12 @@ async function inPlace<T>(
   flags: ForkFlags,
   work: (place: (header: { readonly runId: string }) => string) => Promise<T>,
 ): Promise<T> {
-  if (flags.trace === undefined) return inRunFolder((runId) => path.join(openDataRoot().runs, runId), work);
-  const file = checkTraceFile(flags.trace);
+  if (flags.trace === undefined) return withRunFolder((runId) => path.join(openDataRoot().runs, runId), work);
+  const file = validateTracePath(flags.trace);
   return work(() => file);
 }
 
-function actionsOf(file: string): Action[] {
+function actionsOf(file: string): ScheduleAction[] {
   const text = readText(file);
   try {
     return readActions(text);
@@ -256,14 +257,18 @@ function actionsOf(file: string): Action[] {
 }
 
 /** @param actions The contents of `--scenario`, if that file is a list of actions. */
-async function onProcesses(moment: Moment, asked: Asked, actions?: readonly Action[]): Promise<Report> {
+async function onProcesses(
+  moment: ForkPoint,
+  asked: Asked,
+  actions?: readonly ScheduleAction[],
+): Promise<Report> {
   const { flags, forNs, seed, options, reaper } = asked;
   const given =
     flags.scenario === undefined || actions !== undefined
       ? undefined
       : { ...readScenario(flags.scenario), file: flags.scenario };
   if (given !== undefined) assertRunsHere(given.scenario, given);
-  let place: RunPlace | undefined;
+  let place: RunOutputLocation | undefined;
   const prepared = await prepareFork(
     moment,
     {
@@ -272,7 +277,7 @@ async function onProcesses(moment: Moment, asked: Asked, actions?: readonly Acti
       ...(given === undefined ? {} : { scenario: given.text }),
     },
     ({ runId }) => {
-      place = choosePlace(flags, runId);
+      place = chooseRunLocation(flags, runId);
       return place.folder;
     },
     reaper,
@@ -291,8 +296,8 @@ async function onProcesses(moment: Moment, asked: Asked, actions?: readonly Acti
   try {
     const scenario =
       actions === undefined
-        ? (given?.scenario ?? waiting(prepared, forNs))
-        : scenarioOfActions(actions, prepared, forNs);
+        ? (given?.scenario ?? defaultScenario(prepared, forNs))
+        : actionsToScenario(actions, prepared, forNs);
     const result = await runScenario({
       ...prepared,
       scenario,
@@ -302,8 +307,8 @@ async function onProcesses(moment: Moment, asked: Asked, actions?: readonly Acti
       onStarted: (cluster) => {
         place?.started();
         same = cluster.sameCommitted;
-        progress(`${header.title}: ${start.restoration.nodes.length} nodes, run ${header.runId}`);
-        progress(describeCommitted(prepared, same));
+        printProgress(`${header.title}: ${start.restoration.nodes.length} nodes, run ${header.runId}`);
+        printProgress(describeCommitted(prepared, same));
       },
     });
     return {
@@ -328,7 +333,7 @@ async function onProcesses(moment: Moment, asked: Asked, actions?: readonly Acti
 }
 
 /** Returns the default scenario: the clients continue their workload and nothing else happens. */
-function waiting({ header, fork }: PreparedFork, forNs: number | undefined): Scenario {
+function defaultScenario({ header, fork }: PreparedFork, forNs: number | undefined): Scenario {
   const { workload, nodes } = fork.restoration;
   const idle = parseScenario(
     'fork',
@@ -339,7 +344,7 @@ function waiting({ header, fork }: PreparedFork, forNs: number | undefined): Sce
   return { ...idle, cluster: { ...idle.cluster, awaitLeader } };
 }
 
-function originOf({ info, atNs }: Moment): Report['forkedFrom'] {
+function originOf({ info, atNs }: ForkPoint): Report['forkedFrom'] {
   return { runId: info.runId, title: info.title, atNs };
 }
 
@@ -352,7 +357,7 @@ function durationNs(flag: string, text: string): number {
 
 function describe({ engine, runId, trace, forkedFrom, same, notRestored, ...rest }: Report): string {
   const findings = (rest['findings'] ?? []) as readonly { rule: string; text: string }[];
-  const unmet = ((rest['expectations'] ?? []) as readonly MetExpectation[]).filter(({ met }) => !met);
+  const unmet = ((rest['expectations'] ?? []) as readonly ExpectationResult[]).filter(({ met }) => !met);
   return [
     `Run ${runId}, forked from "${forkedFrom.title}" at ${formatTimestamp(forkedFrom.atNs)}, ${engine === 'process' ? 'on real processes' : 'in the simulation'}`,
     ...(rest.replayMismatch === undefined ? [] : ['Not replayed: the state was restored from the trace.']),

@@ -1,7 +1,7 @@
 /** Graceful shutdown on Ctrl+C, and progress reporting for long commands. */
 import type { ExperimentProgress } from '../experiments/trials/run-experiment.ts';
 import { formatEstimate } from '../trace/model/time-format.ts';
-import { progress } from './output.ts';
+import { printProgress } from './output.ts';
 
 /**
  * Signals within this interval count as one. A single Ctrl+C can arrive twice: from the terminal, which
@@ -20,7 +20,7 @@ export function onInterrupt(end: () => void): () => void {
       if (performance.now() - askedMs > SAME_MS) process.exit(130);
       return;
     }
-    progress('Stopping gracefully. Press Ctrl+C again to stop immediately.');
+    printProgress('Stopping gracefully. Press Ctrl+C again to stop immediately.');
     end();
     askedMs = performance.now();
   };
@@ -32,26 +32,26 @@ export function onInterrupt(end: () => void): () => void {
   };
 }
 
-export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+export async function runInterruptibly<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const ended = new AbortController();
-  const deafen = onInterrupt(() => ended.abort());
+  const stopListening = onInterrupt(() => ended.abort());
   try {
     return await work(ended.signal);
   } finally {
-    deafen();
+    stopListening();
   }
 }
 
-const TELL_MS = 1_000;
+const REPORT_MS = 1_000;
 
 /** Returns a function that prints experiment progress at most once per second, and on completion. */
-export function teller(): (at: ExperimentProgress, what?: string) => void {
-  let toldMs = -Infinity;
+export function createProgressReporter(): (at: ExperimentProgress, what?: string) => void {
+  let reportedMs = -Infinity;
   return ({ done, wanted, secondsLeft }, what) => {
     const nowMs = performance.now();
-    if (nowMs - toldMs < TELL_MS && done < wanted) return;
-    toldMs = nowMs;
+    if (nowMs - reportedMs < REPORT_MS && done < wanted) return;
+    reportedMs = nowMs;
     const of = what === undefined ? '' : `${what}: `;
-    progress(`${of}${done} of ${wanted} trials, ${formatEstimate(secondsLeft * 1e9)} left`);
+    printProgress(`${of}${done} of ${wanted} trials, ${formatEstimate(secondsLeft * 1e9)} left`);
   };
 }

@@ -1,6 +1,6 @@
 /** Descriptions of the `--json` output fields. The tables in the manual are generated from them. */
-import type { Throughput, TracedLevel } from '../bench/throughput.ts';
-import type { TraceBench } from '../bench/traces.ts';
+import type { ThroughputResult, TracedLevel } from '../bench/throughput.ts';
+import type { TraceBenchResult } from '../bench/traces.ts';
 import type { ScenarioResult } from '../scenarios/judge.ts';
 import type { SimulationReport } from './simulate.ts';
 
@@ -45,7 +45,7 @@ export const SIMULATION_FIELDS: Fields<SimulationReport> = {
     'the SHA-256 of the hashes of all schedules, in seed order; each hash covers the contents of every event',
 };
 
-export const THROUGHPUT_FIELDS: Fields<Throughput> = {
+export const THROUGHPUT_FIELDS: Fields<ThroughputResult> = {
   nodes: 'the number of nodes',
   valueBytes: 'the size of each value',
   keys: 'the number of keys',
@@ -70,7 +70,7 @@ export const LEVEL_FIELDS: Fields<TracedLevel> = {
   gaps: 'the number of gaps in the trace',
 };
 
-export const TRACE_BENCH_FIELDS: Fields<TraceBench> = {
+export const TRACE_BENCH_FIELDS: Fields<TraceBenchResult> = {
   events: 'the number of events recorded',
   fileBytes: 'the size of the trace file',
   bytesPerEvent: 'the file size per event',

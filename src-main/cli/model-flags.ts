@@ -1,21 +1,21 @@
 /** The flags that select the model for checking a history. */
 import { Option } from 'commander';
-import type { Interpretation } from '../checks/histories/interpret.ts';
+import type { ModelOptions } from '../checks/histories/interpret.ts';
 import { parseValue } from '../checks/histories/values.ts';
 import { MODEL_NAMES } from '../checks/model/linearizability/models/index.ts';
 
 /** The `--model` value that asks for the model to be inferred. */
-const FITTING = 'auto';
+const AUTO_MODEL = 'auto';
 
 export interface ModelFlags {
   readonly model: string;
   readonly initial?: string | undefined;
 }
 
-export function modelOption(): Option {
+export function createModelOption(): Option {
   return new Option('--model <model>', 'the kind of object that was tested; auto infers it from the history')
-    .choices([FITTING, ...MODEL_NAMES])
-    .default(FITTING);
+    .choices([AUTO_MODEL, ...MODEL_NAMES])
+    .default(AUTO_MODEL);
 }
 
 export const INITIAL_OPTION = [
@@ -23,9 +23,9 @@ export const INITIAL_OPTION = [
   'the initial value of the object, such as 0 (default: empty)',
 ] as const;
 
-export function interpretationOf({ model, initial }: ModelFlags): Interpretation {
+export function readModelFlags({ model, initial }: ModelFlags): ModelOptions {
   return {
-    ...(model === FITTING ? {} : { model }),
+    ...(model === AUTO_MODEL ? {} : { model }),
     ...(initial === undefined ? {} : { initial: parseValue(initial) }),
   };
 }

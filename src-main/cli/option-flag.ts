@@ -3,12 +3,12 @@ import type { Command } from 'commander';
 import { parse } from 'yaml';
 import {
   isProtocol,
-  protocolNamed,
+  getProtocol,
   PROTOCOLS,
   type ProtocolId,
   type ProtocolOptions,
 } from '../consensus/protocols.ts';
-import { flawOfOptions, withOverrides } from '../scenarios/options.ts';
+import { findOptionsProblem, withOverrides } from '../scenarios/options.ts';
 import { OPTION_NAMES, optionsSchema, type OptionOverrides } from '../scenarios/options-schema.ts';
 import { BUG_CHOICES } from '../scenarios/with-bug.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
@@ -47,14 +47,14 @@ export function readOptionFlags(flags: readonly string[] = []): OptionOverrides 
 }
 
 /** Applies overrides to the base options. Throws {@link UsageError} if the result is invalid or unsafe. */
-export function optionsWithFlags(
+export function applyOptionFlags(
   protocol: string,
   base: ProtocolOptions,
   overrides: OptionOverrides,
   voters?: number,
 ): ProtocolOptions {
   const options = withOverrides(base, overrides);
-  const flaw = flawOfOptions(protocol, options, voters);
+  const flaw = findOptionsProblem(protocol, options, voters);
   if (flaw !== undefined) throw new UsageError(`--option: ${flaw.text}.`);
   return options;
 }
@@ -64,7 +64,7 @@ export function optionsWithFlags(
  * compatible. Throws {@link UsageError} if the options are invalid or unsafe for any of the given cluster
  * sizes.
  */
-export function readOptionFlagsForDrawing(
+export function readRandomScheduleOptions(
   protocol: string,
   flags: readonly string[] = [],
   voters: readonly number[] = [],
@@ -77,16 +77,16 @@ export function readOptionFlagsForDrawing(
     );
   const timeouts = min === undefined || max === undefined ? {} : { electionTimeoutMs: { min, max } };
   const given: Partial<ProtocolOptions> = { ...withoutUndefined(rest), ...timeouts };
-  const said = given as OptionOverrides;
+  const overrides = given as OptionOverrides;
   const heartbeatMs = given.heartbeatMs ?? (min ?? 150) / 3;
   const drawn: ProtocolOptions = {
-    ...protocolNamed(protocol).options.defaults,
+    ...getProtocol(protocol).options.defaults,
     heartbeatMs,
     electionTimeoutMs: { min: heartbeatMs * 3, max: heartbeatMs * 6 },
     ...('reads' in given && given.reads === 'lease' ? { checkQuorum: true } : {}),
   };
-  optionsWithFlags(protocol, drawn, said);
-  for (const count of voters) optionsWithFlags(protocol, drawn, said, count);
+  applyOptionFlags(protocol, drawn, overrides);
+  for (const count of voters) applyOptionFlags(protocol, drawn, overrides, count);
   return given;
 }
 

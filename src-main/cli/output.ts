@@ -8,23 +8,23 @@ export class UsageError extends Error {}
 
 export function printJson(value: object): void {
   // The `\uXXXX` escapes are valid JSON, so parsers read the original text.
-  process.stdout.write(`${harmless(JSON.stringify(value, undefined, 2))}\n`);
+  process.stdout.write(`${escapeControlCharacters(JSON.stringify(value, undefined, 2))}\n`);
 }
 
 /** Prints a human-readable result to standard output. */
 export function print(text: string): void {
-  process.stdout.write(`${harmless(text)}\n`);
+  process.stdout.write(`${escapeControlCharacters(text)}\n`);
 }
 
-export function progress(text: string): void {
-  process.stderr.write(`${harmless(text)}\n`);
+export function printProgress(text: string): void {
+  process.stderr.write(`${escapeControlCharacters(text)}\n`);
 }
 
 /**
  * Escapes control and bidirectional characters. Titles and values are untrusted, and could otherwise clear
  * the terminal, recolour the output or reverse its direction.
  */
-export function harmless(text: string): string {
+export function escapeControlCharacters(text: string): string {
   return text.replaceAll(
     /(?![\n\t])\p{Cc}|\p{Bidi_Control}/gu,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -32,7 +32,7 @@ export function harmless(text: string): string {
 }
 
 /** Formats rows as aligned columns. The first row is the heading, and numbers are right-aligned. */
-export function table(rows: readonly (readonly (string | number)[])[]): string {
+export function formatTextTable(rows: readonly (readonly (string | number)[])[]): string {
   const widths: number[] = [];
   for (const row of rows) {
     row.forEach((cell, column) => (widths[column] = Math.max(widths[column] ?? 0, String(cell).length)));
@@ -51,7 +51,7 @@ export function table(rows: readonly (readonly (string | number)[])[]): string {
     .join('\n');
 }
 
-export function wholeNumber(name: string, text: string, min: number, max: number): number {
+export function parseIntegerFlag(name: string, text: string, min: number, max: number): number {
   const value = Number(text);
   if (!/^\d+$/.test(text) || value < min || value > max) {
     throw new UsageError(`${name} must be an integer from ${min} to ${max}, not "${text}".`);

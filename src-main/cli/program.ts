@@ -1,17 +1,17 @@
 /** Sets up the commands, runs the requested one, and maps its errors to exit codes. */
 import { Command, CommanderError } from 'commander';
-import { settleAfterTheDead } from '../lab/after-the-dead.ts';
-import { TraceRefused } from '../trace/reader/trace-refused.ts';
-import { endWithNpm } from '../runtime/npm.ts';
+import { recoverAfterCrash } from '../lab/after-the-dead.ts';
+import { TraceOpenError } from '../trace/reader/trace-refused.ts';
+import { exitWhenNpmExits } from '../runtime/npm.ts';
 import { labVersion } from '../runtime/version.ts';
-import { reasonOf } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
 import { commandText } from '../runtime/started-as.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import { COMMANDS, type AddCommand } from './commands.ts';
-import { harmless, progress, UsageError } from './output.ts';
+import { escapeControlCharacters, printProgress, UsageError } from './output.ts';
 
 /** Loads the requested command, or all commands if they must be listed for help or an unknown name. */
-function asked(args: readonly string[]): Promise<AddCommand[]> {
+function loadCommands(args: readonly string[]): Promise<AddCommand[]> {
   const one = Object.hasOwn(COMMANDS, args[0] ?? '') ? COMMANDS[args[0] ?? ''] : undefined;
   return Promise.all((one === undefined ? Object.values(COMMANDS) : [one]).map((load) => load()));
 }
@@ -26,7 +26,7 @@ const MAY_BE_EMPTY = /<(?:text|value)>/;
  * Rejects empty arguments. The shell expands an unset variable to an empty string, and an empty path would
  * mean the current folder.
  */
-function refuseEmpty(command: Command): void {
+function rejectEmptyArguments(command: Command): void {
   const option = command.options.find(
     (one) =>
       !MAY_BE_EMPTY.test(one.flags) && [command.getOptionValue(one.attributeName())].flat().includes(''),
@@ -44,23 +44,25 @@ async function main(args: string[]): Promise<number> {
     .description('Run, record and inspect real consensus clusters, and inject faults into them.')
     .version(labVersion())
     .exitOverride()
-    .configureOutput({ writeErr: (text) => process.stderr.write(harmless(text)) });
+    .configureOutput({ writeErr: (text) => process.stderr.write(escapeControlCharacters(text)) });
   const finish = (exit: number) => {
     code = exit;
   };
   program.hook('preAction', async (_, command) => {
-    refuseEmpty(command);
-    if (!MAKES_NOTHING.has(args[0] ?? '')) await settleAfterTheDead(progress);
+    rejectEmptyArguments(command);
+    if (!MAKES_NOTHING.has(args[0] ?? '')) await recoverAfterCrash(printProgress);
   });
-  for (const add of await asked(args)) add(program, finish);
+  for (const add of await loadCommands(args)) add(program, finish);
   for (const command of program.commands) command.copyInheritedSettings(program);
   try {
     await program.parseAsync(args, { from: 'user' });
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
-    const text = reasonOf(error);
-    progress(text);
-    return error instanceof UsageError || error instanceof FileError || error instanceof TraceRefused ? 2 : 1;
+    const text = getErrorMessage(error);
+    printProgress(text);
+    return error instanceof UsageError || error instanceof FileError || error instanceof TraceOpenError
+      ? 2
+      : 1;
   }
   return code;
 }
@@ -71,5 +73,5 @@ for (const stream of [process.stdout, process.stderr]) {
     if (error.code !== 'EPIPE') throw error;
   });
 }
-endWithNpm('lab');
+exitWhenNpmExits('lab');
 process.exitCode = await main(process.argv.slice(2));

@@ -2,31 +2,31 @@
 import { describeRepeats, splitByRule } from '../checks/model/finding-groups.ts';
 import type { ScenarioResult } from '../scenarios/judge.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
-import { sizeText } from '../trace/model/amounts.ts';
+import { formatSize } from '../trace/model/amounts.ts';
 import type { BallotCount } from '../trace/model/ballots.ts';
-import { cellOf } from '../trace/model/protocol-words.ts';
-import { wordsOf } from '../trace/model/protocols.ts';
+import { termToCell } from '../trace/model/protocol-words.ts';
+import { getVocabulary } from '../trace/model/protocols.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
-import { table } from './output.ts';
+import { formatTextTable } from './output.ts';
 import { countOutcomes } from '../trace/model/rule-outcome.ts';
 
-export function resultInWords(scenario: Scenario, result: ScenarioResult): string {
+export function formatScenarioResult(scenario: Scenario, result: ScenarioResult): string {
   const { operations, messages, trace, findings } = result;
   return [
-    `${scenario.title}: ${verdictWords(result)} (seed ${result.seed})`,
-    ...expectationWords(result),
+    `${scenario.title}: ${formatVerdict(result)} (seed ${result.seed})`,
+    ...expectationLines(result),
     ...splitByRule(findings).flatMap(({ first, repeats }) => [
       `  finding  ${first.rule}: ${first.text}`,
       ...(repeats.length === 0 ? [] : [`           and ${describeRepeats(repeats.length)}`]),
     ]),
     '',
-    table(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
+    formatTextTable(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
     '',
-    ...interruptionWords(result),
-    ...downWords(result),
-    ...memoryWords(result),
-    ...bugWords(scenario, result),
-    `rules       ${rulesWords(result)}`,
+    ...leaderlessLines(result),
+    ...nodeDownLines(result),
+    ...memoryLines(result),
+    ...bugLines(scenario, result),
+    `rules       ${formatRuleCounts(result)}`,
     `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} dropped`,
     `trace       ${trace.file}: ${trace.events} events, ${trace.gaps} gaps, ${trace.complete ? 'complete' : 'incomplete'}`,
@@ -34,12 +34,12 @@ export function resultInWords(scenario: Scenario, result: ScenarioResult): strin
 }
 
 function electionRows({ protocol, elections }: ScenarioResult): (string | number)[][] {
-  const words = wordsOf(protocol);
+  const words = getVocabulary(protocol);
   const parts = ['detection', 'campaign', words.firstCommit, 'leaderless', 'downtime'];
   return [
     [words.term, 'leader', ...parts.map((part) => `${part} ms`)],
     ...elections.map((election) => [
-      cellOf(words, election.term),
+      termToCell(words, election.term),
       election.leader,
       ...[election.detectionMs, election.campaignMs, election.firstCommitMs, election.leaderlessMs].map(inMs),
       inMs(election.downtimeMs),
@@ -60,18 +60,18 @@ function inMs(ms: number | null): string {
 }
 
 /** Describes the leaderless periods that did not end with an election. */
-function interruptionWords({ protocol, leaderless }: ScenarioResult): string[] {
+function leaderlessLines({ protocol, leaderless }: ScenarioResult): string[] {
   return leaderless
     .filter(({ term }) => term === null)
     .map(({ leader, atMs, ms }) => {
       const lasted = ms === null ? 'until the end' : `for ${inMs(ms)} ms, without an election`;
       const who = leader === null ? 'no node could' : `${leader} could not`;
-      return `no leader   ${who} ${wordsOf(protocol).toCommit} from ${formatTimestamp(atMs * 1e6)} ${lasted}`;
+      return `no leader   ${who} ${getVocabulary(protocol).toCommit} from ${formatTimestamp(atMs * 1e6)} ${lasted}`;
     });
 }
 
 /** Names the planted bug, because a run in which it causes no violation looks like a correct run. */
-function bugWords({ bug }: Scenario, { findings }: ScenarioResult): string[] {
+function bugLines({ bug }: Scenario, { findings }: ScenarioResult): string[] {
   if (bug === undefined) return [];
   const outcome =
     findings.length > 0
@@ -80,7 +80,7 @@ function bugWords({ bug }: Scenario, { findings }: ScenarioResult): string[] {
   return [`bug         ${bug}: ${outcome}`];
 }
 
-function verdictWords({ ok, interrupted, expectations }: ScenarioResult): string {
+function formatVerdict({ ok, interrupted, expectations }: ScenarioResult): string {
   if (ok)
     return expectations.length === 0 ? 'finished, with no expectations to check' : 'all expectations met';
   const isBroken = expectations.some(({ met, judged }) => !met && judged !== false);
@@ -92,7 +92,7 @@ function verdictWords({ ok, interrupted, expectations }: ScenarioResult): string
  * Lists the expectations. A soak test repeats them every round, so each met expectation is shown once, with
  * its last measurement.
  */
-function expectationWords({ expectations }: ScenarioResult): string[] {
+function expectationLines({ expectations }: ScenarioResult): string[] {
   const lines: string[] = [];
   const times = new Map<string, number>();
   for (const { met, text } of expectations) if (met) times.set(text, (times.get(text) ?? 0) + 1);
@@ -106,7 +106,7 @@ function expectationWords({ expectations }: ScenarioResult): string[] {
   return lines.reverse();
 }
 
-function rulesWords({ rules }: ScenarioResult): string {
+function formatRuleCounts({ rules }: ScenarioResult): string {
   const { holds, violated, 'not exercised': idle } = countOutcomes(rules);
   const doubts = rules.flatMap(({ id, verdict, reason }) =>
     verdict === 'unknown' ? [`${id}: ${reason ?? 'the evidence is incomplete'}`] : [],
@@ -121,17 +121,17 @@ const ENDINGS: Readonly<Record<string, string>> = {
   crash: 'crashed',
 };
 
-function downWords({ downUnasked = [] }: ScenarioResult): string[] {
+function nodeDownLines({ downUnasked = [] }: ScenarioResult): string[] {
   return downUnasked.map(({ node, atMs, how, error }) => {
     const why = error === null ? 'the run did not request this' : error;
     return `node down   ${node} ${ENDINGS[how] ?? how} at ${formatTimestamp(atMs * 1e6)}: ${why}`;
   });
 }
 
-function memoryWords({ memory }: ScenarioResult): string[] {
+function memoryLines({ memory }: ScenarioResult): string[] {
   if (memory.length === 0) return [];
   const rows = memory.map(({ process: name, firstBytes, maxBytes, lastBytes }) => {
-    return [name, ...[firstBytes, maxBytes, lastBytes].map(sizeText)];
+    return [name, ...[firstBytes, maxBytes, lastBytes].map(formatSize)];
   });
-  return [table([['memory', 'first', 'highest', 'last'], ...rows]), ''];
+  return [formatTextTable([['memory', 'first', 'highest', 'last'], ...rows]), ''];
 }

@@ -14,16 +14,16 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { openDataRoot } from '../lab/data-root.ts';
-import { Recordings } from '../lab/recordings.ts';
-import { putBack, setAside, waitingPlace } from '../lab/replaced-trace.ts';
+import { RecordingRegistry } from '../lab/recordings.ts';
+import { restoreTraceBackup, moveTraceToBackup, findBackupPath } from '../lab/replaced-trace.ts';
 import { removeTrace } from '../trace/side-files.ts';
-import { traceFileOf } from '../lab/run-folder.ts';
-import { claimFiles, makeScratch } from '../runtime/scratch.ts';
+import { traceFilePath } from '../lab/run-folder.ts';
+import { claimFiles, createScratchFolder } from '../runtime/scratch.ts';
 import type { Engine } from '../scenarios/judge.ts';
 import { APPLICATION_ID } from '../trace/schema.ts';
 import { UsageError } from './output.ts';
 
-export interface RunPlace {
+export interface RunOutputLocation {
   folder: string;
   traceFile: string;
   /** Call this once the run has started. It deletes an older trace with the same name. */
@@ -36,43 +36,43 @@ export interface RunPlace {
 }
 
 /** Chooses the locations of the disks and the trace. Throws {@link UsageError} before creating anything. */
-export function choosePlace(
+export function chooseRunLocation(
   flags: { keepDisks?: string; trace?: string },
   runId: string,
   engine: Engine = 'process',
-): RunPlace {
+): RunOutputLocation {
   if (flags.keepDisks !== undefined) requireEmpty(flags.keepDisks);
-  const traceFile = flags.trace === undefined ? undefined : checkTraceFile(flags.trace);
+  const traceFile = flags.trace === undefined ? undefined : validateTracePath(flags.trace);
   if (flags.keepDisks !== undefined) {
     const folder = path.resolve(flags.keepDisks);
     requireWritable(path.dirname(folder), '--keep-disks');
-    return recordedPlace(runId, folder, traceFile ?? traceFileOf(folder), 'disks');
+    return recordedLocation(runId, folder, traceFile ?? traceFilePath(folder), 'disks');
   }
-  if (engine === 'simulation') return simulatedPlace(runId, traceFile);
+  if (engine === 'simulation') return simulatedLocation(runId, traceFile);
   if (traceFile === undefined) {
     const folder = path.join(rootOrUsage().runs, runId);
-    return recordedPlace(runId, folder, traceFileOf(folder), 'run');
+    return recordedLocation(runId, folder, traceFilePath(folder), 'run');
   }
-  return recordedPlace(runId, path.join(tmpdir(), `quorum-lab-run-${runId}`), traceFile, 'trace');
+  return recordedLocation(runId, path.join(tmpdir(), `quorum-lab-run-${runId}`), traceFile, 'trace');
 }
 
 /**
  * A simulated run writes either a complete trace or none. It replaces an older trace in one step and needs no
  * crash recovery.
  */
-function simulatedPlace(runId: string, traceFile: string | undefined): RunPlace {
+function simulatedLocation(runId: string, traceFile: string | undefined): RunOutputLocation {
   if (traceFile !== undefined) {
-    const { folder, remove } = makeScratch('run');
+    const { folder, remove } = createScratchFolder('run');
     return { folder, traceFile, started: () => undefined, cleanUp: remove };
   }
   const folder = path.join(rootOrUsage().runs, runId);
-  const claim = claimFiles(folder, traceFileOf(folder));
+  const claim = claimFiles(folder, traceFilePath(folder));
   const started = (): void => claim.release();
   const cleanUp = (): void => {
-    if (!existsSync(traceFileOf(folder))) rmSync(folder, { recursive: true, force: true });
+    if (!existsSync(traceFilePath(folder))) rmSync(folder, { recursive: true, force: true });
     claim.release();
   };
-  return { folder, traceFile: traceFileOf(folder), started, cleanUp };
+  return { folder, traceFile: traceFilePath(folder), started, cleanUp };
 }
 
 /**
@@ -81,20 +81,20 @@ function simulatedPlace(runId: string, traceFile: string | undefined): RunPlace 
  *
  * @param kept What the user wants to keep after the run.
  */
-function recordedPlace(
+function recordedLocation(
   runId: string,
   folder: string,
   traceFile: string,
   kept: 'disks' | 'run' | 'trace',
-): RunPlace {
+): RunOutputLocation {
   const temporary = kept === 'trace';
-  let older = waitingPlace(traceFile);
-  const recorded = noteRecording({
+  let older = findBackupPath(traceFile);
+  const recorded = registerRecording({
     ...{ runId, traceFile, folder, temporary },
     ...(older === undefined ? {} : { older }),
   });
   if (temporary) mkdirSync(folder, { mode: 0o700 });
-  if (older !== undefined) setAside(traceFile, older);
+  if (older !== undefined) moveTraceToBackup(traceFile, older);
   return {
     folder,
     traceFile,
@@ -104,7 +104,7 @@ function recordedPlace(
       older = undefined;
     },
     cleanUp: (failure) => {
-      if (older !== undefined) putBack(traceFile, older);
+      if (older !== undefined) restoreTraceBackup(traceFile, older);
       if (failure !== undefined && existsSync(path.join(folder, 'spool')) && existsSync(traceFile)) {
         recorded.leave(failure);
         return;
@@ -117,7 +117,7 @@ function recordedPlace(
   };
 }
 
-interface Noted {
+interface RegisteredRecording {
   started(): void;
   end(): void;
   leave(reason: string): void;
@@ -127,9 +127,9 @@ interface Noted {
  * Registers the recording for crash recovery. If the data folder is not writable, the run continues
  * unregistered.
  */
-function noteRecording(run: Parameters<Recordings['begin']>[0]): Noted {
+function registerRecording(run: Parameters<RecordingRegistry['begin']>[0]): RegisteredRecording {
   try {
-    const recordings = new Recordings(openDataRoot().recordings);
+    const recordings = new RecordingRegistry(openDataRoot().recordings);
     const end = recordings.begin(run);
     return {
       end,
@@ -180,7 +180,7 @@ function requireWritable(folder: string, flag: string): void {
  * Validates the `--trace` path and returns it resolved. An existing trace may be replaced once the run
  * starts, but other files are never overwritten.
  */
-export function checkTraceFile(given: string): string {
+export function validateTracePath(given: string): string {
   const file = path.resolve(given);
   requireWritable(path.dirname(file), '--trace');
   if (!existsSync(file)) return file;
@@ -197,7 +197,7 @@ export function checkTraceFile(given: string): string {
 
 function isTaken(file: string): boolean {
   try {
-    return new Recordings(openDataRoot().recordings).isTaken(file);
+    return new RecordingRegistry(openDataRoot().recordings).isTaken(file);
   } catch {
     return false; // Without a data folder, no recordings are registered.
   }

@@ -6,29 +6,29 @@ import { commandText } from '../runtime/started-as.ts';
 import { PROTOCOLS } from '../consensus/protocols.ts';
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
-import { WINDOWS_KEPT } from '../cluster/windows-kept.ts';
-import { assertRunsHere, beginningOf, leftOutWords } from '../scenarios/beginning.ts';
-import { looksAtTimes } from '../scenarios/expectations.ts';
-import { drawSeed, runHeader } from '../scenarios/header.ts';
+import { DEFAULT_WINDOW_RETENTION } from '../cluster/windows-kept.ts';
+import { assertRunsHere, resolveClusterSetup, describeIgnoredOptions } from '../scenarios/beginning.ts';
+import { needsAckTimes } from '../scenarios/expectations.ts';
+import { randomSeed, createRunHeader } from '../scenarios/header.ts';
 import { DURATION_MS_MAX, parseDuration } from '../scenarios/duration.ts';
-import { leaderOf } from '../control/live-state.ts';
+import { findLeader } from '../control/live-state.ts';
 import { isSoak } from '../scenarios/performing/soak.ts';
 import { ENGINES, type ScenarioResult } from '../scenarios/judge.ts';
 import { runScenario } from '../scenarios/run-scenario.ts';
 import { readScenario, shippedScenario, shippedScenarios, type Scenario } from '../scenarios/scenario.ts';
 import { parseSize } from '../scenarios/size.ts';
 import { withBug } from '../scenarios/with-bug.ts';
-import { BUGS } from '../simulation/schedule/bias.ts';
-import { keepVerdict } from '../lab/scenario-verdict.ts';
+import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
+import { saveScenarioVerdict } from '../lab/scenario-verdict.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
-import { wordsOf } from '../trace/model/protocols.ts';
+import { getVocabulary } from '../trace/model/protocols.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
 import { FinishingReport } from './finishing-report.ts';
 import { onInterrupt } from './interruptible.ts';
-import { addOptionFlag, optionsWithFlags, readBug, readOptionFlags, readProtocol } from './option-flag.ts';
-import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
-import { resultInWords } from './result-words.ts';
-import { choosePlace } from './run-place.ts';
+import { addOptionFlag, applyOptionFlags, readBug, readOptionFlags, readProtocol } from './option-flag.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import { formatScenarioResult } from './result-words.ts';
+import { chooseRunLocation } from './run-place.ts';
 
 interface RunFlags {
   engine: string;
@@ -46,7 +46,7 @@ interface RunFlags {
   json?: boolean;
 }
 
-export function addRun(program: Command, finish: (code: number) => void): void {
+export function addRunCommand(program: Command, finish: (code: number) => void): void {
   addOptionFlag(program.command('run'), 'override an option of the protocol')
     .description('Run a scenario and report whether its expectations were met.')
     .argument('[scenario]', 'a scenario file, or a built-in scenario name')
@@ -79,7 +79,7 @@ export function addRun(program: Command, finish: (code: number) => void): void {
     });
 }
 
-const OF_PROCESSES = {
+const PROCESS_ONLY_FLAGS = {
   keepDisks: '--keep-disks',
   traceSizeMax: '--trace-size-max',
   stopAtFinding: '--stop-at-finding',
@@ -90,12 +90,14 @@ async function run(name: string, flags: RunFlags): Promise<number> {
   const engine = ENGINES.find((known) => known === flags.engine);
   if (engine === undefined)
     throw new UsageError(`Unknown engine "${flags.engine}". Use ${ENGINES.join(' or ')}.`);
-  const needless = Object.entries(OF_PROCESSES).find(([flag]) => flags[flag as keyof RunFlags] !== undefined);
+  const needless = Object.entries(PROCESS_ONLY_FLAGS).find(
+    ([flag]) => flags[flag as keyof RunFlags] !== undefined,
+  );
   if (engine === 'simulation' && needless !== undefined)
     throw new UsageError(
       `${needless[1]} requires --engine process. A simulated run has no real disks or live recorder, and is checked after it ends.`,
     );
-  const seed = flags.seed === undefined ? drawSeed() : wholeNumber('--seed', flags.seed, 0, 2 ** 48);
+  const seed = flags.seed === undefined ? randomSeed() : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
   const forMs = flags.for === undefined ? undefined : parseDuration(flags.for);
   if (flags.for !== undefined && forMs === undefined)
     throw new UsageError(`--for "${flags.for}" is not a valid duration. Use a value such as 20s or 10m.`);
@@ -116,19 +118,19 @@ async function run(name: string, flags: RunFlags): Promise<number> {
       `"${scenario.title}" needs features that the ${engine} engine lacks. Run it with --engine ${scenario.engines.join(' or ')}.`,
     );
   if (engine === 'process') assertRunsHere(scenario, { file: name, text });
-  if (engine === 'simulation' && bug !== undefined && !BUGS.some((known) => known === bug))
+  if (engine === 'simulation' && bug !== undefined && !SIMULATED_BUGS.some((known) => known === bug))
     throw new UsageError(`The bug ${bug} needs real disks. Remove --engine ${engine}.`);
-  if (flags.keep === 'windows' && scenario.expect.some(looksAtTimes))
+  if (flags.keep === 'windows' && scenario.expect.some(needsAckTimes))
     throw new UsageError(
       `"${scenario.title}" has an expectation about writes during a fault, which needs the whole trace. Remove --keep windows.`,
     );
   const profile = flags.profile ?? scenario.cluster.profile;
-  const beginning = beginningOf(scenario, { protocol: readProtocol(flags.protocol), profile });
+  const beginning = resolveClusterSetup(scenario, { protocol: readProtocol(flags.protocol), profile });
   const { protocol } = beginning;
-  const options = optionsWithFlags(protocol, beginning.options, overrides, scenario.cluster.nodes);
-  const leftOut = leftOutWords(beginning);
-  if (leftOut !== undefined) progress(leftOut);
-  const header = runHeader({
+  const options = applyOptionFlags(protocol, beginning.options, overrides, scenario.cluster.nodes);
+  const leftOut = describeIgnoredOptions(beginning);
+  if (leftOut !== undefined) printProgress(leftOut);
+  const header = createRunHeader({
     title: scenario.title,
     protocol,
     profile,
@@ -138,10 +140,10 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     scenario: text,
     ...(bug === undefined ? {} : { bug }),
   });
-  const place = choosePlace(flags, header.runId, engine);
+  const place = chooseRunLocation(flags, header.runId, engine);
   const ended = new AbortController();
   const finishing = new FinishingReport();
-  const deafen = onInterrupt(() => {
+  const stopListening = onInterrupt(() => {
     ended.abort();
     finishing.start();
   });
@@ -158,7 +160,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
   try {
     let result: ScenarioResult;
     if (engine === 'simulation') {
-      progress(`${scenario.title}: ${header.nodes.length} simulated nodes, run ${header.runId}`);
+      printProgress(`${scenario.title}: ${header.nodes.length} simulated nodes, run ${header.runId}`);
       // Loaded on demand: the simulation is a third of the code to load, which would delay runs on real
       // processes.
       const { runSimulated } = await import('../scenarios/run-simulated.ts');
@@ -169,29 +171,29 @@ async function run(name: string, flags: RunFlags): Promise<number> {
         ...plan,
         ...(traceBytesMax === undefined ? {} : { limits: { traceBytesMax } }),
         ...(flags.stopAtFinding === true ? { stopAtFinding: true } : {}),
-        ...(flags.keep === 'windows' ? { windows: WINDOWS_KEPT } : {}),
+        ...(flags.keep === 'windows' ? { windows: DEFAULT_WINDOW_RETENTION } : {}),
         onStarted: (cluster) => {
           place.started();
-          progress(`${scenario.title}: ${cluster.nodes.length} nodes up, run ${header.runId}`);
+          printProgress(`${scenario.title}: ${cluster.nodes.length} nodes up, run ${header.runId}`);
         },
-        onSnapshot: leaderTeller(protocol),
+        onSnapshot: createLeaderReporter(protocol),
       });
-    if (flags.trace === undefined && flags.keepDisks === undefined) keepVerdict(place.folder, result);
-    if (result.failure !== null) progress(result.failure);
+    if (flags.trace === undefined && flags.keepDisks === undefined) saveScenarioVerdict(place.folder, result);
+    if (result.failure !== null) printProgress(result.failure);
     if (flags.json) printJson(result);
     else {
-      print(resultInWords(scenario, result));
-      progress(`To view the trace: ${commandText(`serve "${result.trace.file}"`)}`);
+      print(formatScenarioResult(scenario, result));
+      printProgress(`To view the trace: ${commandText(`serve "${result.trace.file}"`)}`);
     }
     return result.ok ? 0 : 1;
   } catch (error) {
     failure = (error as Error).message;
     if (engine === 'simulation')
-      progress(`No trace was written. To reproduce the run, repeat the command with --seed ${seed}.`);
+      printProgress(`No trace was written. To reproduce the run, repeat the command with --seed ${seed}.`);
     throw error;
   } finally {
     clearTimeout(timer);
-    deafen();
+    stopListening();
     finishing.stop();
     place.cleanUp(failure);
   }
@@ -212,16 +214,16 @@ function open(name: string, protocol: string | undefined): { scenario: Scenario;
 }
 
 /** Returns a listener that prints the leader whenever it changes. */
-function leaderTeller(protocol: string): (snapshot: LiveSnapshot) => void {
-  let told: string | undefined;
+function createLeaderReporter(protocol: string): (snapshot: LiveSnapshot) => void {
+  let reported: string | undefined;
   return (snapshot) => {
-    const leader = leaderOf(snapshot);
-    if (leader === told) return;
-    told = leader;
+    const leader = findLeader(snapshot);
+    if (leader === reported) return;
+    reported = leader;
     const at = formatTimestamp(snapshot.atNs);
     const term = snapshot.state.nodes.find(({ id }) => id === leader)?.term ?? 0;
-    progress(
-      `${at}: ${leader === undefined ? 'no leader' : `${leader} is leader of ${wordsOf(protocol).named(term)}`}`,
+    printProgress(
+      `${at}: ${leader === undefined ? 'no leader' : `${leader} is leader of ${getVocabulary(protocol).named(term)}`}`,
     );
   };
 }

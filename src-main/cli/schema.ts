@@ -10,7 +10,7 @@ import { UsageError } from './output.ts';
 
 const ENDING = '.schema.json';
 
-export function addSchema(program: Command, finish: (code: number) => void): void {
+export function addSchemaCommand(program: Command, finish: (code: number) => void): void {
   program
     .command('schema')
     .description('Print the JSON Schema for a kind of file, for use in editors.')

@@ -1,9 +1,9 @@
 /** `quorum-lab serve`: serves the window to a browser on this machine. */
 import type { Command } from 'commander';
 import { startBrowserHost } from '../browser/server.ts';
-import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
-export function addServe(program: Command, finish: (code: number) => void): void {
+export function addServeCommand(program: Command, finish: (code: number) => void): void {
   program
     .command('serve')
     .description('Serve the window to a browser on this machine (127.0.0.1 only).')
@@ -16,17 +16,17 @@ export function addServe(program: Command, finish: (code: number) => void): void
 }
 
 async function serve(open: string[], flags: { port: string; json?: boolean }): Promise<number> {
-  const port = wholeNumber('--port', flags.port, 0, 65_535);
+  const port = parseIntegerFlag('--port', flags.port, 0, 65_535);
   const host = await startBrowserHost({
     port,
     open,
-    log: (level, text) => progress(`${level}: ${text}`),
+    log: (level, text) => printProgress(`${level}: ${text}`),
   }).catch((error: Error) => {
     throw new UsageError(error.message);
   });
   if (flags.json) printJson({ address: host.address });
   else print(`Quorum Lab is at ${host.address}`);
-  progress('This link works once, for one browser. Press Ctrl+C to stop the lab and all its clusters.');
+  printProgress('This link works once, for one browser. Press Ctrl+C to stop the lab and all its clusters.');
   await new Promise<void>((resolve) => {
     // Use `on`, not `once`: one Ctrl+C arrives from the terminal, npm and the launcher, and must not
     // interrupt the closing of a run.

@@ -1,25 +1,25 @@
 /** `quorum-lab simulate`: runs random schedules in virtual time to find rule violations. */
-import { isProtocol, protocolIdOf, PROTOCOLS } from '../consensus/protocols.ts';
+import { isProtocol, parseProtocolId, PROTOCOLS } from '../consensus/protocols.ts';
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { writeWhole } from '../runtime/whole-file.ts';
-import { runHeader } from '../scenarios/header.ts';
+import { writeFileAtomically } from '../runtime/whole-file.ts';
+import { createRunHeader } from '../scenarios/header.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { runCampaign, type CampaignListener, type CampaignResult } from '../simulation/campaign/campaign.ts';
 import type { RunFinding } from '../simulation/engine/finding.ts';
 import { runSchedule } from '../simulation/run.ts';
-import { simulatedBugsOf, type Bug } from '../simulation/schedule/bias.ts';
-import { drawSchedule, NODES_DRAWN, type DrawRequest } from '../simulation/schedule/draw.ts';
+import { simulatedBugsOf, type SimulatedBug } from '../simulation/schedule/bias.ts';
+import { generateSchedule, RANDOM_CLUSTER_SIZES, type ScheduleRequest } from '../simulation/schedule/draw.ts';
 import { readSchedule } from '../simulation/schedule/read.ts';
-import { scheduledEvents, type Schedule } from '../simulation/schedule/schedule.ts';
-import { shrink } from '../simulation/shrink.ts';
+import { countScheduledEvents, type Schedule } from '../simulation/schedule/schedule.ts';
+import { shrinkSchedule } from '../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../simulation/write-trace.ts';
 import { formatDuration, formatEstimate } from '../trace/model/time-format.ts';
-import { addOptionFlag, readOptionFlagsForDrawing } from './option-flag.ts';
-import { print, printJson, progress, UsageError, wholeNumber } from './output.ts';
+import { addOptionFlag, readRandomScheduleOptions } from './option-flag.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 
 interface SimulateFlags {
   schedules?: string;
@@ -57,7 +57,7 @@ export interface SimulationReport {
 const VIOLATIONS_MAX = 20;
 const SCHEDULES_MAX = 10_000_000;
 
-export function addSimulate(program: Command, finish: (code: number) => void): void {
+export function addSimulateCommand(program: Command, finish: (code: number) => void): void {
   addOptionFlag(
     program.command('simulate'),
     'fix an option for all schedules instead of choosing it at random',
@@ -81,31 +81,32 @@ async function simulate(flags: SimulateFlags): Promise<number> {
       `Unknown protocol "${flags.protocol}". Available protocols: ${Object.keys(PROTOCOLS).join(', ')}.`,
     );
   const place = placeOf(flags.out);
-  const report = flags.replay === undefined ? await hunt(flags, place) : await replay(flags.replay, place);
+  const report =
+    flags.replay === undefined ? await runRandomSchedules(flags, place) : await replay(flags.replay, place);
   if (flags.json) printJson(report);
   else print(describe(report));
   return report.violations.length === 0 ? 0 : 1;
 }
 
-async function hunt(flags: SimulateFlags, place: Place): Promise<SimulationReport> {
+async function runRandomSchedules(flags: SimulateFlags, place: TraceLocation): Promise<SimulationReport> {
   const request = requestOf(flags);
-  const schedules = wholeNumber('--schedules', flags.schedules ?? '1000', 1, SCHEDULES_MAX);
-  const firstSeed = wholeNumber('--first-seed', flags.firstSeed ?? '1', 0, 2 ** 48);
-  const workers = wholeNumber('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
+  const schedules = parseIntegerFlag('--schedules', flags.schedules ?? '1000', 1, SCHEDULES_MAX);
+  const firstSeed = parseIntegerFlag('--first-seed', flags.firstSeed ?? '1', 0, 2 ** 48);
+  const workers = parseIntegerFlag('--workers', flags.workers ?? String(availableParallelism()), 1, 256);
   const violationsMax = request.bug === undefined ? VIOLATIONS_MAX : 1;
   const result = await runCampaign(
     { firstSeed, schedules, workers, request, violationsMax },
-    tell(schedules),
+    createCampaignListener(schedules),
   );
   const violations: Violation[] = [];
   for (const { seed, finding } of result.violations) {
     if (finding === undefined) continue;
-    violations.push(await settle(drawSchedule(seed, request), finding, place));
+    violations.push(await shrinkAndRecord(generateSchedule(seed, request), finding, place));
   }
   return reportOf(result, violations);
 }
 
-async function replay(file: string, place: Place): Promise<SimulationReport> {
+async function replay(file: string, place: TraceLocation): Promise<SimulationReport> {
   const text = readText(file);
   let schedule: Schedule;
   try {
@@ -128,36 +129,44 @@ async function replay(file: string, place: Place): Promise<SimulationReport> {
 }
 
 /** @throws UsageError if the flags are invalid or unsafe. */
-function requestOf({ protocol, bug, nodes, option }: SimulateFlags): DrawRequest {
-  const id = protocolIdOf(protocol);
+function requestOf({ protocol, bug, nodes, option }: SimulateFlags): ScheduleRequest {
+  const id = parseProtocolId(protocol);
   const bugs = simulatedBugsOf(id);
   if (bug !== undefined && !isOneOf(bugs, bug))
     throw new UsageError(`Unknown planted bug "${bug}" for ${protocol}. Available bugs: ${bugs.join(', ')}.`);
-  const count = nodes === undefined ? undefined : wholeNumber('--nodes', nodes, 1, 9);
+  const count = nodes === undefined ? undefined : parseIntegerFlag('--nodes', nodes, 1, 9);
   return {
     protocol: id,
     ...(count !== undefined && { nodes: count }),
     ...(bug !== undefined && { bug }),
-    options: readOptionFlagsForDrawing(protocol, option, count === undefined ? NODES_DRAWN : [count]),
+    options: readRandomScheduleOptions(
+      protocol,
+      option,
+      count === undefined ? RANDOM_CLUSTER_SIZES : [count],
+    ),
   };
 }
 
-function isOneOf(bugs: readonly Bug[], name: string): name is Bug {
+function isOneOf(bugs: readonly SimulatedBug[], name: string): name is SimulatedBug {
   return (bugs as readonly string[]).includes(name);
 }
 
 /** Shrinks the schedule and records it. */
-async function settle(schedule: Schedule, finding: RunFinding, place: Place): Promise<Violation> {
-  const shrunk = shrink(schedule, finding);
-  progress(
-    `seed ${schedule.seed}: shrunk from ${scheduledEvents(schedule)} to ${scheduledEvents(shrunk.schedule)} scheduled events in ${shrunk.runs} runs`,
+async function shrinkAndRecord(
+  schedule: Schedule,
+  finding: RunFinding,
+  place: TraceLocation,
+): Promise<Violation> {
+  const shrunk = shrinkSchedule(schedule, finding);
+  printProgress(
+    `seed ${schedule.seed}: shrunk from ${countScheduledEvents(schedule)} to ${countScheduledEvents(shrunk.schedule)} scheduled events in ${shrunk.runs} runs`,
   );
   return record(shrunk.schedule, shrunk.finding, place);
 }
 
-async function record(schedule: Schedule, finding: RunFinding, place: Place): Promise<Violation> {
+async function record(schedule: Schedule, finding: RunFinding, place: TraceLocation): Promise<Violation> {
   const { seed, protocol, options, voters } = schedule;
-  const header = runHeader({
+  const header = createRunHeader({
     title: `Simulation, seed ${seed}: ${finding.rule}`,
     protocol,
     profile: 'simulation',
@@ -167,16 +176,25 @@ async function record(schedule: Schedule, finding: RunFinding, place: Place): Pr
   });
   const trace = place.traceFile(header.runId, `seed-${seed}-${finding.rule}`);
   await writeSimulatedTrace(schedule, trace, header);
-  writeWhole(trace.replace(/\.qlab$/, '.schedule.json'), `${JSON.stringify(schedule, undefined, 2)}\n`);
-  return { seed, rule: finding.rule, shrunkEvents: scheduledEvents(schedule), trace, text: finding.text };
+  writeFileAtomically(
+    trace.replace(/\.qlab$/, '.schedule.json'),
+    `${JSON.stringify(schedule, undefined, 2)}\n`,
+  );
+  return {
+    seed,
+    rule: finding.rule,
+    shrunkEvents: countScheduledEvents(schedule),
+    trace,
+    text: finding.text,
+  };
 }
 
-interface Place {
+interface TraceLocation {
   /** Returns the path for a trace. An existing file is replaced once the new trace is complete. */
   traceFile(runId: string, name: string): string;
 }
 
-function placeOf(out: string | undefined): Place {
+function placeOf(out: string | undefined): TraceLocation {
   return {
     traceFile(runId, name) {
       const folder = out === undefined ? path.join(openDataRoot().runs, runId) : path.resolve(out);
@@ -194,13 +212,14 @@ function placeOf(out: string | undefined): Place {
   };
 }
 
-function tell(schedules: number): CampaignListener {
+function createCampaignListener(schedules: number): CampaignListener {
   return {
     progress: ({ done, violations, schedulesPerSecond, secondsLeft }) =>
-      progress(
+      printProgress(
         `${done} of ${schedules} schedules, ${schedulesPerSecond.toFixed(0)} per second, ${violations} violations, ${formatEstimate(secondsLeft * 1e9)} left`,
       ),
-    violation: ({ seed, finding }) => progress(`seed ${seed} violates ${finding?.rule}: ${finding?.text}`),
+    violation: ({ seed, finding }) =>
+      printProgress(`seed ${seed} violates ${finding?.rule}: ${finding?.text}`),
   };
 }
 

@@ -2,8 +2,8 @@
 import path from 'node:path';
 import type { Command } from 'commander';
 import { labVersion } from '../runtime/version.ts';
-import { ExchangeRefused } from '../trace/exchange/output-file.ts';
-import { startExport, startImport, type Errand } from '../cluster/exchange-process.ts';
+import { ExchangeError } from '../trace/exchange/output-file.ts';
+import { startExport, startImport, type ExchangeTask } from '../cluster/exchange-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
 import {
   EXPORT_FORMATS,
@@ -11,13 +11,13 @@ import {
   type ExportFormat,
   type ImportFormat,
 } from '../trace/model/exchange-formats.ts';
-import type { Progress } from '../trace/exchange/exchange-messages.ts';
+import type { ExchangeProgress } from '../trace/exchange/exchange-messages.ts';
 import { onInterrupt } from './interruptible.ts';
-import { print, printJson, progress, UsageError } from './output.ts';
+import { print, printJson, printProgress, UsageError } from './output.ts';
 
-const TOLD_MS = 1_000;
+const REPORT_MS = 1_000;
 
-export function addExport(trace: Command, finish: (code: number) => void): void {
+export function addExportCommand(trace: Command, finish: (code: number) => void): void {
   trace
     .command('export')
     .description('Export a trace to another format.')
@@ -32,12 +32,12 @@ export function addExport(trace: Command, finish: (code: number) => void): void 
       const format = oneOf('--format', EXPORT_FORMATS, flags.format);
       if (flags.out === '-' && flags.json)
         throw new UsageError('--json and --out - both write to standard output. Use only one of them.');
-      await exported(path.resolve(file), format, flags);
+      await runExport(path.resolve(file), format, flags);
       finish(0);
     });
 }
 
-export function addImport(trace: Command, finish: (code: number) => void): void {
+export function addImportCommand(trace: Command, finish: (code: number) => void): void {
   trace
     .command('import')
     .description(
@@ -51,7 +51,7 @@ export function addImport(trace: Command, finish: (code: number) => void): void 
     .option('--json', 'print one JSON object')
     .action(async (file: string, more: string[], flags: ImportFlags) => {
       const format = oneOf('--format', ['auto', ...IMPORT_FORMATS] as const, flags.format);
-      await imported([file, ...more], format, flags);
+      await runImport([file, ...more], format, flags);
       finish(0);
     });
 }
@@ -78,21 +78,25 @@ async function newId(): Promise<string> {
   return v7();
 }
 
-async function exported(traceFile: string, format: ExportFormat, flags: ExportFlags): Promise<void> {
+async function runExport(traceFile: string, format: ExportFormat, flags: ExportFlags): Promise<void> {
   const { table, redact = false, force = false, json = false } = flags;
   const freshId = await newId();
   const out = flags.out === '-' ? '-' : path.resolve(flags.out);
-  const outcome = await errand((reaper) =>
-    startExport({ traceFile, foreign: true, format, table, redact, out, force, freshId }, reaper, telling()),
+  const outcome = await runHelperProcess((reaper) =>
+    startExport(
+      { traceFile, foreign: true, format, table, redact, out, force, freshId },
+      reaper,
+      createProgressPrinter(),
+    ),
   );
   if (json) printJson({ file: traceFile, out, format, redacted: redact, ...outcome });
   else
-    progress(
+    printProgress(
       `Exported ${outcome.events} events (${outcome.bytes} bytes) to ${out === '-' ? 'standard output' : out}`,
     );
 }
 
-async function imported(
+async function runImport(
   files: readonly string[],
   format: ImportFormat | 'auto',
   flags: ImportFlags,
@@ -109,7 +113,7 @@ async function imported(
     labVersion: labVersion(),
     now: new Date().toISOString(),
   };
-  const outcome = await errand((reaper) => startImport(options, reaper, telling()));
+  const outcome = await runHelperProcess((reaper) => startImport(options, reaper, createProgressPrinter()));
   if (flags.json) {
     printJson({ file, ...(more.length > 0 ? { more } : {}), out, ...outcome });
     return;
@@ -118,28 +122,28 @@ async function imported(
   for (const note of outcome.notes ?? []) print(note);
 }
 
-async function errand<T>(begin: (reaper: Reaper) => Errand<T>): Promise<T> {
+async function runHelperProcess<T>(begin: (reaper: Reaper) => ExchangeTask<T>): Promise<T> {
   const reaper = new Reaper();
   const begun = begin(reaper);
-  const deafen = onInterrupt(() => begun.cancel());
+  const stopListening = onInterrupt(() => begun.cancel());
   try {
     return await begun.outcome;
   } catch (error) {
-    throw error instanceof ExchangeRefused ? new UsageError(error.message) : error;
+    throw error instanceof ExchangeError ? new UsageError(error.message) : error;
   } finally {
-    deafen();
+    stopListening();
     reaper.close();
   }
 }
 
 /** Returns a listener that prints progress to standard error once per second. */
-function telling(): (at: Progress) => void {
-  let toldMs = performance.now();
+function createProgressPrinter(): (at: ExchangeProgress) => void {
+  let reportedMs = performance.now();
   return ({ phase, done, total }) => {
-    if (performance.now() - toldMs < TOLD_MS) return;
-    toldMs = performance.now();
+    if (performance.now() - reportedMs < REPORT_MS) return;
+    reportedMs = performance.now();
     const share = total === 0 ? 0 : Math.floor((done / total) * 100);
-    progress(`${phase} ${share} %`);
+    printProgress(`${phase} ${share} %`);
   };
 }
 

@@ -7,26 +7,26 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import { ReaderProcess } from '../cluster/reader-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
-import { Verification } from '../cluster/verification.ts';
-import { reasonOf } from '../runtime/reason.ts';
-import { writeWhole } from '../runtime/whole-file.ts';
+import { TraceVerifier } from '../cluster/verification.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
+import { writeFileAtomically } from '../runtime/whole-file.ts';
 import { parseDuration } from '../scenarios/duration.ts';
 import { openDataRoot, type DataRoot } from '../lab/data-root.ts';
 import { EVENT_KINDS, type EventKind } from '../trace/model/events.ts';
 import type { EventFilter } from '../trace/model/queries.ts';
-import { cellOf } from '../trace/model/protocol-words.ts';
-import { nobodyLeads, wordsOf } from '../trace/model/protocols.ts';
-import { appliedOf, toldIndex } from '../trace/model/state.ts';
+import { termToCell } from '../trace/model/protocol-words.ts';
+import { isLeaderlessProtocol, getVocabulary } from '../trace/model/protocols.ts';
+import { getAppliedIndex, getRecordedIndex } from '../trace/model/state.ts';
 import { formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
-import { addExport, addImport } from './trace-exchange.ts';
-import { print, printJson, progress, table, UsageError, wholeNumber } from './output.ts';
-import { measureText, type RunMeasure } from '../trace/model/certainty.ts';
+import { addExportCommand, addImportCommand } from './trace-exchange.ts';
+import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
+import { formatMeasure, type RunMeasure } from '../trace/model/certainty.ts';
 import { coverageNotes, isClientHistory } from '../trace/model/coverage.ts';
 
-export function addTrace(program: Command, finish: (code: number) => void): void {
+export function addTraceCommand(program: Command, finish: (code: number) => void): void {
   const trace = program.command('trace').description('Inspect, export and import traces.');
-  addExport(trace, finish);
-  addImport(trace, finish);
+  addExportCommand(trace, finish);
+  addImportCommand(trace, finish);
   trace
     .command('scenario')
     .description('Write a scenario that repeats the actions of a recorded run.')
@@ -39,9 +39,9 @@ export function addTrace(program: Command, finish: (code: number) => void): void
           `--out ${flags.out}: the file already exists. Choose another file or add --force.`,
         );
       // Loaded on demand, because the scenario writer takes longer to load than a trace query takes to run.
-      const { recordedScenario } = await import('../lab/recorded-scenario.ts');
-      await reading(file, async (reader) => {
-        const text = await recordedScenario((query, params) => reader.query(query, params));
+      const { scenarioFromRecording } = await import('../lab/recorded-scenario.ts');
+      await withTraceReader(file, async (reader) => {
+        const text = await scenarioFromRecording((query, params) => reader.query(query, params));
         if (flags.out === '-') process.stdout.write(text);
         else writeOut(flags.out, text);
       });
@@ -55,11 +55,11 @@ export function addTrace(program: Command, finish: (code: number) => void): void
     .option('--json', 'print one JSON object')
     .action(async (file: string, flags: { verify?: boolean; json?: boolean }) => {
       let verified: Verified = null;
-      await reading(file, async (reader, reaper) => {
+      await withTraceReader(file, async (reader, reaper) => {
         if (flags.verify) verified = await verify(file, reaper);
         await info(file, reader, verified, flags.json ?? false);
       });
-      finish(isSound(verified) ? 0 : 1);
+      finish(isIntact(verified) ? 0 : 1);
     });
   trace
     .command('state')
@@ -68,8 +68,8 @@ export function addTrace(program: Command, finish: (code: number) => void): void
     .requiredOption('--at <duration>', 'the time, measured from the start of the run (2.5s)')
     .option('--json', 'print one JSON object')
     .action(async (file: string, flags: { at: string; json?: boolean }) => {
-      const atNs = moment('--at', flags.at);
-      await reading(file, (reader) => state(atNs, reader, flags.json ?? false));
+      const atNs = parseTimeFlag('--at', flags.at);
+      await withTraceReader(file, (reader) => state(atNs, reader, flags.json ?? false));
       finish(0);
     });
   trace
@@ -85,12 +85,12 @@ export function addTrace(program: Command, finish: (code: number) => void): void
     .option('--json', 'print one JSON object')
     .action(async (file: string, flags: EventFlags) => {
       const span = {
-        fromNs: moment('--from', flags.from),
-        toNs: flags.to === undefined ? Number.MAX_SAFE_INTEGER : moment('--to', flags.to),
+        fromNs: parseTimeFlag('--from', flags.from),
+        toNs: flags.to === undefined ? Number.MAX_SAFE_INTEGER : parseTimeFlag('--to', flags.to),
       };
-      const limit = wholeNumber('--limit', flags.limit, 1, 5_000);
+      const limit = parseIntegerFlag('--limit', flags.limit, 1, 5_000);
       const filter = eventFilter(flags);
-      await reading(file, (reader) => events(span, limit, filter, reader, flags.json ?? false));
+      await withTraceReader(file, (reader) => events(span, limit, filter, reader, flags.json ?? false));
       finish(0);
     });
 }
@@ -118,7 +118,7 @@ function eventFilter(flags: EventFlags): EventFilter {
   };
 }
 
-function moment(flag: string, text: string): number {
+function parseTimeFlag(flag: string, text: string): number {
   const ms = parseDuration(text);
   if (ms === undefined)
     throw new UsageError(
@@ -130,7 +130,7 @@ function moment(flag: string, text: string): number {
   return atNs;
 }
 
-async function reading(
+async function withTraceReader(
   file: string,
   use: (reader: ReaderProcess, reaper: Reaper) => Promise<void>,
 ): Promise<void> {
@@ -142,7 +142,7 @@ async function reading(
       await use(reader, reaper);
     } catch (error) {
       // A failed query is an input error: the file is damaged or too large to scan.
-      throw new UsageError(reasonOf(error));
+      throw new UsageError(getErrorMessage(error));
     } finally {
       await reader.close();
     }
@@ -153,10 +153,10 @@ async function reading(
 
 function writeOut(file: string, text: string): void {
   try {
-    writeWhole(path.resolve(file), text);
+    writeFileAtomically(path.resolve(file), text);
   } catch (error) {
     throw new UsageError(
-      `--out: cannot write ${file} (${reasonOf(error)}). Choose a writable folder with free space.`,
+      `--out: cannot write ${file} (${getErrorMessage(error)}). Choose a writable folder with free space.`,
     );
   }
 }
@@ -170,24 +170,24 @@ async function finishRecording(file: string, reaper: Reaper): Promise<void> {
     return; // Without a data folder, no spool locations are registered.
   }
   if (!existsSync(root.recordings) || readdirSync(root.recordings).length === 0) return;
-  const { Recordings } = await import('../lab/recordings.ts');
-  await new Recordings(root.recordings).finish(file, reaper, (backlogBytes) =>
-    progress(`Recovering unrecorded events: ${Math.ceil(backlogBytes / 2 ** 20)} MiB left.`),
+  const { RecordingRegistry } = await import('../lab/recordings.ts');
+  await new RecordingRegistry(root.recordings).finish(file, reaper, (backlogBytes) =>
+    printProgress(`Recovering unrecorded events: ${Math.ceil(backlogBytes / 2 ** 20)} MiB left.`),
   );
 }
 
 /** The problems found in the file, or null if it was not verified. */
 type Verified = readonly string[] | null;
 
-function isSound(verified: Verified): boolean {
+function isIntact(verified: Verified): boolean {
   return verified === null || verified.length === 0;
 }
 
 async function verify(file: string, reaper: Reaper): Promise<readonly string[]> {
-  let toldPercent = 0;
-  const verification = new Verification(path.resolve(file), reaper, ({ share }) => {
+  let reportedPercent = 0;
+  const verification = new TraceVerifier(path.resolve(file), reaper, ({ share }) => {
     const percent = Math.floor(share * 10) * 10;
-    if (percent > toldPercent) progress(`verifying ${(toldPercent = percent)} %`);
+    if (percent > reportedPercent) printProgress(`verifying ${(reportedPercent = percent)} %`);
   });
   return (await verification.ended) ?? ['verification was stopped'];
 }
@@ -202,20 +202,20 @@ async function info(file: string, reader: ReaderProcess, verified: Verified, jso
       nodes: nodes.length,
       nodeIds: nodes,
       durationMs: durationNs / 1e6,
-      verified: verified === null ? null : isSound(verified),
+      verified: verified === null ? null : isIntact(verified),
       problems: verified ?? [],
     });
     return;
   }
   const { coverage } = found;
-  const shown = (measure: RunMeasure, value: number): string => measureText(measure, coverage, value);
+  const shown = (measure: RunMeasure, value: number): string => formatMeasure(measure, coverage, value);
   print(
-    table([
+    formatTextTable([
       ['title', found.title],
       ['run', found.runId],
       ['status', found.statusReason === null ? found.status : `${found.status}: ${found.statusReason}`],
       ['started', found.startedAt],
-      ['duration', measureText('duration', coverage, found.durationNs, (ns) => formatTimestamp(ns))],
+      ['duration', formatMeasure('duration', coverage, found.durationNs, (ns) => formatTimestamp(ns))],
       [
         'cluster',
         isClientHistory(coverage)
@@ -227,14 +227,14 @@ async function info(file: string, reader: ReaderProcess, verified: Verified, jso
       ['events', `${found.events}, ${found.gaps} gaps`],
       ['messages', shown('messages', found.messages)],
       ['operations', shown('operations', found.operations)],
-      ...(nobodyLeads(found.protocol) ? [] : [['elections', shown('elections', found.elections)]]),
+      ...(isLeaderlessProtocol(found.protocol) ? [] : [['elections', shown('elections', found.elections)]]),
       ['faults', shown('faults', found.faults)],
       ['schema', `version ${found.schemaVersion}`],
       [
         'verified',
         verified === null
           ? 'no (see --verify)'
-          : isSound(verified)
+          : isIntact(verified)
             ? 'intact'
             : `damaged: ${verified.join('; ')}`,
       ],
@@ -250,9 +250,9 @@ async function state(atNs: number, reader: ReaderProcess, json: boolean): Promis
       nodes: found.nodes.map((node) => {
         const { id, status, role, term, votedFor, leader } = node;
         const places = {
-          commit: toldIndex(node, 'commit'),
-          applied: appliedOf(node),
-          lastIndex: toldIndex(node, 'lastIndex'),
+          commit: getRecordedIndex(node, 'commit'),
+          applied: getAppliedIndex(node),
+          lastIndex: getRecordedIndex(node, 'lastIndex'),
         };
         return { id, status, role, term, votedFor, leader, ...places };
       }),
@@ -260,20 +260,20 @@ async function state(atNs: number, reader: ReaderProcess, json: boolean): Promis
     return;
   }
   const { protocol } = await reader.query('info', {});
-  const words = wordsOf(protocol);
+  const words = getVocabulary(protocol);
   const rows = found.nodes.map((node) => [
     node.id,
     node.status,
     words.roles[node.role],
-    cellOf(words, node.term),
+    termToCell(words, node.term),
     node.votedFor ?? '-',
     node.leader ?? '-',
-    toldIndex(node, 'commit') ?? '-',
-    appliedOf(node) ?? '-',
-    toldIndex(node, 'lastIndex') ?? '-',
+    getRecordedIndex(node, 'commit') ?? '-',
+    getAppliedIndex(node) ?? '-',
+    getRecordedIndex(node, 'lastIndex') ?? '-',
   ]);
   print(
-    table([
+    formatTextTable([
       ['node', 'status', 'role', words.term, words.vote, 'leader', words.commitShort, 'applied', 'last'],
       ...rows,
     ]),
@@ -291,7 +291,7 @@ async function events(
   // A text search returns its results in several parts.
   let fromNs = found.goOnNs;
   while (fromNs !== undefined) {
-    progress(`searched up to ${formatTimestamp(fromNs)}`);
+    printProgress(`searched up to ${formatTimestamp(fromNs)}`);
     const next = await reader.query('events', { ...span, fromNs, limit, filter });
     found.events.push(...next.events.slice(0, limit - found.events.length));
     found.total += next.total;
@@ -308,5 +308,7 @@ async function events(
     print(`${formatEventTimestamp(event.atNs).padStart(14)}  ${id.padEnd(14)}  ${text}`);
   }
   if (found.total > found.events.length)
-    progress(`Showing ${found.events.length} of ${found.total} events. Use --from and --limit to see more.`);
+    printProgress(
+      `Showing ${found.events.length} of ${found.total} events. Use --from and --limit to see more.`,
+    );
 }

@@ -1,21 +1,21 @@
 /** Tracks pending responses by request key. */
-export class Answers<T> {
+export class PendingResponses<T> {
   readonly #waiting = new Map<string, (answer: T) => void>();
 
   /** Waits for the response to a request. If `msMax` is given, it resolves with undefined after that time. */
-  of(question: string, msMax?: number): Promise<T | undefined> {
+  of(key: string, msMax?: number): Promise<T | undefined> {
     return new Promise((resolve) => {
       const finish = (answer: T | undefined): void => {
         clearTimeout(timer);
-        this.#waiting.delete(question);
+        this.#waiting.delete(key);
         resolve(answer);
       };
       const timer = msMax === undefined ? undefined : setTimeout(() => finish(undefined), msMax);
-      this.#waiting.set(question, finish);
+      this.#waiting.set(key, finish);
     });
   }
 
-  settle(question: string, answer: T): void {
-    this.#waiting.get(question)?.(answer);
+  settle(key: string, answer: T): void {
+    this.#waiting.get(key)?.(answer);
   }
 }

@@ -1,9 +1,9 @@
 /** Runs a separate process that compares a closed trace with the nodes' disks. */
-import type { AuditRequest, Audited, FromAudit } from '../node/audit/audit-messages.ts';
-import { Child } from './child.ts';
+import type { AuditRequest, AuditReport, AuditResponse } from '../node/audit/audit-messages.ts';
+import { LabChildProcess } from './child.ts';
 import type { Reaper } from './reaper.ts';
 
-export type { Audited } from '../node/audit/audit-messages.ts';
+export type { AuditReport } from '../node/audit/audit-messages.ts';
 
 export interface AuditOptions {
   /** Whether to report the acknowledgement time of each write. Defaults to true. */
@@ -21,10 +21,10 @@ export async function auditDisks(
   disks: readonly string[],
   reaper: Reaper,
   { times = true, spawned }: AuditOptions = {},
-): Promise<Audited> {
-  let result: Audited | undefined;
+): Promise<AuditReport> {
+  let result: AuditReport | undefined;
   let failure: string | undefined;
-  const child = new Child<FromAudit, AuditRequest>('audit', reaper, (message) => {
+  const child = new LabChildProcess<AuditResponse, AuditRequest>('audit', reaper, (message) => {
     if (message.kind === 'audited') result = message.result;
     else failure = message.error;
   });

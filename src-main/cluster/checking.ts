@@ -3,34 +3,34 @@
  * time.
  */
 import { statSync } from 'node:fs';
-import type { Interpretation } from '../checks/histories/interpret.ts';
-import type { JudgeLimits } from '../checks/judge/judge.ts';
-import { noOrderOf } from '../checks/model/linearizability/no-order.ts';
+import type { ModelOptions } from '../checks/histories/interpret.ts';
+import type { SearchLimits } from '../checks/judge/judge.ts';
+import { summarizeViolation } from '../checks/model/linearizability/no-order.ts';
 import { LINEARIZABILITY } from '../checks/model/rule-book.ts';
 import type { CheckProgress, TraceCheck } from '../checks/model/verdict.ts';
 import type { CheckRequest, FromChecker } from '../checks/trace/check-messages.ts';
 import { commandText } from '../runtime/started-as.ts';
-import { Child } from './child.ts';
+import { LabChildProcess } from './child.ts';
 import type { RunVerdict } from './live-checking.ts';
-import { ProcessWatch, type ProcessLimits } from './process-watch.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watch.ts';
 import type { Reaper } from './reaper.ts';
 
 export type { TraceCheck } from '../checks/model/verdict.ts';
 
-export interface CheckingOptions {
+export interface CheckTraceOptions {
   /** True if the trace is external and must not be trusted. */
   readonly foreign?: boolean;
   /** If true, the check's memory and time are limited, for interactive use. */
   readonly bounded?: boolean;
   /** How to interpret an external history, if not with the model that fits it best. */
-  readonly asked?: Interpretation;
-  readonly tell?: (progress: CheckProgress) => void;
+  readonly asked?: ModelOptions;
+  readonly onProgress?: (progress: CheckProgress) => void;
   /** Kills the process, which rejects the promise. */
   readonly signal?: AbortSignal;
 }
 
 const MIB = 2 ** 20;
-const BOUNDED_SEARCH: JudgeLimits = { msMax: 60_000, cacheBytesMax: 256 * MIB, threads: 2 };
+const BOUNDED_SEARCH: SearchLimits = { msMax: 60_000, cacheBytesMax: 256 * MIB, threads: 2 };
 const RSS_BYTES_MAX = 2_048 * MIB;
 const MS_MAX_AT_LEAST = 180_000;
 const MS_PER_MIB_MAX = 1_000;
@@ -42,16 +42,16 @@ const MS_PER_MIB_MAX = 1_000;
 export async function checkTraceFile(
   file: string,
   reaper: Reaper,
-  { foreign = false, bounded = false, asked = {}, tell, signal }: CheckingOptions = {},
+  { foreign = false, bounded = false, asked = {}, onProgress, signal }: CheckTraceOptions = {},
 ): Promise<TraceCheck> {
   let check: TraceCheck | undefined;
   let failure: string | undefined;
-  const child = new Child<FromChecker, CheckRequest>('checker', reaper, (message) => {
-    if (message.kind === 'checking') tell?.(message);
+  const child = new LabChildProcess<FromChecker, CheckRequest>('checker', reaper, (message) => {
+    if (message.kind === 'checking') onProgress?.(message);
     else if (message.kind === 'checked') check = message.check;
     else failure = message.error;
   });
-  const watch = new ProcessWatch(child);
+  const watch = new ProcessWatchdog(child);
   if (bounded) watch.begin(limitsFor(file), true);
   const stop = (): void => child.signal('SIGKILL');
   signal?.addEventListener('abort', stop, { once: true });
@@ -81,12 +81,12 @@ function limitsFor(file: string): ProcessLimits {
 }
 
 /** Combines the results of the rule checks and the linearizability check into one verdict. */
-export function verdictOf({ rules, linearizability }: TraceCheck): RunVerdict {
+export function toRunVerdict({ rules, linearizability }: TraceCheck): RunVerdict {
   const { verdict, operations, reason, explanation, evidence } = linearizability;
   const isFlawed = verdict === 'not-linearizable';
   const few = explanation?.contradiction ?? [];
   const atNs = explanation?.failsAt ?? 0;
-  const text = noOrderOf(explanation?.key ?? null, few);
+  const text = summarizeViolation(explanation?.key ?? null, few);
   const events = evidence.map(({ id }) => id);
   const flaw = { rule: LINEARIZABILITY, atNs, event: events.at(-1) ?? null, text, events };
   return {

@@ -1,6 +1,6 @@
 /** Starts a child process of the lab, exchanges messages with it and stops it. */
 import { fork, type ChildProcess, type Serializable } from 'node:child_process';
-import { childEntry, type ChildKind } from './children.ts';
+import { childEntryPath, type ChildKind } from './children.ts';
 import { compileCacheFolder } from './compile-cache.ts';
 import type { Reaper } from './reaper.ts';
 
@@ -39,7 +39,7 @@ export const READY_MS_MAX = 30_000;
  * One child process. `In` is the type of its messages to the lab, and `Out` the type of the lab's messages to
  * it (`serialization: 'advanced'`). It runs on the same binary as the lab: Node.js, or Electron in Node mode.
  */
-export class Child<In extends { kind: string }, Out extends { kind: string }> {
+export class LabChildProcess<In extends { kind: string }, Out extends { kind: string }> {
   readonly pid: number;
   readonly exited: Promise<ChildExit>;
   readonly #process: ChildProcess;
@@ -55,7 +55,7 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
     { heapMibMax, flags = [], stdout = 'ignore' }: ChildLimits = {},
   ) {
     this.#kind = kind;
-    this.#process = fork(childEntry(kind), [], {
+    this.#process = fork(childEntryPath(kind), [], {
       execArgv: [...flags, ...(heapMibMax === undefined ? [] : [`--max-old-space-size=${heapMibMax}`])],
       serialization: 'advanced',
       stdio: ['ignore', stdout, 'pipe', 'ipc'],
@@ -82,7 +82,7 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
       });
     });
     if (pid === undefined)
-      throw new Error(`The ${kind} process could not be started from ${childEntry(kind)}.`);
+      throw new Error(`The ${kind} process could not be started from ${childEntryPath(kind)}.`);
     this.pid = pid;
     reaper.watch(pid);
     this.#process.stderr?.setEncoding('utf8').on('data', (text: string) => {
@@ -105,7 +105,7 @@ export class Child<In extends { kind: string }, Out extends { kind: string }> {
   }
 
   /** Waits for the process to exit, and kills it after `graceMs`. */
-  async leave(graceMs: number): Promise<ChildExit> {
+  async waitForExit(graceMs: number): Promise<ChildExit> {
     const timer = setTimeout(() => this.signal('SIGKILL'), graceMs);
     try {
       return await this.exited;

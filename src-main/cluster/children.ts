@@ -38,7 +38,7 @@ const runsFromSource = import.meta.filename.endsWith('.ts');
  * folder. When the lab runs from source, `QUORUM_LAB_CHILDREN` can name a build folder to use instead. Built
  * children start in half the time, and `npm test` starts about a thousand.
  */
-export function childEntry(kind: ChildKind): string {
+export function childEntryPath(kind: ChildKind): string {
   const built = process.env['QUORUM_LAB_CHILDREN'];
   if (runsFromSource && built) return path.join(built, `${kind}.js`);
   if (runsFromSource) return path.resolve(import.meta.dirname, SOURCES[kind]);

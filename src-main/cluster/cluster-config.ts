@@ -1,11 +1,11 @@
 /** The configuration of a run, and the start messages that are derived from it for its nodes and clients. */
-import { underLeader } from '../consensus/log-options.ts';
-import { protocolIdOf, type ProtocolOptions } from '../consensus/protocols.ts';
+import { withLeaderDefaults } from '../consensus/log-options.ts';
+import { parseProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
-import type { LoadStart, PeerAddress } from '../node/node-messages.ts';
-import { nobodyLeads } from '../trace/model/protocols.ts';
-import type { RunHeader, TraceLimits, WindowsKept } from '../trace/trace-messages.ts';
-import type { CommonStart } from './cluster-nodes.ts';
+import type { LoadStartMessage, PeerAddress } from '../node/node-messages.ts';
+import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
+import type { RunHeader, TraceLimits, RetentionPolicy } from '../trace/trace-messages.ts';
+import type { NodeStartSettings } from './cluster-nodes.ts';
 import type { ForkedStart } from './restore-disks.ts';
 
 export const NODES_MIN = 1;
@@ -32,14 +32,14 @@ export interface ClusterConfig {
    * If set, the trace keeps only the time windows around findings, so the run can last indefinitely. This
    * requires `checked`.
    */
-  windows?: WindowsKept;
+  windows?: RetentionPolicy;
   /** An operation with no reply after this long ends with an unknown outcome. */
   operationTimeoutMs: number;
   /**
    * If true, the clients' clock is frozen with the nodes' clocks while the cluster is stepped, so operations
    * do not time out. Scenarios must not use it, because their steps rely on every call ending.
    */
-  patientClients?: boolean;
+  freezeClientsWhileStepping?: boolean;
   /** The planted bug to enable on every node. */
   bug?: PlantedBug;
   /** Set if the run is a fork of another run. The restored disks must already be in `folder`. */
@@ -47,39 +47,43 @@ export interface ClusterConfig {
 }
 
 /** The values that are generated for each run and shared by all of its processes. */
-export interface RunCommon {
+export interface SharedRunSettings {
   readonly spoolFolder: string;
   readonly originNs: bigint;
   /** The shared secret with which the processes authenticate each other. */
   readonly secret: Uint8Array;
 }
 
-export function startOfNodes(config: ClusterConfig, run: RunCommon): CommonStart {
+export function createNodeStartSettings(config: ClusterConfig, run: SharedRunSettings): NodeStartSettings {
   const committed = config.fork?.restoration.committed ?? undefined;
   return {
-    ...startOfAll(config, run),
-    protocol: protocolIdOf(config.header.protocol),
+    ...commonStartFields(config, run),
+    protocol: parseProtocolId(config.header.protocol),
     options: config.options,
     ...(config.bug === undefined ? {} : { bug: config.bug }),
     ...(committed === undefined ? {} : { hashAt: committed.index }),
   };
 }
 
-export function startOfLoad(config: ClusterConfig, run: RunCommon, members: PeerAddress[]): LoadStart {
+export function createLoadStartMessage(
+  config: ClusterConfig,
+  run: SharedRunSettings,
+  members: PeerAddress[],
+): LoadStartMessage {
   return {
-    ...startOfAll(config, run),
+    ...commonStartFields(config, run),
     kind: 'start',
     incarnation: 0,
     members,
     timeoutMs: config.operationTimeoutMs,
-    reads: underLeader(config.options).reads,
-    asksAny: nobodyLeads(config.header.protocol),
+    reads: withLeaderDefaults(config.options).reads,
+    asksAny: isLeaderlessProtocol(config.header.protocol),
     retries: config.options.clientSessions,
     ...(config.fork === undefined ? {} : { operationsFrom: config.fork.restoration.operationsFrom }),
   };
 }
 
-function startOfAll({ header, untraced = false, windows }: ClusterConfig, run: RunCommon) {
+function commonStartFields({ header, untraced = false, windows }: ClusterConfig, run: SharedRunSettings) {
   return {
     ...run,
     runId: header.runId,

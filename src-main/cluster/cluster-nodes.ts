@@ -1,22 +1,22 @@
 /** Tracks the nodes of a cluster and their addresses, including nodes that joined later or were removed. */
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
-import { EMPTY_CONFIGURATION, votersOnly } from '../consensus/configuration.ts';
-import { changedOptions } from '../consensus/protocol-record.ts';
+import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../consensus/configuration.ts';
+import { mergeOptionChanges } from '../consensus/protocol-record.ts';
 import type { OptionChanges } from '../consensus/protocols.ts';
 import type { Configuration, NodeId, StorageId } from '../consensus/replica.ts';
 import type { RestoredNode } from '../node/restore/restore-messages.ts';
-import type { NodeStart, PeerAddress } from '../node/node-messages.ts';
+import type { NodeStartMessage, PeerAddress } from '../node/node-messages.ts';
 import type { EventId } from '../trace/model/events.ts';
-import { byNumber } from '../trace/model/reducer.ts';
-import { patientOptions } from './forked-start.ts';
-import type { Member } from './member.ts';
+import { compareNodeIds } from '../trace/model/reducer.ts';
+import { withElectionsDelayed } from './forked-start.ts';
+import type { ClusterMember } from './member.ts';
 import type { ClusterPorts } from './ports.ts';
-import { Refused } from './refused.ts';
+import { RejectedError } from './refused.ts';
 
 /** The start settings that are the same for all nodes. */
-export type CommonStart = Pick<
-  NodeStart,
+export type NodeStartSettings = Pick<
+  NodeStartMessage,
   | 'runId'
   | 'spoolFolder'
   | 'spoolPartBytes'
@@ -35,19 +35,19 @@ export type CommonStart = Pick<
  *
  * @param diskCopy The folder for a copy of its disk.
  */
-export type MakeMember = (start: NodeStart, diskCopy: string) => Member;
+export type MemberFactory = (start: NodeStartMessage, diskCopy: string) => ClusterMember;
 
 export class ClusterNodes {
-  #common: CommonStart;
+  #common: NodeStartSettings;
   /**
    * The run's folder. Each node has a disk folder in `nodes/`, a file in `witness/` and possibly a disk copy
    * in `copies/`.
    */
   readonly #folder: string;
   readonly #ports: ClusterPorts;
-  readonly #makeMember: MakeMember;
+  readonly #makeMember: MemberFactory;
   /** All nodes, including removed ones, sorted by number. */
-  readonly #nodes: Member[];
+  readonly #nodes: ClusterMember[];
   #addresses: readonly PeerAddress[];
 
   /**
@@ -55,11 +55,11 @@ export class ClusterNodes {
    *   the fork sets the real one.
    */
   constructor(
-    common: CommonStart,
+    common: NodeStartSettings,
     folder: string,
     first: readonly PeerAddress[],
     ports: ClusterPorts,
-    makeMember: MakeMember,
+    makeMember: MemberFactory,
     restored: readonly RestoredNode[] = [],
   ) {
     this.#common = common;
@@ -70,7 +70,7 @@ export class ClusterNodes {
     const known = new Map(restored.map((node) => [node.id, node]));
     const storage: Record<NodeId, StorageId> = {};
     for (const { id } of first) storage[id] = randomUUID();
-    const configuration = votersOnly(
+    const configuration = createVoterConfiguration(
       first.map(({ id }) => id),
       storage,
     );
@@ -82,18 +82,18 @@ export class ClusterNodes {
         id,
         before.configuration,
         before.storageId,
-        waits ? patientOptions(protocol, options) : options,
+        waits ? withElectionsDelayed(protocol, options) : options,
       );
     });
   }
 
   /** All nodes, including removed ones. */
-  get every(): readonly Member[] {
+  get every(): readonly ClusterMember[] {
     return this.#nodes;
   }
 
   /** All nodes that have not been removed. */
-  get present(): readonly Member[] {
+  get present(): readonly ClusterMember[] {
     return this.#nodes.filter(({ removed }) => !removed);
   }
 
@@ -102,12 +102,12 @@ export class ClusterNodes {
     return this.#addresses;
   }
 
-  /** Returns a node by name. Throws {@link Refused} if it is unknown or was removed. */
-  get(id: NodeId): Member {
+  /** Returns a node by name. Throws {@link RejectedError} if it is unknown or was removed. */
+  get(id: NodeId): ClusterMember {
     const node = this.#nodes.find((candidate) => candidate.id === id);
     if (node === undefined || node.removed) {
       const there = this.present.map((present) => present.id).join(', ');
-      throw new Refused(
+      throw new RejectedError(
         node === undefined
           ? `There is no node ${id} in this cluster. Its nodes are ${there}.`
           : `${id} was removed from this cluster. The remaining nodes are ${there}.`,
@@ -118,32 +118,32 @@ export class ClusterNodes {
 
   /**
    * Creates a node with an empty disk and no configuration. The name must be unused or belong to a removed
-   * node. This does not start the node or notify the others. Throws {@link Refused} if the name is taken.
+   * node. This does not start the node or notify the others. Throws {@link RejectedError} if the name is taken.
    */
-  join(id: NodeId): Member {
+  join(id: NodeId): ClusterMember {
     const known = this.#nodes.find((candidate) => candidate.id === id);
-    if (known?.removed === false) throw new Refused(`This cluster already has a node ${id}.`);
+    if (known?.removed === false) throw new RejectedError(`This cluster already has a node ${id}.`);
     const others = this.#addresses.filter((address) => address.id !== id);
     const port = this.#ports.next(others.map((address) => address.port));
-    this.#addresses = [...others, { id, port }].sort((a, b) => byNumber(a.id, b.id));
+    this.#addresses = [...others, { id, port }].sort((a, b) => compareNodeIds(a.id, b.id));
     const node = known ?? this.#make(id, EMPTY_CONFIGURATION, randomUUID());
     if (known === undefined) {
       this.#nodes.push(node);
-      this.#nodes.sort((a, b) => byNumber(a.id, b.id));
-    } else node.comeBackEmpty(randomUUID());
+      this.#nodes.sort((a, b) => compareNodeIds(a.id, b.id));
+    } else node.resetDisk(randomUUID());
     return node;
   }
 
   /** Changes the options of all nodes, including those that start later. */
   setOptions(changes: OptionChanges, cause: EventId): void {
-    const options = changedOptions(this.#common.options, changes);
+    const options = mergeOptionChanges(this.#common.options, changes);
     this.#common = { ...this.#common, options };
     for (const node of this.#nodes) node.setOptions(options, changes, cause);
   }
 
   /** Sends the current addresses to all nodes, including those that start later. */
-  tellAddresses(): void {
-    for (const node of this.#nodes) node.tellMembers(this.#addresses);
+  broadcastAddresses(): void {
+    for (const node of this.#nodes) node.updateAddresses(this.#addresses);
   }
 
   /** Removes a node from the address list. */
@@ -156,8 +156,8 @@ export class ClusterNodes {
     configuration: Configuration,
     storageId: StorageId,
     options = this.#common.options,
-  ): Member {
-    const start: NodeStart = {
+  ): ClusterMember {
+    const start: NodeStartMessage = {
       ...this.#common,
       options,
       kind: 'start',

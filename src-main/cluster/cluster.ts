@@ -3,37 +3,43 @@
  */
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import { randomUUID } from 'node:crypto';
-import { protocolIdOf, type OptionChanges, type ProtocolId } from '../consensus/protocols.ts';
+import { parseProtocolId, type OptionChanges, type ProtocolId } from '../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../consensus/replica.ts';
-import { missesPoint } from '../node/faults/missed-points.ts';
-import type { CallResult, ClientCall, Measured, ReleaseHow, WhichHeld } from '../node/node-messages.ts';
+import { validateCrashPoint } from '../node/faults/missed-points.ts';
+import type {
+  CallResult,
+  ClientCall,
+  WorkloadMetrics,
+  ReleaseAction,
+  HeldMessageSelector,
+} from '../node/node-messages.ts';
 import type { EventId, FaultId, Nanoseconds } from '../trace/model/events.ts';
-import type { ActingFault, Fault } from '../trace/model/faults/fault.ts';
+import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { ClusterConfig } from './cluster-config.ts';
-import type { Healed } from './fault-book.ts';
-import { NoLoad, type Workload } from './load.ts';
+import type { HealResult } from './fault-book.ts';
+import { LoadUnavailableError, type Workload } from './load.ts';
 import type { NamedProcesses } from './memory-log.ts';
-import { STOP_GRACE_MS, type Member } from './member.ts';
-import { Refused } from './refused.ts';
+import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
+import { RejectedError } from './refused.ts';
 import type { RunningCluster } from './running-cluster.ts';
-import { Run, type ClusterEnd, type ClusterEvents } from './run.ts';
-import { Turnover } from './turnover.ts';
-import { pauseObstacle } from '../runtime/platform.ts';
+import { ClusterRun, type ClusterRunResult, type ClusterEvents } from './run.ts';
+import { NodeLifecycle } from './turnover.ts';
+import { explainPauseUnsupported } from '../runtime/platform.ts';
 
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
-export { Refused } from './refused.ts';
-export type { ClusterEnd, ClusterEvents } from './run.ts';
+export { RejectedError } from './refused.ts';
+export type { ClusterRunResult, ClusterEvents } from './run.ts';
 export type { Workload } from './load.ts';
 
 /** A cluster of Quorum Lab's own node processes. */
 export class Cluster implements RunningCluster {
-  readonly #run: Run;
-  readonly #turnover: Turnover;
+  readonly #run: ClusterRun;
+  readonly #lifecycle: NodeLifecycle;
 
-  private constructor(run: Run) {
+  private constructor(run: ClusterRun) {
     this.#run = run;
-    this.#turnover = new Turnover(run.nodes, run.load, run.faults, run.stepping);
+    this.#lifecycle = new NodeLifecycle(run.nodes, run.load, run.faults, run.stepping);
   }
 
   /**
@@ -42,18 +48,18 @@ export class Cluster implements RunningCluster {
    * reason.
    */
   static async start(config: ClusterConfig, events: ClusterEvents = {}): Promise<Cluster> {
-    return new Cluster(await Run.start(config, events));
+    return new Cluster(await ClusterRun.start(config, events));
   }
 
   get protocol(): ProtocolId {
-    return protocolIdOf(this.#run.config.header.protocol);
+    return parseProtocolId(this.#run.config.header.protocol);
   }
 
   get sameCommitted(): readonly NodeId[] {
     return this.#run.sameCommitted;
   }
 
-  get nodes(): readonly Member[] {
+  get nodes(): readonly ClusterMember[] {
     return this.#run.nodes.present;
   }
 
@@ -91,8 +97,8 @@ export class Cluster implements RunningCluster {
     ];
   }
 
-  /** Returns a node by name. Throws {@link Refused} if it is not in this cluster. */
-  node(id: NodeId): Member {
+  /** Returns a node by name. Throws {@link RejectedError} if it is not in this cluster. */
+  node(id: NodeId): ClusterMember {
     return this.#run.nodes.get(id);
   }
 
@@ -116,37 +122,44 @@ export class Cluster implements RunningCluster {
 
   /**
    * Starts a fault and resolves with its id once it is in effect. It lasts for `forMs` if that is given.
-   * Throws {@link Refused} if the target is unknown or down, or if the fault conflicts with an active one.
+   * Throws {@link RejectedError} if the target is unknown or down, or if the fault conflicts with an active one.
    */
   async inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
-    this.#demandRunning();
-    const missed = missesPoint(this.protocol, fault);
-    if (missed !== undefined) throw new Refused(`This fault would never trigger: ${missed}.`);
+    this.#assertRunning();
+    const missed = validateCrashPoint(this.protocol, fault);
+    if (missed !== undefined) throw new RejectedError(`This fault would never trigger: ${missed}.`);
     return this.#run.faults.inject(fault, cause, forMs);
   }
 
   /**
-   * Ends a fault, and restarts its node if the fault took it down. Throws {@link Refused} if the fault is not
+   * Ends a fault, and restarts its node if the fault took it down. Throws {@link RejectedError} if the fault is not
    * active.
    */
   async endFault(id: FaultId, cause?: EventId): Promise<void> {
-    this.#demandRunning();
+    this.#assertRunning();
     await this.#run.faults.end(id, cause);
   }
 
-  get faults(): readonly ActingFault[] {
+  get faults(): readonly InjectedFault[] {
     return this.#run.faults.acting;
   }
 
   /** Delivers, drops or duplicates a node's held messages, and returns how many were released. */
-  async release(node: NodeId, which: WhichHeld, how: ReleaseHow, cause: EventId): Promise<number> {
-    this.#demandRunning();
+  async release(
+    node: NodeId,
+    which: HeldMessageSelector,
+    how: ReleaseAction,
+    cause: EventId,
+  ): Promise<number> {
+    this.#assertRunning();
     const receiver = this.node(node);
     if (!receiver.alive || receiver.paused)
-      throw new Refused(`${node} is ${receiver.alive ? 'paused' : 'down'} and cannot release held messages.`);
+      throw new RejectedError(
+        `${node} is ${receiver.alive ? 'paused' : 'down'} and cannot release held messages.`,
+      );
     const released = await receiver.release(which, how, cause);
     if (released === undefined)
-      throw new Refused(`${node} did not confirm that it released its held messages.`);
+      throw new RejectedError(`${node} did not confirm that it released its held messages.`);
     return released;
   }
 
@@ -159,7 +172,7 @@ export class Cluster implements RunningCluster {
    * Refused} if the mode is already set.
    */
   async setStepping(on: boolean, cause?: EventId): Promise<void> {
-    this.#demandRunning();
+    this.#assertRunning();
     await (on ? this.#run.stepping.begin(cause) : this.#run.stepping.end(cause));
     this.#run.freeze.forget();
   }
@@ -173,10 +186,10 @@ export class Cluster implements RunningCluster {
   }
 
   /**
-   * Delivers the oldest held message and returns its receiver. Throws {@link Refused} if no message is held.
+   * Delivers the oldest held message and returns its receiver. Throws {@link RejectedError} if no message is held.
    */
   async step(cause: EventId): Promise<NodeId> {
-    this.#demandRunning();
+    this.#assertRunning();
     return this.#run.stepping.step(cause);
   }
 
@@ -189,14 +202,14 @@ export class Cluster implements RunningCluster {
   }
 
   async resume(id: NodeId, cause?: EventId): Promise<void> {
-    this.#demandRunning();
-    if (!this.node(id).paused) throw new Refused(`${id} is not paused.`);
+    this.#assertRunning();
+    if (!this.node(id).paused) throw new RejectedError(`${id} is not paused.`);
     await this.#run.faults.resume(id, cause);
   }
 
   /** Restarts a node from its own disk. A running node is killed first. */
   async restart(id: NodeId, cause?: EventId): Promise<void> {
-    this.#demandRunning();
+    this.#assertRunning();
     if (this.node(id).alive) await this.kill(id, cause);
     await this.#run.faults.restart(id, cause);
   }
@@ -206,10 +219,10 @@ export class Cluster implements RunningCluster {
   }
 
   operate(id: NodeId, command: OperatorInput, cause: EventId): void {
-    this.#demandRunning();
+    this.#assertRunning();
     const node = this.node(id);
     if (!node.alive || node.paused)
-      throw new Refused(`${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`);
+      throw new RejectedError(`${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`);
     node.operate(command, cause);
   }
 
@@ -218,15 +231,15 @@ export class Cluster implements RunningCluster {
    * the others. It takes part once the configuration lists it with its storage id. Rejects if the node cannot
    * start.
    */
-  async addNode(id: NodeId, cause?: EventId): Promise<Member> {
-    this.#demandRunning();
-    return this.#turnover.join(id, cause);
+  async addNode(id: NodeId, cause?: EventId): Promise<ClusterMember> {
+    this.#assertRunning();
+    return this.#lifecycle.join(id, cause);
   }
 
   /** Gracefully stops a node that is no longer in the configuration, and removes its address. */
   async retireNode(id: NodeId, cause?: EventId): Promise<void> {
-    this.#demandRunning();
-    await this.#turnover.leave(this.node(id), cause);
+    this.#assertRunning();
+    await this.#lifecycle.leave(this.node(id), cause);
   }
 
   /**
@@ -234,21 +247,24 @@ export class Cluster implements RunningCluster {
    * is stopped first.
    */
   async replaceDisk(id: NodeId, cause?: EventId): Promise<void> {
-    this.#demandRunning();
+    this.#assertRunning();
     const node = this.node(id);
     if (node.alive) await node.stop(STOP_GRACE_MS, cause);
-    node.comeBackEmpty(randomUUID());
+    node.resetDisk(randomUUID());
     await this.#run.faults.restart(id, cause);
   }
 
   /** Copies a node's disk, replacing any earlier copy. The `stale-disk` fault restores this copy. */
   async copyDisk(id: NodeId, cause?: EventId): Promise<void> {
-    this.#demandRunning();
+    this.#assertRunning();
     const node = this.node(id);
-    if (node.alive && !node.ready) throw new Refused(`${id} is still starting. Copy its disk once it is up.`);
-    const obstacle = node.alive ? pauseObstacle() : undefined;
+    if (node.alive && !node.ready)
+      throw new RejectedError(`${id} is still starting. Copy its disk once it is up.`);
+    const obstacle = node.alive ? explainPauseUnsupported() : undefined;
     if (obstacle !== undefined)
-      throw new Refused(`${obstacle}, so the disk of a running node cannot be copied. Stop ${id} first.`);
+      throw new RejectedError(
+        `${obstacle}, so the disk of a running node cannot be copied. Stop ${id} first.`,
+      );
     await node.copyDisk(cause);
   }
 
@@ -256,14 +272,14 @@ export class Cluster implements RunningCluster {
    * Ends all faults, resumes paused nodes and restarts nodes that are down. A node that fails to start does
    * not affect the others.
    */
-  async heal(cause?: EventId): Promise<Healed> {
-    this.#demandRunning();
+  async heal(cause?: EventId): Promise<HealResult> {
+    this.#assertRunning();
     return this.#run.faults.endAll(cause);
   }
 
   /** Changes the options of all nodes, including later incarnations. Any rejections appear in the trace. */
   setOptions(changes: OptionChanges, cause: EventId): void {
-    this.#demandRunning();
+    this.#assertRunning();
     this.#run.nodes.setOptions(changes, cause);
   }
 
@@ -271,31 +287,31 @@ export class Cluster implements RunningCluster {
     this.#run.load.setWorkload(workload);
   }
 
-  measure(ms: number): Promise<Measured> {
-    this.#demandRunning();
+  measure(ms: number): Promise<WorkloadMetrics> {
+    this.#assertRunning();
     return this.#run.load.measure(ms);
   }
 
   /** Runs one console operation. It also resolves for failed and unknown outcomes. */
   async call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult> {
-    this.#demandRunning();
+    this.#assertRunning();
     try {
       return await this.#run.load.call(call, cause, node);
     } catch (error) {
-      throw error instanceof NoLoad ? new Refused(error.message) : error;
+      throw error instanceof LoadUnavailableError ? new RejectedError(error.message) : error;
     }
   }
 
   async checked(): Promise<void> {
     if (!this.stopsAtFinding || this.#run.isEnding) return;
-    await this.#run.checking?.knowsAll(this.nowNs);
+    await this.#run.checking?.waitUntilChecked(this.nowNs);
   }
 
-  stop(reason: string): Promise<ClusterEnd> {
+  stop(reason: string): Promise<ClusterRunResult> {
     return this.#run.stop(reason);
   }
 
-  #demandRunning(): void {
-    if (this.#run.isEnding) throw new Refused('This run is being stopped.');
+  #assertRunning(): void {
+    if (this.#run.isEnding) throw new RejectedError('This run is being stopped.');
   }
 }

@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
-import { ExchangeRefused, NotOneRun } from '../trace/exchange/output-file.ts';
+import { ExchangeError, UnrelatedFilesError } from '../trace/exchange/output-file.ts';
 import { claimFiles } from '../runtime/scratch.ts';
 import type {
   ExportOptions,
@@ -12,22 +12,22 @@ import type {
   FromExchange,
   ImportOptions,
   ImportOutcome,
-  Progress,
+  ExchangeProgress,
   ToExchange,
 } from '../trace/exchange/exchange-messages.ts';
-import { removeUnfinished } from '../trace/exchange/unfinished.ts';
-import { Child, type ChildExit } from './child.ts';
-import { ProcessWatch, type ProcessLimits } from './process-watch.ts';
+import { removePartialOutput } from '../trace/exchange/unfinished.ts';
+import { LabChildProcess, type ChildExit } from './child.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watch.ts';
 import type { Reaper } from './reaper.ts';
 
-export interface Errand<T> {
+export interface ExchangeTask<T> {
   readonly outcome: Promise<T>;
   /** Cancels the task. No files are left behind, and `outcome` rejects. */
   cancel(): void;
 }
 
 /** The resource limits of a task that reads an untrusted file. */
-export interface ErrandLimits extends ProcessLimits {
+export interface ExchangeLimits extends ProcessLimits {
   readonly heapMibMax: number;
 }
 
@@ -36,7 +36,7 @@ export interface ErrandLimits extends ProcessLimits {
  * cache and index sorting. The total time grows with the file, so the time limits apply to periods without
  * progress. The indexes of a long trace are built in one such period.
  */
-export const IMPORT_LIMITS: ErrandLimits = {
+export const IMPORT_LIMITS: ExchangeLimits = {
   heapMibMax: 512,
   rssBytesMax: 1280 * 2 ** 20,
   cpuMsMax: 120_000,
@@ -46,7 +46,7 @@ export const IMPORT_LIMITS: ErrandLimits = {
 /**
  * The limits for an interactive export of an external trace. The output is streamed while the trace is read.
  */
-export const EXPORT_LIMITS: ErrandLimits = {
+export const EXPORT_LIMITS: ExchangeLimits = {
   ...IMPORT_LIMITS,
   heapMibMax: 1_024,
   rssBytesMax: 1_536 * 2 ** 20,
@@ -57,10 +57,10 @@ const CANCELLED = 'Cancelled. Nothing was written.';
 export function startExport(
   options: Omit<ExportOptions, 'part'>,
   reaper: Reaper,
-  onProgress: (progress: Progress) => void,
-  limits?: ErrandLimits,
-): Errand<ExportOutcome> {
-  const part = partOf(options.out);
+  onProgress: (progress: ExchangeProgress) => void,
+  limits?: ExchangeLimits,
+): ExchangeTask<ExportOutcome> {
+  const part = temporaryPathFor(options.out);
   return start(
     { kind: 'export', options: { ...options, part } },
     part,
@@ -74,10 +74,10 @@ export function startExport(
 export function startImport(
   options: Omit<ImportOptions, 'part'>,
   reaper: Reaper,
-  onProgress: (progress: Progress) => void,
-  limits: ErrandLimits = IMPORT_LIMITS,
-): Errand<ImportOutcome> {
-  const part = partOf(options.out);
+  onProgress: (progress: ExchangeProgress) => void,
+  limits: ExchangeLimits = IMPORT_LIMITS,
+): ExchangeTask<ImportOutcome> {
+  const part = temporaryPathFor(options.out);
   const name = options.name ?? options.file;
   return start(
     { kind: 'import', options: { ...options, part } },
@@ -93,25 +93,25 @@ export function startImport(
  * Returns the temporary path for an output file. It is in the same folder so that it can be renamed, and
  * hidden so that it is not mistaken for the finished file.
  */
-function partOf(out: string): string {
+function temporaryPathFor(out: string): string {
   const name = `.${path.basename(out)}.${randomBytes(6).toString('hex')}.part`;
   return path.join(path.dirname(out), name);
 }
 
 function start<T>(
-  errand: ToExchange,
+  task: ToExchange,
   part: string,
   reaper: Reaper,
-  onProgress: (progress: Progress) => void,
+  onProgress: (progress: ExchangeProgress) => void,
   outcomeOf: (message: FromExchange) => T | undefined,
-  bounded?: { readonly name: string; readonly limits: ErrandLimits },
-): Errand<T> {
+  bounded?: { readonly name: string; readonly limits: ExchangeLimits },
+): ExchangeTask<T> {
   const claim = claimFiles(part);
   let outcome: T | undefined;
   let failure: Error | undefined;
   let reached = '';
-  const toStandardOutput = errand.kind === 'export' && errand.options.out === '-';
-  const child = new Child<FromExchange, ToExchange>(
+  const toStandardOutput = task.kind === 'export' && task.options.out === '-';
+  const child = new LabChildProcess<FromExchange, ToExchange>(
     'exchange',
     reaper,
     (message) => {
@@ -128,35 +128,35 @@ function start<T>(
       ...(bounded === undefined ? {} : { heapMibMax: bounded.limits.heapMibMax }),
     },
   );
-  const watch = bounded === undefined ? undefined : new ProcessWatch(child);
+  const watch = bounded === undefined ? undefined : new ProcessWatchdog(child);
   const begin = (): void => {
     if (bounded !== undefined) watch?.begin(bounded.limits);
   };
   begin();
-  child.send(errand);
+  child.send(task);
   const finished = child.exited.then((exit) => {
     watch?.end();
-    if (outcome === undefined) removeUnfinished(part);
+    if (outcome === undefined) removePartialOutput(part);
     claim.release();
     if (outcome !== undefined) return outcome;
     if (failure === undefined && bounded !== undefined)
-      failure = refusalOf(errand.kind, bounded.name, exit, watch?.exceeded);
+      failure = refusalOf(task.kind, bounded.name, exit, watch?.exceeded);
     throw (
-      failure ?? new Error(exit.lastWords ?? `The ${errand.kind} ended unexpectedly, with no error message.`)
+      failure ?? new Error(exit.lastWords ?? `The ${task.kind} ended unexpectedly, with no error message.`)
     );
   });
   return {
     outcome: finished,
     cancel: () => {
-      failure ??= new ExchangeRefused(CANCELLED);
+      failure ??= new ExchangeError(CANCELLED);
       child.signal('SIGKILL');
     },
   };
 }
 
 function failureOf({ error, usage, isApart }: Extract<FromExchange, { kind: 'failed' }>): Error {
-  if (isApart) return new NotOneRun(error);
-  return usage ? new ExchangeRefused(error) : new Error(error);
+  if (isApart) return new UnrelatedFilesError(error);
+  return usage ? new ExchangeError(error) : new Error(error);
 }
 
 /**
@@ -175,7 +175,7 @@ function refusalOf(
 ): Error | undefined {
   const how = exceeded ?? (ranOutOfHeap(exit) ? 'exceeded its memory limit' : undefined);
   if (how === undefined) return undefined;
-  return new ExchangeRefused(
+  return new ExchangeError(
     `${name} cannot be ${what}ed: the ${what} ${how} and was stopped. Nothing was written. The file may be damaged or malicious, so get a fresh copy from its source.`,
   );
 }

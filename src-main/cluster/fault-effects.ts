@@ -1,34 +1,35 @@
 /** Applies faults to a node's process and disk from outside the process. */
 import { randomInt } from 'node:crypto';
-import { nothingToRot, putBack, rot, wipe } from '../node/disk/disk-damage.ts';
-import { losePower } from '../node/disk/platter.ts';
+import { explainCannotCorrupt, restoreDiskCopy, flipRandomBit, wipeDisk } from '../node/disk/disk-damage.ts';
+import { applyPowerLoss } from '../node/disk/platter.ts';
 import { randomStream } from '../node/random.ts';
-import { pauseObstacle } from '../runtime/platform.ts';
+import { explainPauseUnsupported } from '../runtime/platform.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
-import { refusalOf } from '../trace/model/faults/refusals.ts';
-import { STOP_GRACE_MS, type Member } from './member.ts';
-import { Refused } from './refused.ts';
+import { checkFaultPrecondition } from '../trace/model/faults/refusals.ts';
+import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
+import { RejectedError } from './refused.ts';
 
 const KEPT_STEPS = 2 ** 32;
 
-/** Throws {@link Refused} if the node, its disk or the operating system does not allow the fault. */
-export function demandPossible(fault: NodeFault, node: Member): void {
+/** Throws {@link RejectedError} if the node, its disk or the operating system does not allow the fault. */
+export function assertFaultApplicable(fault: NodeFault, node: ClusterMember): void {
   const { type } = fault;
-  const obstacle = type === 'pause' ? pauseObstacle() : undefined;
-  if (obstacle !== undefined) throw new Refused(`${obstacle}, so nodes cannot be paused on this system.`);
-  const refusal = refusalOf(fault, node);
-  if (refusal !== undefined) throw new Refused(refusal);
+  const obstacle = type === 'pause' ? explainPauseUnsupported() : undefined;
+  if (obstacle !== undefined)
+    throw new RejectedError(`${obstacle}, so nodes cannot be paused on this system.`);
+  const refusal = checkFaultPrecondition(fault, node);
+  if (refusal !== undefined) throw new RejectedError(refusal);
   if (type === 'bit-rot') {
-    const nothing = nothingToRot(node.folder, fault.file);
-    if (nothing !== undefined) throw new Refused(`Cannot flip a bit on ${node.id}: ${nothing}.`);
+    const nothing = explainCannotCorrupt(node.folder, fault.file);
+    if (nothing !== undefined) throw new RejectedError(`Cannot flip a bit on ${node.id}: ${nothing}.`);
   }
   if (type === 'stale-disk' && !node.hasDiskCopy)
-    throw new Refused(`There is no copy of the disk of ${node.id}. Make one first with copy-disk.`);
+    throw new RejectedError(`There is no copy of the disk of ${node.id}. Make one first with copy-disk.`);
 }
 
 /** Fills in a fault's random parameters when it starts, so that the recorded fault is complete. */
-export function drawn(fault: Fault): Fault {
+export function fillRandomParameters(fault: Fault): Fault {
   if (fault.type === 'power-loss')
     return { ...fault, kept: fault.kept ?? randomInt(KEPT_STEPS) / KEPT_STEPS };
   if (fault.type === 'bit-rot') return { ...fault, seed: fault.seed ?? randomInt(KEPT_STEPS) };
@@ -39,9 +40,9 @@ export function drawn(fault: Fault): Fault {
  * Returns the function that applies a fault from outside, or undefined if the node must apply the fault
  * itself.
  */
-export function effectOf(
+export function getExternalEffect(
   fault: NodeFault,
-): ((node: Member, cause?: EventId) => Promise<void> | void) | undefined {
+): ((node: ClusterMember, cause?: EventId) => Promise<void> | void) | undefined {
   switch (fault.type) {
     case 'kill':
       return fault.point === undefined ? (node, cause) => node.kill(cause) : undefined;
@@ -52,17 +53,17 @@ export function effectOf(
     case 'bit-rot':
       return async (node, cause) => {
         await node.kill(cause);
-        rot(node.folder, fault.file, randomStream(fault.seed ?? 0));
+        flipRandomBit(node.folder, fault.file, randomStream(fault.seed ?? 0));
       };
     case 'stale-disk':
       return async (node, cause) => {
         await node.kill(cause);
-        putBack(node.diskCopy, node.folder);
+        restoreDiskCopy(node.diskCopy, node.folder);
       };
     case 'wiped-disk':
       return async (node, cause) => {
         await node.kill(cause);
-        wipe(node.folder);
+        wipeDisk(node.folder);
       };
     default:
       return undefined;
@@ -70,6 +71,6 @@ export function effectOf(
 }
 
 /** Discards the unsynced data on the disk of a node that lost power. */
-export function takeUnsynced({ folder, witness }: Member, loss: FaultOf<'power-loss'>): void {
-  losePower(folder, loss.kept ?? 0, witness);
+export function discardUnsyncedData({ folder, witness }: ClusterMember, loss: FaultOf<'power-loss'>): void {
+  applyPowerLoss(folder, loss.kept ?? 0, witness);
 }

@@ -1,10 +1,15 @@
 /** Tracks the active faults and records the start and end of each. */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, EventPayload, FaultId } from '../trace/model/events.ts';
-import { faultsOn, startOf } from '../trace/model/faults/acting.ts';
-import { isLinkFault, receiversOf, type ActingFault, type Fault } from '../trace/model/faults/fault.ts';
+import { faultsOnNode, faultStartedEvent } from '../trace/model/faults/acting.ts';
+import {
+  isLinkFault,
+  getFaultReceivers,
+  type InjectedFault,
+  type Fault,
+} from '../trace/model/faults/fault.ts';
 
-export interface FaultUnderWay extends ActingFault {
+export interface TrackedFault extends InjectedFault {
   timer?: NodeJS.Timeout;
   /** Resolves once the fault has taken effect, which takes time if it stops a node. It never rejects. */
   begun?: Promise<unknown>;
@@ -15,9 +20,9 @@ export interface FaultUnderWay extends ActingFault {
   ending?: true;
 }
 
-export class FaultsUnderWay {
+export class ActiveFaultTracker {
   readonly #record: (payload: EventPayload, cause?: EventId) => EventId;
-  readonly #faults = new Map<FaultId, FaultUnderWay>();
+  readonly #faults = new Map<FaultId, TrackedFault>();
   /** The faults recorded for nodes that went down without the lab causing it. */
   readonly #outside = new Map<NodeId, FaultId>();
   #count = 0;
@@ -27,27 +32,27 @@ export class FaultsUnderWay {
   }
 
   /** All faults, including those that are being ended. */
-  get all(): readonly FaultUnderWay[] {
+  get all(): readonly TrackedFault[] {
     return [...this.#faults.values()];
   }
 
-  get acting(): readonly ActingFault[] {
+  get acting(): readonly InjectedFault[] {
     return this.all.flatMap(({ id, fault, ending }) => (ending ? [] : { id, fault }));
   }
 
-  get(id: FaultId): FaultUnderWay | undefined {
+  get(id: FaultId): TrackedFault | undefined {
     return this.#faults.get(id);
   }
 
   /** Returns the faults on the node itself, including those that are being ended. */
-  on(node: NodeId): FaultUnderWay[] {
-    return faultsOn(this.#faults.values(), node);
+  on(node: NodeId): TrackedFault[] {
+    return faultsOnNode(this.#faults.values(), node);
   }
 
   /** Returns the faults that a node must know about: those on the node itself and on its inbound links. */
-  concerning(node: NodeId): ActingFault[] {
+  concerning(node: NodeId): InjectedFault[] {
     return this.acting.filter(({ fault }) =>
-      isLinkFault(fault) ? receiversOf(fault).includes(node) : fault.node === node,
+      isLinkFault(fault) ? getFaultReceivers(fault).includes(node) : fault.node === node,
     );
   }
 
@@ -65,14 +70,14 @@ export class FaultsUnderWay {
     timeIsUp: (id: FaultId) => void,
   ): FaultId {
     const id = this.#newId();
-    this.#record({ ...startOf(id, fault, forMs), confirmedBy }, cause);
-    const begun: FaultUnderWay = { id, fault };
+    this.#record({ ...faultStartedEvent(id, fault, forMs), confirmedBy }, cause);
+    const begun: TrackedFault = { id, fault };
     if (forMs !== undefined) begun.timer = setTimeout(() => timeIsUp(id), forMs);
     this.#faults.set(id, begun);
     return id;
   }
 
-  over(id: FaultId, cause?: EventId): void {
+  end(id: FaultId, cause?: EventId): void {
     clearTimeout(this.#faults.get(id)?.timer);
     if (this.#faults.delete(id)) this.#record({ kind: 'fault-ended', fault: id }, cause);
   }
@@ -84,7 +89,7 @@ export class FaultsUnderWay {
     this.#record({ kind: 'fault-started', fault: id, type, targets: [node], parameters, confirmedBy: [] });
   }
 
-  overOutside(node: NodeId, cause?: EventId): void {
+  endOutside(node: NodeId, cause?: EventId): void {
     const fault = this.#outside.get(node);
     if (fault === undefined) return;
     this.#outside.delete(node);

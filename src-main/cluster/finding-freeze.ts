@@ -1,18 +1,18 @@
 /** Freezes a cluster as soon as a check reports a finding, so that its state can be inspected. */
-import { reasonOf } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
 import type { LabSpool } from './lab-spool.ts';
-import type { Stepping } from './stepping.ts';
+import type { StepMode } from './stepping.ts';
 
-export class FindingFreeze {
+export class FreezeOnFinding {
   /** If true, a finding freezes the cluster. */
   on = false;
-  readonly #stepping: Stepping;
+  readonly #stepping: StepMode;
   readonly #spool: LabSpool;
-  #underWay: Promise<string | undefined> | undefined;
+  #freezing: Promise<string | undefined> | undefined;
   #finding: NewFinding | undefined;
 
-  constructor(stepping: Stepping, spool: LabSpool) {
+  constructor(stepping: StepMode, spool: LabSpool) {
     this.#stepping = stepping;
     this.#spool = spool;
   }
@@ -27,10 +27,10 @@ export class FindingFreeze {
    * Otherwise, the promise resolves once it is frozen, or with the reason for a failure.
    */
   freezeAt(finding: NewFinding): Promise<string | undefined> | undefined {
-    if (!this.on || this.#underWay !== undefined || this.#stepping.on) return undefined;
+    if (!this.on || this.#freezing !== undefined || this.#stepping.on) return undefined;
     this.#finding = finding;
-    this.#underWay = this.#freeze().finally(() => (this.#underWay = undefined));
-    return this.#underWay;
+    this.#freezing = this.#freeze().finally(() => (this.#freezing = undefined));
+    return this.#freezing;
   }
 
   /** Clears the finding, because step mode was changed manually. */
@@ -46,7 +46,7 @@ export class FindingFreeze {
       await this.#stepping.freeze(cause);
       return undefined;
     } catch (error) {
-      const refused = reasonOf(error);
+      const refused = getErrorMessage(error);
       this.#spool.recordOperator(command, 'checker', refused);
       return refused;
     }

@@ -3,19 +3,19 @@
  * verifies the committed entries.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { underLeader } from '../consensus/log-options.ts';
+import { withLeaderDefaults } from '../consensus/log-options.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { RestoredNode } from '../node/restore/restore-messages.ts';
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
-import { nobodyLeads } from '../trace/model/protocols.ts';
+import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
 import type { ClusterConfig } from './cluster-config.ts';
-import type { Member } from './member.ts';
+import type { ClusterMember } from './member.ts';
 import type { ForkedStart } from './restore-disks.ts';
 
 export interface ForkedCluster {
-  node(id: NodeId): Member;
+  node(id: NodeId): ClusterMember;
   pause(id: NodeId, cause: EventId): Promise<void>;
   /** Records that a node is down although the lab did not stop it. */
   wentDown(id: NodeId, parameters: object): void;
@@ -24,7 +24,7 @@ export interface ForkedCluster {
 }
 
 const ORIGIN = 'fork';
-const PATIENCE_MS = 120_000;
+const DELAYED_ELECTION_MS = 120_000;
 /**
  * The time to wait for links to connect. A failed connection is retried within 80 ms, or later on a busy
  * machine.
@@ -36,9 +36,9 @@ const HEAD_START_MS = { min: 600, max: 2_000 };
  * Returns options with a very long election timeout, so that nodes wait until all are up. Otherwise, the
  * first node to start would begin an election alone.
  */
-export function patientOptions(protocol: string, options: ProtocolOptions): ProtocolOptions {
+export function withElectionsDelayed(protocol: string, options: ProtocolOptions): ProtocolOptions {
   if (!canWait(protocol, options)) return options;
-  return { ...options, electionTimeoutMs: { min: PATIENCE_MS, max: PATIENCE_MS } };
+  return { ...options, electionTimeoutMs: { min: DELAYED_ELECTION_MS, max: DELAYED_ELECTION_MS } };
 }
 
 /**
@@ -46,14 +46,17 @@ export function patientOptions(protocol: string, options: ProtocolOptions): Prot
  * because a lease's options cannot change at runtime.
  */
 function canWait(protocol: string, options: ProtocolOptions): boolean {
-  return !nobodyLeads(protocol) && underLeader(options).reads !== 'lease';
+  return !isLeaderlessProtocol(protocol) && withLeaderDefaults(options).reads !== 'lease';
 }
 
 /**
  * Records the first events of the new trace: the original run, what could not be restored, and the inherited
  * log entries.
  */
-export function recordOrigin(cluster: ForkedCluster, { from, restoration, inherited }: ForkedStart): EventId {
+export function recordForkOrigin(
+  cluster: ForkedCluster,
+  { from, restoration, inherited }: ForkedStart,
+): EventId {
   const { nodes, leader, committed, notRestored } = restoration;
   const cause = cluster.recordOperator({ kind: 'fork', from, leader, committed, notRestored, nodes }, ORIGIN);
   for (const payload of inherited) cluster.record(payload, cause);
@@ -64,7 +67,7 @@ export function recordOrigin(cluster: ForkedCluster, { from, restoration, inheri
  * Starts the nodes that were up. Paused nodes start first and are paused again before the others contact
  * them. The former leader is then asked to start an election.
  */
-export async function startForked(
+export async function startForkedNodes(
   cluster: ForkedCluster,
   { restoration }: ForkedStart,
   { header: { protocol }, options }: Pick<ClusterConfig, 'header' | 'options'>,
@@ -84,7 +87,8 @@ export async function startForked(
   await Promise.all(of('paused').map((id) => cluster.node(id).start(cause)));
   for (const id of of('paused')) await cluster.pause(id, cause);
   await Promise.all([...of('running').map((id) => cluster.node(id).start(cause)), startOthers()]);
-  if (!nobodyLeads(protocol)) await elect(cluster, nodes, leader, options, canWait(protocol, options));
+  if (!isLeaderlessProtocol(protocol))
+    await elect(cluster, nodes, leader, options, canWait(protocol, options));
 }
 
 /**
@@ -118,7 +122,7 @@ async function elect(
  * @returns The nodes whose logs contain all committed entries.
  * @throws Error if a node has different entries.
  */
-export function checkCommitted(cluster: ForkedCluster, { restoration }: ForkedStart): NodeId[] {
+export function verifyCommittedEntries(cluster: ForkedCluster, { restoration }: ForkedStart): NodeId[] {
   const { committed, nodes } = restoration;
   if (committed === null) return [];
   const same: NodeId[] = [];

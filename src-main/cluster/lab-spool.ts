@@ -1,24 +1,24 @@
 /**
  * Records the lab's own actions and observations, with the source `lab`. Every event is flushed immediately.
  */
-import { reasonOf } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
 import { openSpool, type Spool } from '../trace/spool/unrecorded.ts';
 
 export class LabSpool {
   readonly #spool: Spool;
-  readonly #broke: (error: string) => void;
-  #toldBroken = false;
+  readonly #onFailure: (error: string) => void;
+  #reportedFailure = false;
 
   /**
    * @param untraced If true, events are numbered but not written.
-   * @param broke Called once, asynchronously, if events cannot be written.
+   * @param onFailure Called once, asynchronously, if events cannot be written.
    * @throws Error if the spool cannot be created.
    */
-  constructor(folder: string, originNs: bigint, untraced: boolean, broke: (error: string) => void) {
+  constructor(folder: string, originNs: bigint, untraced: boolean, onFailure: (error: string) => void) {
     this.#spool = openSpool({ folder, source: 'lab', incarnation: 1, originNs }, untraced);
-    this.#broke = broke;
+    this.#onFailure = onFailure;
   }
 
   record(payload: EventPayload, cause?: EventId): EventId {
@@ -44,10 +44,10 @@ export class LabSpool {
     try {
       out();
     } catch (error) {
-      if (this.#toldBroken) return;
-      this.#toldBroken = true;
-      const sentence = reasonOf(error);
-      setImmediate(() => this.#broke(sentence));
+      if (this.#reportedFailure) return;
+      this.#reportedFailure = true;
+      const sentence = getErrorMessage(error);
+      setImmediate(() => this.#onFailure(sentence));
     }
   }
 }

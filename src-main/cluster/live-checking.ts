@@ -5,16 +5,16 @@
  * missing.
  */
 import type { ProtocolFacts } from '../checks/model/rule.ts';
-import type { FromFollower, RunStanding, ToFollower } from '../checks/live/follow-messages.ts';
-import type { RuleStanding } from '../checks/live/run-checks.ts';
+import type { FromLiveChecker, LiveCheckStatus, ToLiveChecker } from '../checks/live/follow-messages.ts';
+import type { RuleStatus } from '../checks/live/run-checks.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 import type { LiveChecks } from '../trace/model/live-snapshot.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
-import { Child } from './child.ts';
+import { LabChildProcess } from './child.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface RunVerdict {
-  readonly rules: RunStanding['rules'];
+  readonly rules: LiveCheckStatus['rules'];
   readonly keys: number;
   /** The first findings of each rule, in order of arrival. */
   readonly findings: readonly NewFinding[];
@@ -26,26 +26,26 @@ const FAILURES_MAX = 5;
 /** A checker that ran for this long does not count as a startup failure. */
 const STEADY_MS = 10_000;
 /** If the checker is silent for longer than this, the silence is added to its reported lag. */
-const WORD_MS_MAX = 2_000;
+const REPORT_MS_MAX = 2_000;
 /**
  * A checker that is silent for this long is killed. It reports every second, except during a long
  * linearizability search.
  */
 const SILENCE_MS_MAX = 60_000;
 
-export class LiveChecking {
-  readonly #request: ToFollower;
+export class CheckerSupervisor {
+  readonly #request: ToLiveChecker;
   readonly #reaper: Reaper;
   readonly #found: (findings: readonly NewFinding[]) => void;
   readonly #reached: (untilNs: Nanoseconds) => void;
   readonly #findings: NewFinding[] = [];
   readonly #known = new Set<string>();
-  #child: Child<FromFollower, ToFollower> | undefined;
+  #child: LabChildProcess<FromLiveChecker, ToLiveChecker> | undefined;
   #failures = 0;
   /** When the current process first reported, or Infinity until then. */
   #atWorkMs = Infinity;
   #heardMs = 0;
-  #standing: RunStanding | undefined;
+  #standing: LiveCheckStatus | undefined;
   #isEnding = false;
   #isOver = false;
   #ended: (verdict: RunVerdict | undefined) => void = () => undefined;
@@ -80,7 +80,7 @@ export class LiveChecking {
    *
    * @param findings The number of findings in the trace.
    */
-  told(findings: number, cluster: Pick<LiveChecks, 'stopsAtFinding' | 'frozenAt'>): LiveChecks | null {
+  status(findings: number, cluster: Pick<LiveChecks, 'stopsAtFinding' | 'frozenAt'>): LiveChecks | null {
     if (this.#standing === undefined || this.#isOver) return null;
     const { rules, behindMs } = this.#standing;
     const silentMs = performance.now() - this.#heardMs;
@@ -88,28 +88,28 @@ export class LiveChecking {
       rules: rules.map(({ rule: id, ...standing }) => ({ id, ...standing })),
       findings,
       ...cluster,
-      behindMs: behindMs + (silentMs > WORD_MS_MAX ? Math.round(silentMs) : 0),
+      behindMs: behindMs + (silentMs > REPORT_MS_MAX ? Math.round(silentMs) : 0),
     };
   }
 
   start(): void {
-    const child = new Child<FromFollower, ToFollower>('checker', this.#reaper, (message) => {
-      this.#hear();
+    const child = new LabChildProcess<FromLiveChecker, ToLiveChecker>('checker', this.#reaper, (message) => {
+      this.#resetWatchdog();
       // A checker that fails reports the error and exits.
       if (message.kind !== 'failed') this.#take(message);
     });
     this.#child = child;
     this.#atWorkMs = Infinity;
     void child.exited.then(() => {
-      if (!this.#isOver) this.#again();
+      if (!this.#isOver) this.#restart();
     });
     child.send(this.#request);
     if (this.#isEnding) child.send({ kind: 'finish' });
-    this.#hear();
+    this.#resetWatchdog();
   }
 
   /** Resolves once the checker has processed all events up to `untilNs`, or checking has ended. */
-  async knowsAll(untilNs: Nanoseconds): Promise<void> {
+  async waitUntilChecked(untilNs: Nanoseconds): Promise<void> {
     if (this.#isOver) return;
     await new Promise<void>((knows) => this.#waiting.push({ untilNs, knows }));
   }
@@ -127,7 +127,7 @@ export class LiveChecking {
       if (this.#isOver) resolve(undefined);
       else this.#child?.send({ kind: 'finish' });
     });
-    await this.#child?.leave(EXIT_GRACE_MS);
+    await this.#child?.waitForExit(EXIT_GRACE_MS);
     return verdict;
   }
 
@@ -138,7 +138,7 @@ export class LiveChecking {
     await this.#child?.exited;
   }
 
-  #take({ kind, standing, findings }: Exclude<FromFollower, { kind: 'failed' }>): void {
+  #take({ kind, standing, findings }: Exclude<FromLiveChecker, { kind: 'failed' }>): void {
     this.#heardMs = performance.now();
     this.#atWorkMs = Math.min(this.#atWorkMs, this.#heardMs);
     const fresh = findings.filter((finding) => this.#isNew(finding));
@@ -151,7 +151,7 @@ export class LiveChecking {
   }
 
   /** Keeps a rule marked as violated if it has findings, even if the current process did not see them. */
-  #withFindings(standing: RuleStanding): RuleStanding {
+  #withFindings(standing: RuleStatus): RuleStatus {
     const { rule, checked, violations } = standing;
     const found = this.#findings.filter((finding) => finding.rule === rule).length;
     if (found === 0) return standing;
@@ -172,7 +172,7 @@ export class LiveChecking {
     return true;
   }
 
-  #again(): void {
+  #restart(): void {
     // Once the run has ended, a caller is waiting, so restarts are limited regardless of how long each
     // process lasts.
     if (!this.#isEnding && performance.now() - this.#atWorkMs > STEADY_MS) this.#failures = 0;
@@ -192,7 +192,7 @@ export class LiveChecking {
     this.#ended(verdict);
   }
 
-  #hear(): void {
+  #resetWatchdog(): void {
     clearTimeout(this.#silence);
     if (this.#isOver) return;
     this.#silence = setTimeout(() => this.#child?.signal('SIGKILL'), SILENCE_MS_MAX).unref();

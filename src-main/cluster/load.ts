@@ -3,16 +3,16 @@ import type { NodeId } from '../consensus/replica.ts';
 import type {
   CallResult,
   ClientCall,
-  FromLoad,
-  LoadStart,
-  Measured,
+  MessageFromLoad,
+  LoadStartMessage,
+  WorkloadMetrics,
   PeerAddress,
-  ToLoad,
+  MessageToLoad,
 } from '../node/node-messages.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
-import { Child, wasKilled } from './child.ts';
+import { LabChildProcess, wasKilled } from './child.ts';
 import type { Reaper } from './reaper.ts';
-import { streamSeed } from '../node/stream-seed.ts';
+import { deriveStreamSeed } from '../node/stream-seed.ts';
 
 export interface Workload {
   clients: number;
@@ -28,31 +28,31 @@ export interface Workload {
 }
 
 /** Thrown if the load process is not available to run an operation. */
-export class NoLoad extends Error {}
+export class LoadUnavailableError extends Error {}
 
 const RESTART_MS = 100;
 const FAILURES_MAX = 5;
 /** A process that ran for this long does not count as a startup failure. */
 const STEADY_MS = 10_000;
 
-export class Load {
-  #start: LoadStart;
+export class LoadSupervisor {
+  #start: LoadStartMessage;
   readonly #reaper: Reaper;
   readonly #record: (payload: EventPayload) => void;
   readonly #calls = new Map<number, (result: CallResult) => void>();
-  readonly #measurings = new Map<number, (measured: Measured) => void>();
-  #child: Child<FromLoad, ToLoad> | undefined;
+  readonly #measurements = new Map<number, (measured: WorkloadMetrics) => void>();
+  #child: LabChildProcess<MessageFromLoad, MessageToLoad> | undefined;
   #incarnation = 0;
   #failures = 0;
   #startedMs = 0;
   #givenUp: string | undefined;
   #workload: Workload = { clients: 0, keys: 1, valueBytes: 16, readRatio: 0 };
-  #standsStill = false;
+  #isClockFrozen = false;
   #callCount = 0;
   #ending = false;
 
   /** `start` is sent to every incarnation, each with its own number and seed. */
-  constructor(start: LoadStart, reaper: Reaper, record: (payload: EventPayload) => void) {
+  constructor(start: LoadStartMessage, reaper: Reaper, record: (payload: EventPayload) => void) {
     this.#start = start;
     this.#reaper = reaper;
     this.#record = record;
@@ -73,14 +73,14 @@ export class Load {
   }
 
   /** Freezes or resumes the clients' clock, including in later incarnations. */
-  standStill(on: boolean): void {
-    if (on === this.#standsStill) return;
-    this.#standsStill = on;
+  setClockFrozen(on: boolean): void {
+    if (on === this.#isClockFrozen) return;
+    this.#isClockFrozen = on;
     this.#child?.send({ kind: 'stand-still', on });
   }
 
   /** Updates the node addresses, including for later incarnations. */
-  tellMembers(members: readonly PeerAddress[]): void {
+  updateAddresses(members: readonly PeerAddress[]): void {
     this.#start = { ...this.#start, members: [...members] };
     this.#child?.send({ kind: 'members', members: [...members] });
   }
@@ -89,14 +89,14 @@ export class Load {
   async start(): Promise<void> {
     const of = ++this.#incarnation;
     let error: string | undefined;
-    const child = new Child<FromLoad, ToLoad>('load', this.#reaper, (message) => {
+    const child = new LabChildProcess<MessageFromLoad, MessageToLoad>('load', this.#reaper, (message) => {
       if (message.kind === 'ready') child.ready();
       else if (message.kind === 'failed') {
         error = message.error;
         child.refuse(new Error(message.error));
       } else if (message.kind === 'measured') {
-        this.#measurings.get(message.id)?.(message.measured);
-        this.#measurings.delete(message.id);
+        this.#measurements.get(message.id)?.(message.measured);
+        this.#measurements.delete(message.id);
       } else {
         this.#calls.get(message.id)?.(message.result);
         this.#calls.delete(message.id);
@@ -121,16 +121,16 @@ export class Load {
         signal: exit.signal,
         ...(error === undefined ? {} : { error }),
       });
-      if (!this.#ending && child === this.#child) this.#again(error);
+      if (!this.#ending && child === this.#child) this.#restart(error);
     });
-    child.send({ ...this.#start, incarnation: of, seed: streamSeed(this.#start.seed, 'load', of) });
+    child.send({ ...this.#start, incarnation: of, seed: deriveStreamSeed(this.#start.seed, 'load', of) });
     await child.started();
     this.#record({ kind: 'process-ready', node: 'load', of });
-    if (this.#standsStill) child.send({ kind: 'stand-still', on: true });
+    if (this.#isClockFrozen) child.send({ kind: 'stand-still', on: true });
     if (this.#workload.clients > 0) this.setWorkload(this.#workload);
   }
 
-  #again(error: string | undefined): void {
+  #restart(error: string | undefined): void {
     if (performance.now() - this.#startedMs > STEADY_MS) this.#failures = 0;
     if (++this.#failures > FAILURES_MAX) {
       this.#givenUp = `The load process exited ${this.#failures} times in a row${error === undefined ? '' : ` (${error})`}, so this run no longer has clients. Stop it and start a new one.`;
@@ -149,7 +149,7 @@ export class Load {
     const child = this.#child;
     if (!child?.running) {
       return Promise.reject(
-        new NoLoad(this.#givenUp ?? 'The load process is restarting. Try again in a moment.'),
+        new LoadUnavailableError(this.#givenUp ?? 'The load process is restarting. Try again in a moment.'),
       );
     }
     const id = ++this.#callCount;
@@ -166,14 +166,16 @@ export class Load {
   }
 
   /** Measures the workload for `ms` milliseconds. Rejects if the load process exits first. */
-  measure(ms: number): Promise<Measured> {
+  measure(ms: number): Promise<WorkloadMetrics> {
     const child = this.#child;
-    if (!child?.running) return Promise.reject(new NoLoad('There is no load process to measure.'));
+    if (!child?.running)
+      return Promise.reject(new LoadUnavailableError('There is no load process to measure.'));
     const id = ++this.#callCount;
     return new Promise((resolve, reject) => {
-      this.#measurings.set(id, resolve);
+      this.#measurements.set(id, resolve);
       void child.exited.then(() => {
-        if (this.#measurings.delete(id)) reject(new Error('The load process exited during the measurement.'));
+        if (this.#measurements.delete(id))
+          reject(new Error('The load process exited during the measurement.'));
       });
       child.send({ kind: 'measure', id, ms });
     });
@@ -183,7 +185,7 @@ export class Load {
   async stop(graceMs: number): Promise<void> {
     this.#ending = true;
     this.#child?.send({ kind: 'stop' });
-    await this.#child?.leave(graceMs);
+    await this.#child?.waitForExit(graceMs);
   }
 
   /** Kills the process immediately. */

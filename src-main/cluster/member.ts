@@ -1,18 +1,18 @@
 /**
- * The interface of a cluster member: a process across all its incarnations, with its disk. `NodeChild`
+ * The interface of a cluster member: a process across all its incarnations, with its disk. `NodeSupervisor`
  * implements it for Quorum Lab's own nodes.
  */
 import type { OptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
 import type { ChainHash, NodeId, OperatorInput, StorageId } from '../consensus/replica.ts';
-import type { PeerAddress, ReleaseHow, WhichHeld } from '../node/node-messages.ts';
+import type { PeerAddress, ReleaseAction, HeldMessageSelector } from '../node/node-messages.ts';
 import type { EventId } from '../trace/model/events.ts';
-import type { ActingFault } from '../trace/model/faults/fault.ts';
+import type { InjectedFault } from '../trace/model/faults/fault.ts';
 
 /** How long a member or load process has to shut down gracefully. */
 export const STOP_GRACE_MS = 5_000;
 
 /** The facts about a member that scenarios can query. */
-export interface StagedNode {
+export interface ControlledNode {
   readonly id: NodeId;
   readonly alive: boolean;
   /** True once the member has finished starting and is listening. */
@@ -22,7 +22,7 @@ export interface StagedNode {
   readonly storageId: StorageId;
 }
 
-export interface Member extends StagedNode {
+export interface ClusterMember extends ControlledNode {
   readonly pid: number | undefined;
   readonly incarnation: number;
   /** True if the member was removed from the cluster and is not started again. */
@@ -61,19 +61,19 @@ export interface Member extends StagedNode {
   abandon(): Promise<void>;
 
   /** Gives a stopped member an empty disk and no configuration. */
-  comeBackEmpty(storageId: StorageId): void;
+  resetDisk(storageId: StorageId): void;
   /** Makes a consistent copy of the disk. A running process is paused while it is copied. */
   copyDisk(cause?: EventId): Promise<void>;
 
   /** Updates the node addresses, including for later incarnations. */
-  tellMembers(members: readonly PeerAddress[]): void;
+  updateAddresses(members: readonly PeerAddress[]): void;
   /**
    * Sets the member's faults, including for later incarnations. Resolves when they are in effect, or right
    * away if the member is paused or down. It stays pending while the member is unresponsive.
    */
-  tellFaults(faults: readonly ActingFault[]): Promise<void>;
+  setFaults(faults: readonly InjectedFault[]): Promise<void>;
   /** Releases held messages and returns how many were released, or undefined if the member did not reply. */
-  release(which: WhichHeld, how: ReleaseHow, cause: EventId): Promise<number | undefined>;
+  release(which: HeldMessageSelector, how: ReleaseAction, cause: EventId): Promise<number | undefined>;
   /**
    * Returns the arrival time of the oldest held message. It is Infinity if none is held, and undefined if the
    * member did not reply.

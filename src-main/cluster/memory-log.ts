@@ -1,5 +1,5 @@
 /** Tracks the memory use of each process of a run. */
-import { usageOf } from './process-usage.ts';
+import { readProcessUsage } from './process-usage.ts';
 
 /**
  * The name and pid of each running process. A node has its own name, and the others are `load`, `recorder`,
@@ -16,12 +16,12 @@ export interface ProcessMemory {
   lastBytes: number;
 }
 
-const LOOK_MS = 1_000;
+const SAMPLE_INTERVAL_MS = 1_000;
 
 export class MemoryLog {
   readonly #processes: () => NamedProcesses;
   readonly #seen = new Map<string, ProcessMemory>();
-  readonly #timer = setInterval(() => this.#look(), LOOK_MS).unref();
+  readonly #timer = setInterval(() => this.#sample(), SAMPLE_INTERVAL_MS).unref();
 
   constructor(processes: () => NamedProcesses) {
     this.#processes = processes;
@@ -29,17 +29,17 @@ export class MemoryLog {
 
   /**
    * Takes a final sample and returns the results. They are empty if the system does not report memory use
-   * (see `usageOf`).
+   * (see `readProcessUsage`).
    */
   end(): ProcessMemory[] {
     clearInterval(this.#timer);
-    this.#look();
+    this.#sample();
     return [...this.#seen.values()];
   }
 
-  #look(): void {
+  #sample(): void {
     for (const [name, pid] of this.#processes()) {
-      const bytes = pid === undefined ? 0 : (usageOf(pid)?.rssBytes ?? 0);
+      const bytes = pid === undefined ? 0 : (readProcessUsage(pid)?.rssBytes ?? 0);
       // An exiting process reports zero, which must not replace its last real sample.
       if (bytes === 0) continue;
       const seen = this.#seen.get(name);

@@ -4,8 +4,8 @@
  */
 import { statSync } from 'node:fs';
 import type { FromWriter, ToWriter } from '../trace/trace-messages.ts';
-import { Child } from './child.ts';
-import { ProcessWatch, type ProcessLimits } from './process-watch.ts';
+import { LabChildProcess } from './child.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watch.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface MigrationLimits extends ProcessLimits {
@@ -29,10 +29,15 @@ export function migrationLimits(file: string): MigrationLimits {
 export async function migrateTrace(file: string, name: string, reaper: Reaper): Promise<void> {
   const limits = migrationLimits(file);
   const answers: FromWriter[] = [];
-  const child = new Child<FromWriter, ToWriter>('writer', reaper, (answer) => answers.push(answer), {
-    heapMibMax: limits.heapMibMax,
-  });
-  const watch = new ProcessWatch(child);
+  const child = new LabChildProcess<FromWriter, ToWriter>(
+    'writer',
+    reaper,
+    (answer) => answers.push(answer),
+    {
+      heapMibMax: limits.heapMibMax,
+    },
+  );
+  const watch = new ProcessWatchdog(child);
   watch.begin(limits, true);
   child.send({ kind: 'migrate', traceFile: file });
   const exit = await child.exited;

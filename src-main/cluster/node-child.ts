@@ -5,24 +5,24 @@ import { EMPTY_CONFIGURATION } from '../consensus/configuration.ts';
 import type { OptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
 import type { ChainHash, NodeId, OperatorInput, StorageId } from '../consensus/replica.ts';
 import type {
-  FromNode,
-  NodeStart,
+  MessageFromNode,
+  NodeStartMessage,
   PeerAddress,
-  ReleaseHow,
-  ToNode,
-  WhichHeld,
+  ReleaseAction,
+  MessageToNode,
+  HeldMessageSelector,
 } from '../node/node-messages.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
-import type { ActingFault } from '../trace/model/faults/fault.ts';
+import type { InjectedFault } from '../trace/model/faults/fault.ts';
 import { copyDisk } from '../node/disk/disk-damage.ts';
-import { Answers } from './answers.ts';
-import { Child, wasKilled } from './child.ts';
-import { HEARD_MS_MAX } from './hearing.ts';
-import type { Member } from './member.ts';
+import { PendingResponses } from './answers.ts';
+import { LabChildProcess, wasKilled } from './child.ts';
+import { ACKNOWLEDGEMENT_TIMEOUT_MS } from './hearing.ts';
+import type { ClusterMember } from './member.ts';
 import type { Reaper } from './reaper.ts';
-import { Refused } from './refused.ts';
-import { OUTSIDE } from '../trace/model/faults/recorded-fault.ts';
-import { streamSeed } from '../node/stream-seed.ts';
+import { RejectedError } from './refused.ts';
+import { EXTERNAL_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
+import { deriveStreamSeed } from '../node/stream-seed.ts';
 
 export interface NodeProcessEvents {
   record(payload: EventPayload, cause?: EventId): void;
@@ -36,20 +36,20 @@ export interface NodeProcessEvents {
 
 const FAILED_GRACE_MS = 2_000;
 const STOPPED_MS_MAX = 100;
-const STOPPED_LOOK_MS = 2;
+const STOPPED_POLL_MS = 2;
 /**
  * Matches a stopped or zombie process in `/proc/<pid>/stat`, where the state follows the name in parentheses.
  */
-const STANDING = /\) [TtZ] /;
+const STOPPED_STATE = /\) [TtZ] /;
 
 /** A cluster member that runs Quorum Lab's own node process. */
-export class NodeChild implements Member {
+export class NodeSupervisor implements ClusterMember {
   readonly id: NodeId;
   readonly diskCopy: string;
-  #start: NodeStart;
+  #start: NodeStartMessage;
   readonly #reaper: Reaper;
   readonly #events: NodeProcessEvents;
-  #child: Child<FromNode, ToNode> | undefined;
+  #child: LabChildProcess<MessageFromNode, MessageToNode> | undefined;
   #incarnation = 0;
   #paused = false;
   #error: string | undefined;
@@ -61,13 +61,13 @@ export class NodeChild implements Member {
   /** True once the node has run on its current disk, so the disk must not be empty. */
   #hasRun = false;
   #retired = false;
-  readonly #answers = new Answers<number>();
+  readonly #answers = new PendingResponses<number>();
   #version = 0;
   #removed = false;
   #hash: ChainHash | undefined;
 
   /** @param diskCopy The folder for a copy of the node's disk. */
-  constructor(start: NodeStart, diskCopy: string, reaper: Reaper, events: NodeProcessEvents) {
+  constructor(start: NodeStartMessage, diskCopy: string, reaper: Reaper, events: NodeProcessEvents) {
     this.id = start.id;
     this.diskCopy = diskCopy;
     this.#start = start;
@@ -137,7 +137,7 @@ export class NodeChild implements Member {
     this.#ending = undefined;
     this.#paused = false;
     this.#ready = false;
-    const child = new Child<FromNode, ToNode>('node', this.#reaper, (message) => {
+    const child = new LabChildProcess<MessageFromNode, MessageToNode>('node', this.#reaper, (message) => {
       switch (message.kind) {
         case 'ready':
           this.#hash = message.hash;
@@ -145,7 +145,7 @@ export class NodeChild implements Member {
           break;
         case 'failed':
           this.#error = message.error;
-          child.refuse(new Refused(message.error));
+          child.refuse(new RejectedError(message.error));
           break;
         case 'faults-set':
           this.#answers.settle(`faults ${message.version}`, 0);
@@ -188,7 +188,7 @@ export class NodeChild implements Member {
       if (!ending) {
         const type = reason === 'killed' ? 'kill' : reason === 'stopped' ? 'stop' : 'crash';
         this.#events.down(this.id, type, {
-          origin: OUTSIDE,
+          origin: EXTERNAL_ORIGIN,
           ...(error === undefined ? {} : { error }),
         });
       }
@@ -198,14 +198,14 @@ export class NodeChild implements Member {
     child.send({
       ...this.#start,
       incarnation: of,
-      seed: streamSeed(this.#start.seed, this.id, of),
+      seed: deriveStreamSeed(this.#start.seed, this.id, of),
       emptyDisk: !this.#hasRun,
     });
     try {
       await child.started();
     } catch (error) {
       // A process that reported an error exits by itself. Any other is killed after the grace period.
-      await child.leave(FAILED_GRACE_MS);
+      await child.waitForExit(FAILED_GRACE_MS);
       await this.#ended;
       throw error;
     }
@@ -225,7 +225,7 @@ export class NodeChild implements Member {
     if (this.#paused) this.resume(cause);
     this.#ending ??= { how: 'stopped', ...(cause === undefined ? {} : { cause }) };
     this.#child?.send({ kind: 'stop' });
-    await this.#child?.leave(graceMs);
+    await this.#child?.waitForExit(graceMs);
     await this.#ended;
   }
 
@@ -242,7 +242,7 @@ export class NodeChild implements Member {
     this.#events.changed();
   }
 
-  comeBackEmpty(storageId: StorageId): void {
+  resetDisk(storageId: StorageId): void {
     if (this.alive) throw new Error(`The disk of ${this.id} cannot be replaced while the node is up.`);
     rmSync(this.#start.folder, { recursive: true, force: true });
     if (this.#start.witness !== undefined) rmSync(this.#start.witness, { force: true });
@@ -251,7 +251,7 @@ export class NodeChild implements Member {
     this.#removed = false;
   }
 
-  tellMembers(members: readonly PeerAddress[]): void {
+  updateAddresses(members: readonly PeerAddress[]): void {
     this.#start = { ...this.#start, members: [...members] };
     this.#child?.send({ kind: 'members', members: [...members] });
   }
@@ -276,14 +276,14 @@ export class NodeChild implements Member {
     const stop = this.alive && !this.#paused;
     if (stop) this.pause(cause);
     try {
-      if (this.alive && pid !== undefined) await isStopped(pid);
+      if (this.alive && pid !== undefined) await waitUntilStopped(pid);
       copyDisk(this.#start.folder, this.diskCopy);
     } finally {
       if (stop && this.alive && this.#paused) this.resume(cause);
     }
   }
 
-  async tellFaults(faults: readonly ActingFault[]): Promise<void> {
+  async setFaults(faults: readonly InjectedFault[]): Promise<void> {
     this.#start = { ...this.#start, faults };
     if (!this.alive || this.#paused) {
       // A paused node reads this as soon as it resumes.
@@ -296,9 +296,9 @@ export class NodeChild implements Member {
     await Promise.race([acting, this.#ended]);
   }
 
-  async release(which: WhichHeld, how: ReleaseHow, cause: EventId): Promise<number | undefined> {
+  async release(which: HeldMessageSelector, how: ReleaseAction, cause: EventId): Promise<number | undefined> {
     const request = ++this.#version;
-    const released = this.#answers.of(`release ${request}`, HEARD_MS_MAX);
+    const released = this.#answers.of(`release ${request}`, ACKNOWLEDGEMENT_TIMEOUT_MS);
     this.#child?.send({ kind: 'release', request, which, how, cause });
     return Promise.race([released, this.#ended.then(() => undefined)]);
   }
@@ -306,7 +306,7 @@ export class NodeChild implements Member {
   async heldSinceNs(): Promise<number | undefined> {
     if (!this.ready || this.paused) return Infinity;
     const request = ++this.#version;
-    const oldest = this.#answers.of(`oldest ${request}`, HEARD_MS_MAX);
+    const oldest = this.#answers.of(`oldest ${request}`, ACKNOWLEDGEMENT_TIMEOUT_MS);
     this.#child?.send({ kind: 'oldest-held', request });
     return Promise.race([oldest, this.#ended.then(() => Infinity)]);
   }
@@ -332,9 +332,9 @@ export class NodeChild implements Member {
  * Waits for SIGSTOP to take effect. If the system does not report the process state, it waits for the whole
  * timeout.
  */
-async function isStopped(pid: number): Promise<void> {
+async function waitUntilStopped(pid: number): Promise<void> {
   const deadline = performance.now() + STOPPED_MS_MAX;
-  while (performance.now() < deadline && !STANDING.test(statusOf(pid))) await wait(STOPPED_LOOK_MS);
+  while (performance.now() < deadline && !STOPPED_STATE.test(statusOf(pid))) await wait(STOPPED_POLL_MS);
 }
 
 /** Returns `/proc/<pid>/stat`, or an empty string on other systems or if the process has exited. */

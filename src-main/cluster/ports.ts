@@ -106,7 +106,7 @@ function ephemeralRange(file: string): Range {
 /** Listens on a port, or returns undefined if it is in use. */
 function listen(port: number): Promise<Server | undefined> {
   return new Promise((resolve) => {
-    const server = createServer((stranger) => stranger.destroy());
+    const server = createServer((socket) => socket.destroy());
     server.once('error', () => resolve(undefined));
     server.listen({ port, host: '127.0.0.1', exclusive: true }, () => resolve(server.unref()));
   });

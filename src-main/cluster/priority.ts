@@ -10,17 +10,17 @@ import { constants, setPriority } from 'node:os';
  * immediately. With only a nice value, the process would finish its time slice, which takes longer than a
  * commit. This cannot be undone without privileges.
  */
-export function giveWay(pid: number): void {
+export function setIdlePriority(pid: number): void {
   if (process.platform !== 'linux') {
-    niceness(pid);
+    setLowPriority(pid);
     return;
   }
   execFile('chrt', ['--idle', '--all-tasks', '--pid', '0', String(pid)], (error) => {
-    if (error) niceness(pid);
+    if (error) setLowPriority(pid);
   });
 }
 
-function niceness(pid: number): void {
+function setLowPriority(pid: number): void {
   try {
     setPriority(pid, constants.priority.PRIORITY_LOW);
   } catch {

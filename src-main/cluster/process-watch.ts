@@ -2,8 +2,8 @@
  * Kills a child process that exceeds its limits, because an untrusted file may be crafted to exhaust CPU or
  * memory.
  */
-import type { Child } from './child.ts';
-import { TELLS_USAGE, usageOf } from './process-usage.ts';
+import type { LabChildProcess } from './child.ts';
+import { HAS_PROCESS_USAGE, readProcessUsage } from './process-usage.ts';
 
 export interface ProcessLimits {
   /** The limit on resident memory. If the system does not report it, only the heap limit applies. */
@@ -23,13 +23,13 @@ export interface ProcessLimits {
  * If CPU time is not available, the wall-clock limit is this multiple of the CPU limit, to allow for a busy
  * machine.
  */
-const BUSY_TIMES = 6;
+const BUSY_FACTOR = 6;
 /** The polling interval is short, because a process can read tens of megabytes between two polls. */
-const LOOK_MS = 25;
+const POLL_MS = 25;
 
-export class ProcessWatch {
-  readonly #child: Pick<Child<{ kind: string }, { kind: string }>, 'pid' | 'signal'>;
-  readonly #tellsUsage: boolean;
+export class ProcessWatchdog {
+  readonly #child: Pick<LabChildProcess<{ kind: string }, { kind: string }>, 'pid' | 'signal'>;
+  readonly #hasUsage: boolean;
   #limits: ProcessLimits | undefined;
   #timer: NodeJS.Timeout | undefined;
   #cpuMsBefore = 0;
@@ -38,20 +38,20 @@ export class ProcessWatch {
   exceeded: string | undefined;
 
   constructor(
-    child: Pick<Child<{ kind: string }, { kind: string }>, 'pid' | 'signal'>,
-    tellsUsage = TELLS_USAGE,
+    child: Pick<LabChildProcess<{ kind: string }, { kind: string }>, 'pid' | 'signal'>,
+    hasUsage = HAS_PROCESS_USAGE,
   ) {
     this.#child = child;
-    this.#tellsUsage = tellsUsage;
+    this.#hasUsage = hasUsage;
   }
 
   /** Starts timing a new task. Earlier CPU time does not count, unless `fromStart` is true. */
   begin(limits: ProcessLimits, fromStart = false): void {
-    const wallMsMax = this.#tellsUsage ? Infinity : BUSY_TIMES * limits.cpuMsMax;
+    const wallMsMax = this.#hasUsage ? Infinity : BUSY_FACTOR * limits.cpuMsMax;
     this.#limits = { ...limits, wallMsMax: Math.min(limits.wallMsMax, wallMsMax) };
-    this.#cpuMsBefore = fromStart ? 0 : (usageOf(this.#child.pid)?.cpuMs ?? 0);
+    this.#cpuMsBefore = fromStart ? 0 : (readProcessUsage(this.#child.pid)?.cpuMs ?? 0);
     this.#sinceMs = performance.now();
-    this.#timer ??= setInterval(this.#look, LOOK_MS).unref();
+    this.#timer ??= setInterval(this.#poll, POLL_MS).unref();
   }
 
   end(): void {
@@ -59,10 +59,10 @@ export class ProcessWatch {
     this.#timer = undefined;
   }
 
-  readonly #look = (): void => {
+  readonly #poll = (): void => {
     const limits = this.#limits;
     if (limits === undefined) return;
-    const usage = usageOf(this.#child.pid);
+    const usage = readProcessUsage(this.#child.pid);
     const tookMs = performance.now() - this.#sinceMs;
     if (usage !== undefined && usage.rssBytes > limits.rssBytesMax)
       this.#exceed(`used more than ${Math.round(limits.rssBytesMax / 2 ** 20)} MiB of memory`);

@@ -3,13 +3,13 @@
  * untrusted input.
  */
 import { statSync } from 'node:fs';
-import { TraceRefused } from '../trace/reader/trace-refused.ts';
-import type { QueryAnswer, QueryName, QueryParams } from '../trace/model/queries.ts';
+import { TraceOpenError } from '../trace/reader/trace-refused.ts';
+import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { FromReader, ToReader } from '../trace/trace-messages.ts';
-import { isOfEarlierVersion } from '../trace/reader/refusal.ts';
-import { Child, READY_MS_MAX } from './child.ts';
+import { fileNeedsMigration } from '../trace/reader/refusal.ts';
+import { LabChildProcess, READY_MS_MAX } from './child.ts';
 import { migrationLimits, type MigrationLimits } from './migration.ts';
-import { ProcessWatch, type ProcessLimits } from './process-watch.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watch.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface ReadingOptions {
@@ -34,7 +34,7 @@ const RSS_BYTES_MAX = 200 * MIB;
  * immediately. The optimizing compiler would finish too late and occupy a CPU. The young generation is large
  * enough for one burst, and is collected between bursts.
  */
-const ANSWERS_SOON = [
+const LOW_LATENCY_FLAGS = [
   '--no-opt',
   '--always-sparkplug',
   '--expose-gc',
@@ -44,8 +44,8 @@ const ANSWERS_SOON = [
 const OPENING_MS_MAX = 1_000;
 const OPENING_MS_PER_MIB_MAX = 15;
 /** Larger traces are only partly inspected when they are opened (see `foreign.ts`). */
-const LOOKED_THROUGH_MIB_MAX = 32;
-const ANSWERING: ProcessLimits = { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 3_000, wallMsMax: QUERY_MS_MAX };
+const INSPECTED_MIB_MAX = 32;
+const QUERY_LIMITS: ProcessLimits = { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 3_000, wallMsMax: QUERY_MS_MAX };
 
 /**
  * Returns the combined limits for starting a reader, opening the trace and answering an initial `info` query.
@@ -53,7 +53,7 @@ const ANSWERING: ProcessLimits = { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 3_000, 
  * time. The wall-clock limit allows for a busy machine.
  */
 export function openingLimits(bytes: number): ProcessLimits {
-  const mib = Math.min(Math.floor(bytes / MIB), LOOKED_THROUGH_MIB_MAX);
+  const mib = Math.min(Math.floor(bytes / MIB), INSPECTED_MIB_MAX);
   return {
     rssBytesMax: RSS_BYTES_MAX,
     cpuMsMax: OPENING_MS_MAX + mib * OPENING_MS_PER_MIB_MAX,
@@ -77,13 +77,13 @@ interface Waiting {
 }
 
 export class ReaderProcess {
-  readonly #child: Child<FromReader, ToReader>;
+  readonly #child: LabChildProcess<FromReader, ToReader>;
   /** The pending queries, in the order in which they are answered. */
   readonly #waiting = new Map<number, Waiting>();
   readonly #file: string;
   readonly #name: string;
   /** Enforces the resource limits. Set only for an external trace. */
-  readonly #watch: ProcessWatch | undefined;
+  readonly #watch: ProcessWatchdog | undefined;
   readonly #opening: ProcessLimits;
   /** The timeout of the current query. */
   #deadline: NodeJS.Timeout | undefined;
@@ -99,19 +99,20 @@ export class ReaderProcess {
     this.#opening = migrating ?? openingLimits(bytesOf(file));
     this.#file = file;
     this.#name = options.name ?? file;
-    this.#child = new Child<FromReader, ToReader>(
+    this.#child = new LabChildProcess<FromReader, ToReader>(
       'reader',
       reaper,
       (message) => {
         if (message.kind === 'ready') this.#child.ready();
-        else if (message.kind === 'refused') this.#child.refuse(new TraceRefused(this.#named(message.error)));
+        else if (message.kind === 'refused')
+          this.#child.refuse(new TraceOpenError(this.#named(message.error)));
         else if (message.kind === 'answer') this.#take(message.id)?.resolve(message.json);
         else if (message.kind === 'error')
           this.#take(message.id)?.reject(new Error(this.#named(message.error)));
       },
-      foreign ? { heapMibMax: migrating?.heapMibMax ?? FOREIGN_HEAP_MIB_MAX } : { flags: ANSWERS_SOON },
+      foreign ? { heapMibMax: migrating?.heapMibMax ?? FOREIGN_HEAP_MIB_MAX } : { flags: LOW_LATENCY_FLAGS },
     );
-    this.#watch = foreign ? new ProcessWatch(this.#child) : undefined;
+    this.#watch = foreign ? new ProcessWatchdog(this.#child) : undefined;
     this.#watch?.begin(this.#opening, true);
     void this.#child.exited.then((exit) => {
       this.#watch?.end();
@@ -120,7 +121,7 @@ export class ReaderProcess {
       const why = how === undefined ? (exit.lastWords ?? ended) : `${how} and was stopped`;
       if (foreign) {
         this.#child.refuse(
-          new TraceRefused(
+          new TraceOpenError(
             `${this.#name} cannot be opened: its reader ${how === undefined ? ended : why}. The file may be damaged or malicious, so get a fresh copy from its source.`,
           ),
         );
@@ -135,11 +136,11 @@ export class ReaderProcess {
     this.#child.send({ kind: 'start', traceFile: file, foreign });
   }
 
-  /** Opens a trace. Rejects with {@link TraceRefused} if it cannot be opened. */
+  /** Opens a trace. Rejects with {@link TraceOpenError} if it cannot be opened. */
   static async open(file: string, reaper: Reaper, options: ReadingOptions = {}): Promise<ReaderProcess> {
     // An older trace is migrated first, which is slow if it is large. An external one is migrated in a
     // private copy.
-    const migrating = isOfEarlierVersion(file) ? migrationLimits(file) : undefined;
+    const migrating = fileNeedsMigration(file) ? migrationLimits(file) : undefined;
     const reader = new ReaderProcess(file, reaper, options, migrating);
     try {
       await reader.#child.started(migrating?.wallMsMax ?? READY_MS_MAX);
@@ -160,7 +161,7 @@ export class ReaderProcess {
   }
 
   /** True if the reader was killed for exceeding its limits. */
-  get tookTooMuch(): boolean {
+  get exceededLimits(): boolean {
     return this.#watch?.exceeded !== undefined;
   }
 
@@ -168,8 +169,8 @@ export class ReaderProcess {
    * Runs a query. Rejects if the reader fails, exceeds its limits or times out, and kills it in the last two
    * cases. Time spent on earlier queries does not count.
    */
-  async query<Q extends QueryName>(query: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>> {
-    return JSON.parse(await this.queryText(query, params)) as QueryAnswer<Q>;
+  async query<Q extends QueryName>(query: Q, params: QueryParams<Q>): Promise<QueryResult<Q>> {
+    return JSON.parse(await this.queryText(query, params)) as QueryResult<Q>;
   }
 
   /** Like {@link query}, but returns the result as JSON text, for callers that only forward it. */
@@ -223,7 +224,7 @@ export class ReaderProcess {
       this.#child.signal('SIGKILL');
     }, QUERY_MS_MAX);
     if (id === 1 && query === 'info') this.#watch?.begin(this.#opening, true);
-    else this.#watch?.begin({ ...ANSWERING, rssBytesMax: this.#opening.rssBytesMax });
+    else this.#watch?.begin({ ...QUERY_LIMITS, rssBytesMax: this.#opening.rssBytesMax });
   }
 
   #named(text: string): string {

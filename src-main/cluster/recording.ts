@@ -8,13 +8,13 @@ import type {
   RunHeader,
   ToRecorder,
   TraceLimits,
-  WindowsKept,
+  RetentionPolicy,
 } from '../trace/trace-messages.ts';
 import type { EventPayload, Nanoseconds } from '../trace/model/events.ts';
 import type { RecordedSnapshot } from '../trace/model/live-snapshot.ts';
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
-import { Child, wasKilled, type ChildExit } from './child.ts';
-import { giveWay } from './priority.ts';
+import { LabChildProcess, wasKilled, type ChildExit } from './child.ts';
+import { setIdlePriority } from './priority.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface RecordingConfig {
@@ -28,7 +28,7 @@ export interface RecordingConfig {
   givesWay: boolean;
   limits?: TraceLimits;
   /** If set, only the time windows around findings are kept. */
-  windows?: WindowsKept;
+  windows?: RetentionPolicy;
 }
 
 export interface RecordingEvents {
@@ -52,16 +52,16 @@ const CLOSING_SILENCE_MS_MAX = 120_000;
 
 const killSignals: ReadonlySet<string> = new Set(['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP']);
 
-export class Recording {
+export class RecorderSupervisor {
   readonly #config: RecordingConfig;
   readonly #reaper: Reaper;
   readonly #events: RecordingEvents;
-  #child: Child<FromRecorder, ToRecorder> | undefined;
+  #child: LabChildProcess<FromRecorder, ToRecorder> | undefined;
   #incarnation = 0;
   #failures = 0;
   #hz = 0;
   #closing = false;
-  #givesWay: boolean;
+  #hasIdlePriority: boolean;
   #stillClosing = (): void => undefined;
   #closed: ((answer: { events: number; gaps: number }) => void) | undefined;
   #lastError: string | undefined;
@@ -77,7 +77,7 @@ export class Recording {
 
   constructor(config: RecordingConfig, reaper: Reaper, events: RecordingEvents) {
     this.#config = config;
-    this.#givesWay = config.givesWay;
+    this.#hasIdlePriority = config.givesWay;
     this.#reaper = reaper;
     this.#events = events;
   }
@@ -90,9 +90,9 @@ export class Recording {
   async start(): Promise<void> {
     this.#lastError = undefined;
     const incarnation = ++this.#incarnation;
-    const givesWay = this.#givesWay;
+    const givesWay = this.#hasIdlePriority;
     let readyMs = Infinity;
-    const child = new Child<FromRecorder, ToRecorder>('recorder', this.#reaper, (message) => {
+    const child = new LabChildProcess<FromRecorder, ToRecorder>('recorder', this.#reaper, (message) => {
       if (message.kind === 'ready') {
         readyMs = performance.now();
         child.ready();
@@ -111,7 +111,7 @@ export class Recording {
         if (message.error === undefined) waiting?.resolve();
         else waiting?.reject(new Error(message.error));
       } else if (message.kind === 'resigned') {
-        this.#givesWay = false;
+        this.#hasIdlePriority = false;
       } else {
         this.#lastError = message.error;
         child.refuse(new Error(message.error));
@@ -144,10 +144,10 @@ export class Recording {
       if (this.#closing || child !== this.#child) return;
       // A recorder that resigned because of its low priority has not failed. Replace it with one at normal
       // priority.
-      if (givesWay && !this.#givesWay) this.start().catch(() => undefined);
-      else this.#again();
+      if (givesWay && !this.#hasIdlePriority) this.start().catch(() => undefined);
+      else this.#restart();
     });
-    if (givesWay) giveWay(child.pid);
+    if (givesWay) setIdlePriority(child.pid);
     child.send({ kind: 'start', ...this.#config, givesWay });
     if (this.#findings.length > 0) child.send({ kind: 'findings', findings: this.#findings });
     if (this.#checkedNs !== undefined) child.send({ kind: 'checked', untilNs: this.#checkedNs });
@@ -155,7 +155,7 @@ export class Recording {
     await child.started();
   }
 
-  #again(): void {
+  #restart(): void {
     if (++this.#failures > FAILURES_MAX) {
       this.#events.failed(
         `The recorder of ${this.#config.traceFile} exited ${this.#failures} times in a row${this.#lastError ? `: ${this.#lastError.replace(/\.$/, '')}` : ''}. The remaining events are in ${this.#config.spoolFolder}.`,
@@ -213,9 +213,9 @@ export class Recording {
       const child = this.#child;
       if (!child) throw new Error('The recorder could not be started to close the trace.');
       child.send({ kind: 'close', reason });
-      const outcome = await this.#closes(child, answer);
+      const outcome = await this.#awaitClose(child, answer);
       if ('events' in outcome) {
-        await child.leave(5_000);
+        await child.waitForExit(5_000);
         return outcome;
       }
       if (attempt === 3) {
@@ -227,7 +227,10 @@ export class Recording {
   }
 
   /** Waits for the recorder to reply or exit, and kills it if it is silent for too long. */
-  async #closes<T>(child: Child<FromRecorder, ToRecorder>, answer: Promise<T>): Promise<T | ChildExit> {
+  async #awaitClose<T>(
+    child: LabChildProcess<FromRecorder, ToRecorder>,
+    answer: Promise<T>,
+  ): Promise<T | ChildExit> {
     let timer: NodeJS.Timeout | undefined;
     this.#stillClosing = () => {
       clearTimeout(timer);

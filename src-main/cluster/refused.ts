@@ -1,1 +1,1 @@
-export { Refused } from '../trace/model/refused.ts';
+export { RejectedError } from '../trace/model/refused.ts';

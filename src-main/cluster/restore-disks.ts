@@ -1,20 +1,20 @@
 /** Runs a separate process that recreates the nodes' disks at a given time from a run's trace. */
 import type {
-  FromRestorer,
-  Inherited,
+  RestoreResponse,
+  InheritedEntriesEvent,
   Restoration,
   RestoreRequest,
 } from '../node/restore/restore-messages.ts';
-import { Child } from './child.ts';
+import { LabChildProcess } from './child.ts';
 import type { Reaper } from './reaper.ts';
-import { Refused } from './refused.ts';
+import { RejectedError } from './refused.ts';
 
 /** The starting state of a forked run, whose disks have already been written. */
 export interface ForkedStart {
   readonly from: { readonly runId: string; readonly title: string; readonly atNs: number };
   readonly restoration: Restoration;
   /** The inherited log entries, for the new trace. */
-  readonly inherited: readonly Inherited[];
+  readonly inherited: readonly InheritedEntriesEvent[];
 }
 
 const RESTORE_MS_MAX = 120_000;
@@ -27,18 +27,18 @@ export async function restoreDisks(
   request: Omit<RestoreRequest, 'kind'>,
   reaper: Reaper,
 ): Promise<Omit<ForkedStart, 'from'>> {
-  const inherited: Inherited[] = [];
+  const inherited: InheritedEntriesEvent[] = [];
   let restoration: Restoration | undefined;
   let refusal: string | undefined;
-  const child = new Child<FromRestorer, RestoreRequest>('restorer', reaper, (message) => {
+  const child = new LabChildProcess<RestoreResponse, RestoreRequest>('restorer', reaper, (message) => {
     if (message.kind === 'inherited') inherited.push(...message.entries);
     else if (message.kind === 'restored') restoration = message.restoration;
     else refusal = message.error;
   });
   child.send({ kind: 'restore', ...request });
-  const exit = await child.leave(RESTORE_MS_MAX);
+  const exit = await child.waitForExit(RESTORE_MS_MAX);
   if (restoration !== undefined) return { restoration, inherited };
-  if (refusal !== undefined) throw new Refused(refusal);
+  if (refusal !== undefined) throw new RejectedError(refusal);
   throw new Error(
     exit.lastWords ??
       `The disks were not restored within ${RESTORE_MS_MAX / 1000} s. Fork at an earlier time, when the logs were shorter.`,

@@ -5,28 +5,39 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { protocolIdOf } from '../consensus/protocols.ts';
+import { parseProtocolId } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { PeerAddress } from '../node/node-messages.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
 import { SIDE_SUFFIXES } from '../trace/side-files.ts';
-import { NODES_MAX, NODES_MIN, startOfLoad, startOfNodes, type ClusterConfig } from './cluster-config.ts';
+import {
+  NODES_MAX,
+  NODES_MIN,
+  createLoadStartMessage,
+  createNodeStartSettings,
+  type ClusterConfig,
+} from './cluster-config.ts';
 import { ClusterNodes } from './cluster-nodes.ts';
-import { FaultBook } from './fault-book.ts';
-import { FindingFreeze } from './finding-freeze.ts';
-import { checkCommitted, recordOrigin, startForked, type ForkedCluster } from './forked-start.ts';
+import { FaultManager } from './fault-book.ts';
+import { FreezeOnFinding } from './finding-freeze.ts';
+import {
+  verifyCommittedEntries,
+  recordForkOrigin,
+  startForkedNodes,
+  type ForkedCluster,
+} from './forked-start.ts';
 import { LabSpool } from './lab-spool.ts';
-import { LiveChecking, type RunVerdict } from './live-checking.ts';
-import { Load } from './load.ts';
+import { CheckerSupervisor, type RunVerdict } from './live-checking.ts';
+import { LoadSupervisor } from './load.ts';
 import { STOP_GRACE_MS } from './member.ts';
-import { NodeChild } from './node-child.ts';
+import { NodeSupervisor } from './node-child.ts';
 import { ClusterPorts } from './ports.ts';
 import { Reaper } from './reaper.ts';
-import { Recording } from './recording.ts';
+import { RecorderSupervisor } from './recording.ts';
 import type { ForkedStart } from './restore-disks.ts';
-import { Stepping } from './stepping.ts';
-import { quorumsIn } from '../trace/model/quorums.ts';
+import { StepMode } from './stepping.ts';
+import { readQuorums } from '../trace/model/quorums.ts';
 
 export interface ClusterEvents {
   snapshot?(snapshot: LiveSnapshot): void;
@@ -49,29 +60,29 @@ export interface ClusterEvents {
 }
 
 /** The summary of a finished run. */
-export interface ClusterEnd {
+export interface ClusterRunResult {
   events: number;
   gaps: number;
   /** Undefined if the run was not checked or the checks could not finish. */
   verdict?: RunVerdict | undefined;
 }
 
-export class Run {
+export class ClusterRun {
   readonly originNs: bigint;
   readonly config: ClusterConfig;
   readonly spool: LabSpool;
-  readonly recording: Recording | undefined;
-  readonly checking: LiveChecking | undefined;
-  readonly load: Load;
+  readonly recording: RecorderSupervisor | undefined;
+  readonly checking: CheckerSupervisor | undefined;
+  readonly load: LoadSupervisor;
   readonly nodes: ClusterNodes;
-  readonly faults: FaultBook;
-  readonly stepping: Stepping;
-  readonly freeze: FindingFreeze;
+  readonly faults: FaultManager;
+  readonly stepping: StepMode;
+  readonly freeze: FreezeOnFinding;
   readonly #events: ClusterEvents;
   readonly #ports: ClusterPorts;
   readonly #reaper: Reaper;
   #sameCommitted: readonly NodeId[] = [];
-  #ending: Promise<ClusterEnd> | undefined;
+  #ending: Promise<ClusterRunResult> | undefined;
 
   private constructor(config: ClusterConfig, ports: ClusterPorts, events: ClusterEvents) {
     this.config = config;
@@ -96,12 +107,12 @@ export class Run {
       const { clientSessions } = config.options;
       const { protocol, options, coverage } = config.header;
       const facts = {
-        protocol: protocolIdOf(protocol),
+        protocol: parseProtocolId(protocol),
         clientSessions,
-        quorums: quorumsIn(options),
+        quorums: readQuorums(options),
         coverage,
       };
-      this.checking = new LiveChecking(
+      this.checking = new CheckerSupervisor(
         { spoolFolder, facts },
         this.#reaper,
         (findings) => this.#found(findings),
@@ -109,53 +120,57 @@ export class Run {
       );
     }
     const common = { spoolFolder, originNs: this.originNs, secret };
-    this.load = new Load(startOfLoad(config, common, members), this.#reaper, record);
+    this.load = new LoadSupervisor(createLoadStartMessage(config, common, members), this.#reaper, record);
     this.nodes = new ClusterNodes(
-      startOfNodes(config, common),
+      createNodeStartSettings(config, common),
       config.folder,
       members,
       ports,
       (start, diskCopy) =>
-        new NodeChild(start, diskCopy, this.#reaper, {
+        new NodeSupervisor(start, diskCopy, this.#reaper, {
           record,
           down: (node, type, parameters) => this.faults.wentDown(node, type, parameters),
           changed: () => events.changed?.(),
         }),
       config.fork?.restoration.nodes,
     );
-    this.faults = new FaultBook(this.nodes, (payload, cause) => {
+    this.faults = new FaultManager(this.nodes, (payload, cause) => {
       const id = record(payload, cause);
-      if (payload.kind === 'fault-ended') this.stepping.tellClients();
+      if (payload.kind === 'fault-ended') this.stepping.syncClientClock();
       return id;
     });
-    this.stepping = new Stepping(
+    this.stepping = new StepMode(
       this.nodes,
       this.faults,
-      config.patientClients === true ? this.load : undefined,
+      config.freezeClientsWhileStepping === true ? this.load : undefined,
     );
-    this.freeze = new FindingFreeze(this.stepping, this.spool);
+    this.freeze = new FreezeOnFinding(this.stepping, this.spool);
   }
 
-  #newRecording(spoolFolder: string): Recording {
+  #newRecording(spoolFolder: string): RecorderSupervisor {
     const { traceFile, header, unwatched: givesWay = false, limits = {}, windows } = this.config;
     const kept = windows === undefined ? {} : { windows };
-    return new Recording({ traceFile, spoolFolder, header, givesWay, limits, ...kept }, this.#reaper, {
-      record: (payload) => this.spool.record(payload),
-      limitReached: (reason) => this.#events.limitReached?.(reason),
-      snapshot: ({ findings, ...snapshot }) => {
-        const { on: stopsAtFinding, frozenAt } = this.freeze;
-        const checks = this.checking?.told(findings, { stopsAtFinding, frozenAt }) ?? null;
-        this.#events.snapshot?.({ ...snapshot, checks });
+    return new RecorderSupervisor(
+      { traceFile, spoolFolder, header, givesWay, limits, ...kept },
+      this.#reaper,
+      {
+        record: (payload) => this.spool.record(payload),
+        limitReached: (reason) => this.#events.limitReached?.(reason),
+        snapshot: ({ findings, ...snapshot }) => {
+          const { on: stopsAtFinding, frozenAt } = this.freeze;
+          const checks = this.checking?.status(findings, { stopsAtFinding, frozenAt }) ?? null;
+          this.#events.snapshot?.({ ...snapshot, checks });
+        },
+        failed: (error) => this.#events.recordingFailed?.(error),
       },
-      failed: (error) => this.#events.recordingFailed?.(error),
-    });
+    );
   }
 
   /**
    * Starts a run and resolves when every process is ready. If one fails to start, it removes everything that
    * it created and rejects with the reason.
    */
-  static async start(config: ClusterConfig, events: ClusterEvents): Promise<Run> {
+  static async start(config: ClusterConfig, events: ClusterEvents): Promise<ClusterRun> {
     const ids = config.header.nodes;
     if (ids.length < NODES_MIN || ids.length > NODES_MAX) {
       throw new Error(`A cluster must have ${NODES_MIN} to ${NODES_MAX} nodes, not ${ids.length}.`);
@@ -166,10 +181,10 @@ export class Run {
       ...['nodes', 'spool', 'witness', 'copies'].map((name) => path.join(config.folder, name)),
       ...['', ...SIDE_SUFFIXES].map((suffix) => config.traceFile + suffix),
     ]);
-    let run: Run | undefined;
+    let run: ClusterRun | undefined;
     try {
       mkdirSync(config.folder, { recursive: true });
-      run = new Run(config, ports, events);
+      run = new ClusterRun(config, ports, events);
       run.spool.record({ kind: 'run-started', nodes: ids });
       if (config.fork === undefined) await run.#startNew();
       else await run.#startForked(config.fork);
@@ -200,10 +215,10 @@ export class Run {
       recordOperator: (command, origin) => this.spool.recordOperator(command, origin),
       record: (payload, cause) => this.spool.record(payload, cause),
     };
-    const cause = recordOrigin(forked, fork);
+    const cause = recordForkOrigin(forked, fork);
     await this.recording?.start();
-    await startForked(forked, fork, this.config, cause, () => this.load.start());
-    this.#sameCommitted = checkCommitted(forked, fork);
+    await startForkedNodes(forked, fork, this.config, cause, () => this.load.start());
+    this.#sameCommitted = verifyCommittedEntries(forked, fork);
   }
 
   /** The nodes of a forked run whose logs contain all entries committed in the original run. */
@@ -217,12 +232,12 @@ export class Run {
   }
 
   /** Shuts down every process gracefully, and closes the trace last. */
-  stop(reason: string): Promise<ClusterEnd> {
+  stop(reason: string): Promise<ClusterRunResult> {
     this.#ending ??= this.#stop(reason);
     return this.#ending;
   }
 
-  async #stop(reason: string): Promise<ClusterEnd> {
+  async #stop(reason: string): Promise<ClusterRunResult> {
     await this.load.stop(this.config.operationTimeoutMs + STOP_GRACE_MS);
     this.faults.close();
     await Promise.all(this.nodes.every.map((node) => node.retire(STOP_GRACE_MS)));
@@ -238,7 +253,7 @@ export class Run {
       rmSync(path.join(this.config.folder, 'spool'), { recursive: true, force: true });
       return { ...closed, verdict };
     } finally {
-      this.#letGo();
+      this.#releaseResources();
     }
   }
 
@@ -251,7 +266,7 @@ export class Run {
     if (frozen !== undefined) this.#events.stoppedAt?.(first, frozen);
   }
 
-  #letGo(): void {
+  #releaseResources(): void {
     this.spool.close();
     this.#reaper.close();
     this.#ports.release();
@@ -262,7 +277,7 @@ export class Run {
     this.faults.close();
     await Promise.all([this.load.abandon(), ...this.nodes.every.map((node) => node.abandon())]);
     await Promise.all([this.recording?.abandon(), this.checking?.abandon()]);
-    this.#letGo();
+    this.#releaseResources();
   }
 }
 

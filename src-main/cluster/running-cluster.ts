@@ -1,30 +1,36 @@
 /**
- * The interfaces for controlling a cluster. Simulated clusters implement `StagedCluster`, and real clusters
+ * The interfaces for controlling a cluster. Simulated clusters implement `ControllableCluster`, and real clusters
  * implement all operations.
  */
 import type { OptionChanges, ProtocolId } from '../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../consensus/replica.ts';
-import type { CallResult, ClientCall, Measured, ReleaseHow, WhichHeld } from '../node/node-messages.ts';
+import type {
+  CallResult,
+  ClientCall,
+  WorkloadMetrics,
+  ReleaseAction,
+  HeldMessageSelector,
+} from '../node/node-messages.ts';
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, FaultId, Nanoseconds } from '../trace/model/events.ts';
-import type { ActingFault, Fault } from '../trace/model/faults/fault.ts';
+import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
-import type { Healed } from './fault-book.ts';
+import type { HealResult } from './fault-book.ts';
 import type { Workload } from './load.ts';
-import type { Member, StagedNode } from './member.ts';
+import type { ClusterMember, ControlledNode } from './member.ts';
 import type { NamedProcesses } from './memory-log.ts';
-import type { ClusterEnd } from './run.ts';
+import type { ClusterRunResult } from './run.ts';
 
 /**
  * The operations that both real and simulated clusters support. Each throws or rejects with `Refused` if it
  * is not possible now. `cause` is the operator event that requested it. A fault is in effect once its promise
  * resolves.
  */
-export interface StagedCluster {
+export interface ControllableCluster {
   readonly protocol: ProtocolId;
   /** All nodes that have not been removed. */
-  readonly nodes: readonly StagedNode[];
-  node(id: NodeId): StagedNode;
+  readonly nodes: readonly ControlledNode[];
+  node(id: NodeId): ControlledNode;
   /** True if a node with this name existed and was removed. */
   wasRemoved(id: NodeId): boolean;
   /** The time since the start of the run. */
@@ -34,8 +40,8 @@ export interface StagedCluster {
   stopsAtFinding?: boolean;
   inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId>;
   endFault(id: FaultId, cause?: EventId): Promise<void>;
-  readonly faults: readonly ActingFault[];
-  release(node: NodeId, which: WhichHeld, how: ReleaseHow, cause: EventId): Promise<number>;
+  readonly faults: readonly InjectedFault[];
+  release(node: NodeId, which: HeldMessageSelector, how: ReleaseAction, cause: EventId): Promise<number>;
   /** Turns step mode on or off. In step mode, all clocks are frozen and all messages are held. */
   setStepping(on: boolean, cause?: EventId): Promise<void>;
   /** Delivers the oldest held message and returns its receiver. */
@@ -53,7 +59,7 @@ export interface StagedCluster {
   retireNode(id: NodeId, cause?: EventId): Promise<void>;
   replaceDisk(id: NodeId, cause?: EventId): Promise<void>;
   /** Ends all faults. A node that fails to start is reported and does not affect the others. */
-  heal(cause?: EventId): Promise<Healed>;
+  heal(cause?: EventId): Promise<HealResult>;
   /** Changes the options of all nodes. Any rejections appear in the trace. */
   setOptions(changes: OptionChanges, cause: EventId): void;
   setWorkload(workload: Workload): void;
@@ -61,9 +67,9 @@ export interface StagedCluster {
 }
 
 /** A cluster of real processes. Actions are recorded in the trace with the source `lab`. */
-export interface RunningCluster extends StagedCluster {
-  readonly nodes: readonly Member[];
-  node(id: NodeId): Member;
+export interface RunningCluster extends ControllableCluster {
+  readonly nodes: readonly ClusterMember[];
+  node(id: NodeId): ClusterMember;
   readonly runId: string;
   readonly workload: Workload;
   /** The cluster's processes by name, including the lab itself. */
@@ -82,12 +88,12 @@ export interface RunningCluster extends StagedCluster {
    */
   bookmark(change: BookmarkChange): Promise<void>;
   /** Measures the workload for `ms` milliseconds. Rejects if the load process exits first. */
-  measure(ms: number): Promise<Measured>;
+  measure(ms: number): Promise<WorkloadMetrics>;
   /**
    * If `stopsAtFinding` is on, waits until all events so far have been checked. Otherwise, a caller that ends
    * the run right after its last step would miss a freeze caused by that step.
    */
   checked(): Promise<void>;
   /** Stops all processes and closes the trace, if there is one. Calling it again returns the same promise. */
-  stop(reason: string): Promise<ClusterEnd>;
+  stop(reason: string): Promise<ClusterRunResult>;
 }

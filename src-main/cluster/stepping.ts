@@ -4,24 +4,24 @@
  */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, FaultId } from '../trace/model/events.ts';
-import { linksNotKept } from '../trace/model/faults/conflicts.ts';
+import { linksWithoutHold } from '../trace/model/faults/conflicts.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { allLinks, linksBetween } from '../trace/model/faults/links.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
-import type { FaultBook } from './fault-book.ts';
-import { HANGS } from './hearing.ts';
-import type { Load } from './load.ts';
-import { Refused } from './refused.ts';
+import type { FaultManager } from './fault-book.ts';
+import { UNRESPONSIVE_REASON } from './hearing.ts';
+import type { LoadSupervisor } from './load.ts';
+import { RejectedError } from './refused.ts';
 
-export class Stepping {
+export class StepMode {
   readonly #nodes: ClusterNodes;
-  readonly #faults: FaultBook;
-  readonly #clients: Pick<Load, 'standStill'> | undefined;
+  readonly #faults: FaultManager;
+  readonly #clients: Pick<LoadSupervisor, 'setClockFrozen'> | undefined;
   /** The faults that implement step mode. */
   #ids: FaultId[] = [];
 
   /** @param clients If given, the clients' clock is frozen too. */
-  constructor(nodes: ClusterNodes, faults: FaultBook, clients?: Pick<Load, 'standStill'>) {
+  constructor(nodes: ClusterNodes, faults: FaultManager, clients?: Pick<LoadSupervisor, 'setClockFrozen'>) {
     this.#nodes = nodes;
     this.#faults = faults;
     this.#clients = clients;
@@ -37,15 +37,15 @@ export class Stepping {
    * or join later.
    */
   async begin(cause?: EventId): Promise<void> {
-    if (this.on) throw new Refused('The cluster is already in step mode.');
+    if (this.on) throw new RejectedError('The cluster is already in step mode.');
     const nodes = this.#nodes.present.map(({ id }) => id);
     this.#ids = await this.#faults.injectAll(this.#stopping(nodes, allLinks(nodes)), cause);
-    this.tellClients();
+    this.syncClientClock();
   }
 
   /** Keeps the clients' clock in sync with step mode, which also ends if its faults are healed one by one. */
-  tellClients(): void {
-    this.#clients?.standStill(this.on);
+  syncClientClock(): void {
+    this.#clients?.setClockFrozen(this.on);
   }
 
   /** Like {@link begin}, but first ends any clock faults that would conflict with freezing the clocks. */
@@ -57,7 +57,7 @@ export class Stepping {
 
   /** Delivers the held messages and resumes the clocks. */
   async end(cause?: EventId): Promise<void> {
-    if (!this.on) throw new Refused('The cluster is not in step mode.');
+    if (!this.on) throw new RejectedError('The cluster is not in step mode.');
     await this.#faults.endThose(this.#ids, cause);
     this.#ids = [];
   }
@@ -71,7 +71,7 @@ export class Stepping {
   }
 
   /**
-   * Delivers the oldest held message in the cluster and returns its receiver. Throws {@link Refused} if no
+   * Delivers the oldest held message in the cluster and returns its receiver. Throws {@link RejectedError} if no
    * message is held.
    */
   async step(cause: EventId): Promise<NodeId> {
@@ -79,21 +79,23 @@ export class Stepping {
       this.#nodes.present.map(async (node) => {
         const sinceNs = await node.heldSinceNs();
         if (sinceNs === undefined)
-          throw new Refused(`Cannot determine the next message without ${node.id}: ${HANGS}.`);
+          throw new RejectedError(
+            `Cannot determine the next message without ${node.id}: ${UNRESPONSIVE_REASON}.`,
+          );
         return { node, sinceNs };
       }),
     );
     const next = waiting.reduce((oldest, one) => (one.sinceNs < oldest.sinceNs ? one : oldest));
-    if (next.sinceNs === Infinity) throw new Refused('There are no held messages.');
+    if (next.sinceNs === Infinity) throw new RejectedError('There are no held messages.');
     const released = await next.node.release('next', 'deliver', cause);
-    if (released !== 1) throw new Refused(`${next.node.id} did not release its held message.`);
+    if (released !== 1) throw new RejectedError(`${next.node.id} did not release its held message.`);
     return next.node.id;
   }
 
   #stopping(nodes: readonly NodeId[], links: readonly string[]): Fault[] {
     const { acting } = this.#faults;
     const frozen = acting.flatMap(({ fault }) => (fault.type === 'clock-freeze' ? [fault.node] : []));
-    const free = linksNotKept(links, acting);
+    const free = linksWithoutHold(links, acting);
     return [
       ...nodes.flatMap((node): Fault[] => (frozen.includes(node) ? [] : [{ type: 'clock-freeze', node }])),
       ...(free.length === 0 ? [] : [{ type: 'hold', links: free } as const]),

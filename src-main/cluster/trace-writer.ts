@@ -1,7 +1,7 @@
 /** Runs a writer process that changes the bookmarks or findings of a saved trace. */
 import type { BookmarkChange, NewFinding } from '../trace/model/rows.ts';
 import type { FromWriter, ToWriter } from '../trace/trace-messages.ts';
-import { Child } from './child.ts';
+import { LabChildProcess } from './child.ts';
 import type { Reaper } from './reaper.ts';
 
 const WRITE_MS_MAX = 10_000;
@@ -36,9 +36,9 @@ async function write(
   reaper: Reaper,
 ): Promise<void> {
   const answers: FromWriter[] = [];
-  const child = new Child<FromWriter, ToWriter>('writer', reaper, (answer) => answers.push(answer));
+  const child = new LabChildProcess<FromWriter, ToWriter>('writer', reaper, (answer) => answers.push(answer));
   child.send(message);
-  const exit = await child.leave(WRITE_MS_MAX);
+  const exit = await child.waitForExit(WRITE_MS_MAX);
   const [answer] = answers;
   if (answer?.kind === 'done') return;
   throw new Error(

@@ -6,19 +6,19 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';
 import { NODES_MAX } from './cluster-config.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
-import type { FaultBook } from './fault-book.ts';
-import type { Load } from './load.ts';
-import { STOP_GRACE_MS, type Member } from './member.ts';
-import { Refused } from './refused.ts';
-import type { Stepping } from './stepping.ts';
+import type { FaultManager } from './fault-book.ts';
+import type { LoadSupervisor } from './load.ts';
+import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
+import { RejectedError } from './refused.ts';
+import type { StepMode } from './stepping.ts';
 
-export class Turnover {
+export class NodeLifecycle {
   readonly #nodes: ClusterNodes;
-  readonly #load: Load;
-  readonly #faults: FaultBook;
-  readonly #stepping: Stepping;
+  readonly #load: LoadSupervisor;
+  readonly #faults: FaultManager;
+  readonly #stepping: StepMode;
 
-  constructor(nodes: ClusterNodes, load: Load, faults: FaultBook, stepping: Stepping) {
+  constructor(nodes: ClusterNodes, load: LoadSupervisor, faults: FaultManager, stepping: StepMode) {
     this.#nodes = nodes;
     this.#load = load;
     this.#faults = faults;
@@ -29,10 +29,11 @@ export class Turnover {
    * Starts a new or previously removed node with an empty disk. If it cannot start, it is removed again and
    * the promise rejects.
    */
-  async join(id: NodeId, cause?: EventId): Promise<Member> {
-    if (!/^n[1-9]$/.test(id)) throw new Refused(`${id} is not a valid node name. Use n1 to n${NODES_MAX}.`);
+  async join(id: NodeId, cause?: EventId): Promise<ClusterMember> {
+    if (!/^n[1-9]$/.test(id))
+      throw new RejectedError(`${id} is not a valid node name. Use n1 to n${NODES_MAX}.`);
     const node = this.#nodes.join(id);
-    this.#tellAddresses();
+    this.#broadcastAddresses();
     try {
       await this.#faults.joined(id);
       await this.#stepping.include(id, cause);
@@ -45,15 +46,15 @@ export class Turnover {
   }
 
   /** Stops a node gracefully, ends its faults and removes its address. */
-  async leave(node: Member, cause?: EventId): Promise<void> {
+  async leave(node: ClusterMember, cause?: EventId): Promise<void> {
     await node.remove(STOP_GRACE_MS, cause);
     await this.#faults.forget(node.id, cause);
     this.#nodes.forget(node.id);
-    this.#tellAddresses();
+    this.#broadcastAddresses();
   }
 
-  #tellAddresses(): void {
-    this.#nodes.tellAddresses();
-    this.#load.tellMembers(this.#nodes.addresses);
+  #broadcastAddresses(): void {
+    this.#nodes.broadcastAddresses();
+    this.#load.updateAddresses(this.#nodes.addresses);
   }
 }

@@ -2,9 +2,9 @@
 import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import type { FromReader, ToReader, VerifiedPart } from '../trace/trace-messages.ts';
-import { Child } from './child.ts';
-import { ProcessWatch, type ProcessLimits } from './process-watch.ts';
-import { usageOf } from './process-usage.ts';
+import { LabChildProcess } from './child.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watch.ts';
+import { readProcessUsage } from './process-usage.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface VerificationProgress {
@@ -14,7 +14,7 @@ export interface VerificationProgress {
   ofBytes: number;
 }
 
-const TELL_MS = 100;
+const PROGRESS_MS = 100;
 const HEAP_MIB_MAX = 64;
 /**
  * A valid file is read at hundreds of megabytes per second. One that takes a hundred times as long is assumed
@@ -30,24 +30,24 @@ const WEIGHTS: Readonly<Record<VerifiedPart, number>> = { pages: 0.4, forms: 0.6
  * Verifies a trace's pages and row formats in two parallel processes, because a second CPU is usually
  * available.
  */
-export class Verification {
+export class TraceVerifier {
   /**
    * Resolves with the problems as phrases, most serious first. The list is empty for a valid file, and
    * undefined if verification was stopped.
    */
   readonly ended: Promise<readonly string[] | undefined>;
-  readonly #parts: readonly PartVerification[];
+  readonly #parts: readonly PartVerifier[];
   #stopped = false;
 
   constructor(file: string, reaper: Reaper, progress: (progress: VerificationProgress) => void) {
     const ofBytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
-    const pages = new PartVerification('pages', file, ofBytes, reaper);
-    const forms = new PartVerification('forms', file, ofBytes, reaper);
+    const pages = new PartVerifier('pages', file, ofBytes, reaper);
+    const forms = new PartVerifier('forms', file, ofBytes, reaper);
     this.#parts = [pages, forms];
     const timer = setInterval(() => {
       const share = Math.min(0.999, WEIGHTS.pages * pages.share() + WEIGHTS.forms * forms.share());
       progress({ share, bytes: Math.round(share * ofBytes), ofBytes });
-    }, TELL_MS).unref();
+    }, PROGRESS_MS).unref();
     this.ended = Promise.all([pages.ended, forms.ended]).then((problems) => {
       clearInterval(timer);
       return this.#stopped ? undefined : [...new Set(problems.flat())].slice(0, PROBLEMS_MAX);
@@ -62,9 +62,9 @@ export class Verification {
   }
 }
 
-class PartVerification {
+class PartVerifier {
   readonly ended: Promise<readonly string[]>;
-  readonly #child: Child<FromReader, ToReader>;
+  readonly #child: LabChildProcess<FromReader, ToReader>;
   readonly #part: VerifiedPart;
   readonly #ofBytes: number;
   /** The progress that the process has reported. */
@@ -75,7 +75,7 @@ class PartVerification {
     this.#part = part;
     this.#ofBytes = ofBytes;
     let problems: readonly string[] | undefined;
-    this.#child = new Child<FromReader, ToReader>(
+    this.#child = new LabChildProcess<FromReader, ToReader>(
       'reader',
       reaper,
       (message) => {
@@ -84,8 +84,8 @@ class PartVerification {
       },
       { heapMibMax: HEAP_MIB_MAX },
     );
-    givesWay(this.#child.pid);
-    const watch = new ProcessWatch(this.#child);
+    lowerPriority(this.#child.pid);
+    const watch = new ProcessWatchdog(this.#child);
     watch.begin(limitsFor(ofBytes), true);
     this.#child.send({ kind: 'verify', traceFile: file, part });
     this.ended = this.#child.exited.then((exit) => {
@@ -101,7 +101,8 @@ class PartVerification {
    */
   share(): number {
     if (this.#over) return 1;
-    const read = this.#ofBytes === 0 ? 0 : (usageOf(this.#child.pid)?.readBytes ?? 0) / this.#ofBytes;
+    const read =
+      this.#ofBytes === 0 ? 0 : (readProcessUsage(this.#child.pid)?.readBytes ?? 0) / this.#ofBytes;
     return Math.max(this.#done, this.#part === 'pages' ? Math.min(1, read) : 0);
   }
 
@@ -116,7 +117,7 @@ function limitsFor(bytes: number): ProcessLimits {
 }
 
 /** Lowers a process's priority, so that it does not slow down the user who is viewing the trace. */
-function givesWay(pid: number): void {
+function lowerPriority(pid: number): void {
   try {
     setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL);
   } catch {

@@ -20,7 +20,7 @@ export const EMPTY_CONFIGURATION: Configuration = {
   storage: {},
 };
 
-export function votersOnly(
+export function createVoterConfiguration(
   voters: readonly NodeId[],
   storage: Readonly<Record<NodeId, StorageId>> = {},
 ): Configuration {
@@ -34,18 +34,22 @@ export function votersOnly(
 export function describeConfiguration({ voters, outgoing, learners, learnersNext }: Configuration): string {
   const half = voters.join(' ');
   const halves = outgoing.length === 0 ? half : `${outgoing.join(' ')} → ${half}`;
-  const listening = [...learners, ...learnersNext];
+  const allLearners = [...learners, ...learnersNext];
   const others =
-    listening.length === 0
+    allLearners.length === 0
       ? ''
-      : ` + ${listening.length === 1 ? 'learner' : 'learners'} ${listening.join(' ')}`;
+      : ` + ${allLearners.length === 1 ? 'learner' : 'learners'} ${allLearners.join(' ')}`;
   return `${halves}${others}`;
 }
 
 /** The result of a membership change: the new configuration, or the reason why the change was rejected. */
-export type Changed = { readonly configuration: Configuration } | { readonly refusal: string };
+export type ConfigurationChangeResult =
+  | { readonly configuration: Configuration }
+  | { readonly refusal: string };
 
-export function isRefused(changed: Changed): changed is { readonly refusal: string } {
+export function isChangeRejected(
+  changed: ConfigurationChangeResult,
+): changed is { readonly refusal: string } {
   return 'refusal' in changed;
 }
 
@@ -60,7 +64,7 @@ export function changeConfiguration(
   from: Configuration,
   changes: readonly MembershipChange[],
   transition: 'auto' | 'simple' | 'joint' | 'joint-explicit',
-): Changed {
+): ConfigurationChangeResult {
   if (isJoint(from))
     return {
       refusal: `the cluster is in a joint configuration (${describeConfiguration(from)}): leave it before making another change`,
@@ -98,7 +102,7 @@ export function changeConfiguration(
 }
 
 /** Returns the configuration that ends the joint phase, which is the second step of a joint change. */
-export function leaveJoint(from: Configuration): Changed {
+export function leaveJoint(from: Configuration): ConfigurationChangeResult {
   if (!isJoint(from)) return { refusal: 'the cluster is not in a joint configuration' };
   const { voters, learners, learnersNext, storage } = from;
   const left = { ...EMPTY_CONFIGURATION, voters, learners: [...learners, ...learnersNext].sort() };
@@ -160,7 +164,7 @@ function storageOf(
  * Returns why `given` is not a valid configuration, or undefined if it is valid. Accepts JSON text or a
  * parsed value.
  */
-export function flawOfConfiguration(given: unknown): string | undefined {
+export function validateConfiguration(given: unknown): string | undefined {
   let value = given;
   if (typeof given === 'string') {
     try {
@@ -183,8 +187,8 @@ export function flawOfConfiguration(given: unknown): string | undefined {
   if (voters.length === 0 && outgoing.length > 0) return 'the joint configuration has no incoming voters';
   const both = learners.find((node) => voters.includes(node) || outgoing.includes(node));
   if (both !== undefined) return `${both} is both a voter and a learner`;
-  const strange = learnersNext.find((node) => !outgoing.includes(node) || voters.includes(node));
-  if (strange !== undefined) return `${strange} is in learnersNext but is not an outgoing voter`;
+  const invalid = learnersNext.find((node) => !outgoing.includes(node) || voters.includes(node));
+  if (invalid !== undefined) return `${invalid} is in learnersNext but is not an outgoing voter`;
   return undefined;
 }
 
@@ -194,12 +198,12 @@ export function flawOfConfiguration(given: unknown): string | undefined {
  * @throws Error that describes the problem if the configuration is invalid.
  */
 export function readConfiguration(given: unknown): Configuration {
-  const flaw = flawOfConfiguration(given);
+  const flaw = validateConfiguration(given);
   if (flaw !== undefined) throw new Error(`Invalid configuration: ${flaw}`);
   return (typeof given === 'string' ? JSON.parse(given) : given) as Configuration;
 }
 
-export function configurationText(configuration: Configuration): string {
+export function serializeConfiguration(configuration: Configuration): string {
   return JSON.stringify(configuration);
 }
 

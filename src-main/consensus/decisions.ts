@@ -4,9 +4,9 @@ import type {
   Effects,
   Entry,
   LogIndex,
-  MachineRequest,
+  StateMachineRequest,
   Message,
-  Persist,
+  PersistRequest,
   ReadId,
   Reply,
   Row,
@@ -14,18 +14,18 @@ import type {
   Transition,
 } from './replica.ts';
 
-export interface Decisions {
+export interface EffectBuffer {
   deletes: RowRange[];
   puts: Row[];
   send: Message[];
   sendAfterPersist: Message[];
   reads: { id: ReadId; atIndex: LogIndex }[];
-  machine: MachineRequest[];
+  machine: StateMachineRequest[];
   replies: Reply[];
   transitions: Transition[];
 }
 
-export function noDecisions(): Decisions {
+export function createEffectBuffer(): EffectBuffer {
   return {
     deletes: [],
     puts: [],
@@ -46,8 +46,8 @@ const NONE: readonly never[] = [];
  * more than the rest of the step.
  */
 export function takeEffects(
-  out: Decisions,
-  persist: Persist | undefined,
+  out: EffectBuffer,
+  persist: PersistRequest | undefined,
   apply: readonly Entry[],
   applyHash: ChainHash,
 ): Effects {
@@ -70,7 +70,7 @@ export function takeEffects(
 }
 
 /** Removes and returns the pending row writes and deletes. */
-export function takeRows(out: Decisions): Omit<Persist, 'id'> {
+export function takeRows(out: EffectBuffer): Omit<PersistRequest, 'id'> {
   const { deletes, puts } = out;
   out.deletes = [];
   out.puts = [];

@@ -2,6 +2,6 @@
 const ENTRY_OVERHEAD = 32;
 
 /** Estimates an entry's size in characters. The estimate is accurate enough for flow control. */
-export function weightOf({ data, id }: { readonly data: string; readonly id?: string }): number {
+export function estimateEntrySize({ data, id }: { readonly data: string; readonly id?: string }): number {
   return ENTRY_OVERHEAD + data.length + (id?.length ?? 0);
 }

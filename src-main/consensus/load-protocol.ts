@@ -4,7 +4,7 @@
  */
 import type { AnyProtocol, ProtocolId } from './protocols.ts';
 
-export const LOAD_PROTOCOL: Readonly<Record<ProtocolId, () => Promise<AnyProtocol>>> = {
+export const PROTOCOL_LOADERS: Readonly<Record<ProtocolId, () => Promise<AnyProtocol>>> = {
   raft: async () => (await import('./raft/record.ts')).RAFT,
   paxos: async () => (await import('./paxos/record.ts')).PAXOS,
   'basic-paxos': async () => (await import('./basic-paxos/record.ts')).BASIC_PAXOS,

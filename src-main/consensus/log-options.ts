@@ -2,7 +2,7 @@
  * Timers and options shared by all leader-based protocols. They have the same names, meanings and defaults
  * everywhere, so one profile works for each protocol.
  */
-import type { NumberForm, OptionForm, WholeForm } from './option-form.ts';
+import type { NumberOptionSchema, OptionSchema, IntegerOptionSchema } from './option-form.ts';
 import type { Timers } from './protocol-record.ts';
 import type { Milliseconds } from './replica.ts';
 
@@ -83,21 +83,21 @@ export const LOG_DEFAULTS: Omit<LogOptions, keyof Timers> = {
   clientSessions: true,
 };
 
-export const ON_OFF = { kind: 'on-off' } as const;
+export const BOOLEAN_OPTION = { kind: 'on-off' } as const;
 
-function ms(min: number): NumberForm {
+function ms(min: number): NumberOptionSchema {
   return { kind: 'number', what: 'a number of milliseconds', unit: ' ms', min, max: TIMEOUT_MS_MAX };
 }
 
-export function whole(what: string, min: number, max: number): WholeForm {
+export function integerOption(what: string, min: number, max: number): IntegerOptionSchema {
   return { kind: 'whole', what, min, max };
 }
 
 /** The allowed values of each option. */
-export const LOG_OPTION_FORMS = {
+export const LOG_OPTION_SCHEMAS = {
   electionTimeoutMs: { kind: 'range', of: ms(10), example: '{ min: 150, max: 300 }' },
   heartbeatMs: ms(1),
-  checkQuorum: ON_OFF,
+  checkQuorum: BOOLEAN_OPTION,
   reads: { kind: 'choice', of: ['log', 'read-index', 'lease'] },
   clockDriftBound: {
     kind: 'number',
@@ -106,24 +106,24 @@ export const LOG_OPTION_FORMS = {
     max: 0.4,
     becauseMax: 'a lease would expire almost immediately',
   },
-  maxEntriesPerMessage: whole('a number of entries', 1, 100_000),
+  maxEntriesPerMessage: integerOption('a number of entries', 1, 100_000),
   // A character takes up to three bytes, and the message must fit in one frame.
-  maxBytesPerMessage: whole('a number of characters', 1_024, 2 * MEBIBYTE),
-  maxInflightMessages: whole('a number of messages', 1, 100_000),
-  maxInflightBytes: whole('a number of characters', 1_024, 1_024 * MEBIBYTE),
-  maxUncommittedBytes: whole('a number of characters', 1_024, 1_024 * MEBIBYTE),
-  overlapPersistence: ON_OFF,
-  snapshotEveryEntries: whole('a number of entries', 0, ENTRIES_MAX),
-  snapshotKeepEntries: whole('a number of entries', 0, ENTRIES_MAX),
-  snapshotChunkBytes: whole('a number of bytes', 1, 4 * MEBIBYTE),
-  clientSessions: ON_OFF,
-} as const satisfies Readonly<Record<keyof LogOptions, OptionForm>>;
+  maxBytesPerMessage: integerOption('a number of characters', 1_024, 2 * MEBIBYTE),
+  maxInflightMessages: integerOption('a number of messages', 1, 100_000),
+  maxInflightBytes: integerOption('a number of characters', 1_024, 1_024 * MEBIBYTE),
+  maxUncommittedBytes: integerOption('a number of characters', 1_024, 1_024 * MEBIBYTE),
+  overlapPersistence: BOOLEAN_OPTION,
+  snapshotEveryEntries: integerOption('a number of entries', 0, ENTRIES_MAX),
+  snapshotKeepEntries: integerOption('a number of entries', 0, ENTRIES_MAX),
+  snapshotChunkBytes: integerOption('a number of bytes', 1, 4 * MEBIBYTE),
+  clientSessions: BOOLEAN_OPTION,
+} as const satisfies Readonly<Record<keyof LogOptions, OptionSchema>>;
 
 /**
  * Fills in defaults for the leader-related options, such as leases, which a leaderless protocol does not
  * define.
  */
-export function underLeader(options: Timers & Partial<LogOptions>): LogOptions {
+export function withLeaderDefaults(options: Timers & Partial<LogOptions>): LogOptions {
   return { ...LOG_DEFAULTS, ...options };
 }
 
@@ -131,8 +131,8 @@ export function underLeader(options: Timers & Partial<LogOptions>): LogOptions {
  * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
  * starts with the option's name.
  */
-export function flawOfLogOptions(options: LogOptions): string | undefined {
-  return flawOfTimers(options) ?? flawOfReads(options) ?? flawOfLimits(options);
+export function validateLogOptions(options: LogOptions): string | undefined {
+  return validateTimers(options) ?? validateReadOptions(options) ?? validateLimits(options);
 }
 
 /**
@@ -140,28 +140,28 @@ export function flawOfLogOptions(options: LogOptions): string | undefined {
  * lease depends on are fixed, because the leader and its followers would use different bounds until all of
  * them had seen the change (Raft dissertation §6.4.1).
  */
-export function flawOfLogChanges(options: LogOptions, changed: LogOptions): string | undefined {
-  const flaw = flawOfSessionChange(options, changed);
+export function validateLogOptionChanges(options: LogOptions, changed: LogOptions): string | undefined {
+  const flaw = validateSessionChange(options, changed);
   if (flaw !== undefined) return flaw;
   if (changed.reads !== options.reads)
     return `reads cannot be changed while the cluster is running: some nodes would still use ${options.reads} while others use the new mode`;
-  const rests =
+  const keepsLeaseOptions =
     changed.electionTimeoutMs.min === options.electionTimeoutMs.min &&
     changed.clockDriftBound === options.clockDriftBound &&
     changed.checkQuorum === options.checkQuorum;
-  if (options.reads === 'lease' && !rests)
+  if (options.reads === 'lease' && !keepsLeaseOptions)
     return 'electionTimeoutMs.min, clockDriftBound and checkQuorum cannot be changed while the cluster is running with lease reads, because the lease depends on them';
   return undefined;
 }
 
 type Sessions = Pick<LogOptions, 'clientSessions'>;
 
-export function flawOfSessionChange(options: Sessions, changed: Sessions): string | undefined {
+export function validateSessionChange(options: Sessions, changed: Sessions): string | undefined {
   if (changed.clientSessions === options.clientSessions) return undefined;
   return 'clientSessions cannot be changed while the cluster is running: it is fixed when the state machine is created';
 }
 
-export function flawOfTimers({ electionTimeoutMs: { min, max }, heartbeatMs }: Timers): string | undefined {
+export function validateTimers({ electionTimeoutMs: { min, max }, heartbeatMs }: Timers): string | undefined {
   if (!isPositive(min))
     return `electionTimeoutMs.min must be a positive number of milliseconds, but it is ${min}`;
   if (!(max >= min && Number.isFinite(max)))
@@ -171,7 +171,7 @@ export function flawOfTimers({ electionTimeoutMs: { min, max }, heartbeatMs }: T
   return undefined;
 }
 
-function flawOfReads({ reads, checkQuorum, clockDriftBound }: LogOptions): string | undefined {
+function validateReadOptions({ reads, checkQuorum, clockDriftBound }: LogOptions): string | undefined {
   if (reads !== 'log' && reads !== 'read-index' && reads !== 'lease')
     return `reads must be log, read-index or lease, but it is ${String(reads)}`;
   if (reads === 'lease' && !checkQuorum)
@@ -181,7 +181,7 @@ function flawOfReads({ reads, checkQuorum, clockDriftBound }: LogOptions): strin
   return undefined;
 }
 
-const LEAST = {
+const MINIMUMS = {
   maxEntriesPerMessage: 1,
   maxBytesPerMessage: 1,
   maxInflightMessages: 1,
@@ -195,8 +195,8 @@ const LEAST = {
 /**
  * Validates the size and count limits that are present in `options`. Returns the first error, or undefined.
  */
-export function flawOfLimits(options: Partial<LogOptions>): string | undefined {
-  for (const [name, least] of Object.entries(LEAST) as [keyof typeof LEAST, number][]) {
+export function validateLimits(options: Partial<LogOptions>): string | undefined {
+  for (const [name, least] of Object.entries(MINIMUMS) as [keyof typeof MINIMUMS, number][]) {
     const value = options[name];
     if (value === undefined || (Number.isSafeInteger(value) && value >= least)) continue;
     return `${name} must be ${least === 1 ? 'a positive integer' : 'an integer of at least 0'}, but it is ${value}`;
@@ -208,7 +208,7 @@ export function flawOfLimits(options: Partial<LogOptions>): string | undefined {
  * Returns the lease duration on the leader's clock, measured from when the confirming heartbeat round was
  * sent. It is the minimum election timeout, reduced by the possible clock drift between leader and voter.
  */
-export function leaseMs({ electionTimeoutMs, clockDriftBound }: LogOptions): Milliseconds {
+export function leaseDurationMs({ electionTimeoutMs, clockDriftBound }: LogOptions): Milliseconds {
   return (electionTimeoutMs.min * (1 - clockDriftBound)) / (1 + clockDriftBound);
 }
 

@@ -29,20 +29,20 @@ export function membersOf({ voters, outgoing, learners }: Configuration): NodeId
 }
 
 /** Returns the size of a majority for the given number of voters. */
-export function majorityOf(voters: number): number {
+export function majoritySize(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
 /**
- * True if the nodes selected by `there` form a majority of the voters. A joint configuration needs a majority
+ * True if the nodes selected by `isCounted` form a majority of the voters. A joint configuration needs a majority
  * of each half (Raft §6). An empty configuration has no quorum.
  */
-export function isQuorum({ voters, outgoing }: Configuration, there: (node: NodeId) => boolean): boolean {
-  return holdsMajority(voters, there) && (outgoing.length === 0 || holdsMajority(outgoing, there));
+export function isQuorum({ voters, outgoing }: Configuration, isCounted: (node: NodeId) => boolean): boolean {
+  return holdsMajority(voters, isCounted) && (outgoing.length === 0 || holdsMajority(outgoing, isCounted));
 }
 
-function holdsMajority(half: readonly NodeId[], there: (node: NodeId) => boolean): boolean {
+function holdsMajority(half: readonly NodeId[], isCounted: (node: NodeId) => boolean): boolean {
   let count = 0;
-  for (const node of half) if (there(node)) count++;
-  return count >= majorityOf(half.length);
+  for (const node of half) if (isCounted(node)) count++;
+  return count >= majoritySize(half.length);
 }

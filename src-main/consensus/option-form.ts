@@ -10,7 +10,7 @@ interface Bounds {
   readonly max: number;
 }
 
-export interface NumberForm extends Bounds {
+export interface NumberOptionSchema extends Bounds {
   readonly kind: 'number';
   /** The suffix shown after the bounds, such as " ms". */
   readonly unit?: string;
@@ -18,18 +18,18 @@ export interface NumberForm extends Bounds {
   readonly becauseMax?: string;
 }
 
-export interface WholeForm extends Bounds {
+export interface IntegerOptionSchema extends Bounds {
   readonly kind: 'whole';
 }
 
-export type OptionForm =
+export type OptionSchema =
   | { readonly kind: 'on-off' }
   | { readonly kind: 'choice'; readonly of: readonly [string, ...string[]] }
-  | NumberForm
-  | WholeForm
+  | NumberOptionSchema
+  | IntegerOptionSchema
   /** An object with `min` and `max`. */
-  | { readonly kind: 'range'; readonly of: NumberForm; readonly example: string }
+  | { readonly kind: 'range'; readonly of: NumberOptionSchema; readonly example: string }
   /** An object with one field per Paxos phase: `prepare` and `accept`. */
-  | { readonly kind: 'by-phase'; readonly of: WholeForm; readonly example: string }
+  | { readonly kind: 'by-phase'; readonly of: IntegerOptionSchema; readonly example: string }
   /** An object with one field per node. */
-  | { readonly kind: 'by-node'; readonly of: WholeForm; readonly example: string };
+  | { readonly kind: 'by-node'; readonly of: IntegerOptionSchema; readonly example: string };

@@ -1,5 +1,5 @@
 /** A description of each option. The option tables in the manual are generated from these. */
-import type { EveryOption } from './protocols.ts';
+import type { AllProtocolOptions } from './protocols.ts';
 
 export interface OptionNote {
   readonly purpose: string;
@@ -10,7 +10,7 @@ export interface OptionNote {
   readonly source?: string;
 }
 
-export const OPTION_NOTES: Readonly<Record<keyof EveryOption, OptionNote>> = {
+export const OPTION_NOTES: Readonly<Record<keyof AllProtocolOptions, OptionNote>> = {
   electionTimeoutMs: {
     purpose:
       'a follower starts an election if it hears from no leader for a random time between `min` and `max`',

@@ -8,8 +8,8 @@ import type {
   Row,
   StorageId,
 } from './replica.ts';
-import type { OptionForm } from './option-form.ts';
-import type { WatchedReplica } from './status.ts';
+import type { OptionSchema } from './option-form.ts';
+import type { InspectableReplica } from './status.ts';
 
 /** The timers that every protocol has. A profile sets them. */
 export interface Timers {
@@ -18,12 +18,12 @@ export interface Timers {
 }
 
 /** New option values for a running replica. Omitted options keep their values. */
-export type Changes<Options extends Timers> = Partial<Omit<Options, 'electionTimeoutMs'>> & {
+export type OptionUpdates<Options extends Timers> = Partial<Omit<Options, 'electionTimeoutMs'>> & {
   readonly electionTimeoutMs?: Partial<Timers['electionTimeoutMs']>;
 };
 
 export interface OptionRules<Options extends Timers> {
-  readonly forms: Readonly<Record<keyof Options, OptionForm>>;
+  readonly forms: Readonly<Record<keyof Options, OptionSchema>>;
   /** The defaults, which follow the protocol's paper. */
   readonly defaults: Options;
   /**
@@ -41,13 +41,13 @@ export interface OptionRules<Options extends Timers> {
    * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
    * option's name.
    */
-  flawOfChanges(options: Options, changes: Changes<Options>): string | undefined;
+  validateChanges(options: Options, changes: OptionUpdates<Options>): string | undefined;
   /**
    * Returns why a cluster cannot start with the options `after` on disks written with the options `before`,
    * or undefined if it can. The message starts with the option's name. Absent if the protocol allows any such
    * change.
    */
-  flawOnDisks?(before: Options, after: Options, voters: number): string | undefined;
+  validateDiskReuse?(before: Options, after: Options, voters: number): string | undefined;
   /** Returns how many healthy, connected voters guarantee progress, regardless of which voters they are. */
   votersNeeded(options: Options, voters: number): number;
 }
@@ -85,7 +85,7 @@ export interface Protocol<Options extends Timers, Bug extends string> {
    * @throws RangeError if an option or the configuration is invalid.
    * @throws Error that names the row if the persisted state is corrupt.
    */
-  create(config: ReplicaConfig<Options, Bug>): WatchedReplica;
+  create(config: ReplicaConfig<Options, Bug>): InspectableReplica;
   readonly options: OptionRules<Options>;
   readonly bugs: readonly Bug[];
   /** Operator commands that this protocol does not support, each with the reason. */
@@ -93,7 +93,7 @@ export interface Protocol<Options extends Timers, Bug extends string> {
 }
 
 /** Returns `bug` if it is one of this protocol's planted bugs, and otherwise undefined. */
-export function bugOfProtocol<Bug extends string>(
+export function findProtocolBug<Bug extends string>(
   { bugs }: { readonly bugs: readonly Bug[] },
   bug: string | null | undefined,
 ): Bug | undefined {
@@ -101,10 +101,13 @@ export function bugOfProtocol<Bug extends string>(
 }
 
 /**
- * Merges the changes into the options. Nested objects are merged field by field. Use `flawOfChanges` to
+ * Merges the changes into the options. Nested objects are merged field by field. Use `validateChanges` to
  * validate the changes.
  */
-export function changedOptions<Options extends Timers>(options: Options, changes: Changes<Options>): Options {
+export function mergeOptionChanges<Options extends Timers>(
+  options: Options,
+  changes: OptionUpdates<Options>,
+): Options {
   const changed = { ...options } as unknown as Record<string, unknown>;
   for (const [name, value] of Object.entries(changes)) {
     const before = changed[name];

@@ -2,7 +2,7 @@
  * The registry of protocols. `trace/model/protocols.ts` defines how their traces are interpreted. Checks,
  * crash points and disk audits stay in their own layers, each in a record keyed by {@link ProtocolId}.
  */
-import type { Changes, Protocol } from './protocol-record.ts';
+import type { OptionUpdates, Protocol } from './protocol-record.ts';
 import type { BasicPaxosOptions } from './basic-paxos/options.ts';
 import type { BasicPaxosBug } from './basic-paxos/planted-bugs.ts';
 import { BASIC_PAXOS } from './basic-paxos/record.ts';
@@ -23,9 +23,9 @@ export type ProtocolId = keyof Protocols;
 /** The timers and options of any one protocol. */
 export type ProtocolOptions = Protocols[ProtocolId]['options'];
 /** The options of all protocols combined. An option name means the same in every protocol. */
-export type EveryOption = Intersection<ProtocolOptions>;
+export type AllProtocolOptions = Intersection<ProtocolOptions>;
 export type ProtocolBug = Protocols[ProtocolId]['bug'];
-export type OptionChanges = Changes<EveryOption>;
+export type OptionChanges = OptionUpdates<AllProtocolOptions>;
 export type AnyProtocol = Protocol<ProtocolOptions, ProtocolBug>;
 
 type Intersection<Union> = (Union extends unknown ? (each: Union) => void : never) extends (
@@ -51,7 +51,7 @@ export function isProtocol(name: string): name is ProtocolId {
  *
  * @throws Error if there is no such protocol.
  */
-export function protocolIdOf(name: string): ProtocolId {
+export function parseProtocolId(name: string): ProtocolId {
   if (isProtocol(name)) return name;
   throw new Error(`Unknown protocol "${name}". Valid protocols: ${Object.keys(PROTOCOLS).join(', ')}.`);
 }
@@ -61,6 +61,6 @@ export function protocolIdOf(name: string): ProtocolId {
  *
  * @throws Error if there is no such protocol.
  */
-export function protocolNamed(name: string): AnyProtocol {
-  return PROTOCOLS[protocolIdOf(name)];
+export function getProtocol(name: string): AnyProtocol {
+  return PROTOCOLS[parseProtocolId(name)];
 }

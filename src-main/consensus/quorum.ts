@@ -2,7 +2,7 @@
  * Quorum arithmetic. A quorum is a majority of the voters, or a majority of each half of a joint
  * configuration (Raft §6).
  */
-import { majorityOf } from './members.ts';
+import { majoritySize } from './members.ts';
 import type { Configuration, LogIndex, NodeId } from './replica.ts';
 
 export type VoteResult = 'won' | 'lost' | 'pending';
@@ -20,7 +20,7 @@ export function countVotes(configuration: Configuration, votes: ReadonlyMap<Node
 }
 
 function countHalf(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean>): VoteResult {
-  const needed = majorityOf(voters.length);
+  const needed = majoritySize(voters.length);
   if (countGranted(voters, votes) >= needed) return 'won';
   let refused = 0;
   for (const voter of voters) if (votes.get(voter) === false) refused++;
@@ -31,13 +31,13 @@ function countHalf(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean
  * Returns the votes received and needed. For a joint configuration, it reports the half that is further from
  * a majority.
  */
-export function scarcestVotes(
+export function tallyVotes(
   { voters, outgoing }: Configuration,
   votes: ReadonlyMap<NodeId, boolean>,
 ): { votes: number; needed: number } {
-  const incoming = { votes: countGranted(voters, votes), needed: majorityOf(voters.length) };
+  const incoming = { votes: countGranted(voters, votes), needed: majoritySize(voters.length) };
   if (outgoing.length === 0) return incoming;
-  const other = { votes: countGranted(outgoing, votes), needed: majorityOf(outgoing.length) };
+  const other = { votes: countGranted(outgoing, votes), needed: majoritySize(outgoing.length) };
   return other.needed - other.votes > incoming.needed - incoming.votes ? other : incoming;
 }
 
@@ -74,5 +74,5 @@ function halfValue(voters: readonly NodeId[], value: (voter: NodeId) => number):
     }
     scratch[place] = next;
   }
-  return scratch[majorityOf(voters.length) - 1]!;
+  return scratch[majoritySize(voters.length) - 1]!;
 }

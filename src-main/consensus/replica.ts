@@ -110,7 +110,7 @@ export interface ReadRequest {
 }
 
 /** The metadata of a snapshot that covers all entries up to `index`. */
-export interface SnapshotMark {
+export interface SnapshotMetadata {
   readonly index: LogIndex;
   readonly term: Term;
   /** The chain hash of the log at `index`. */
@@ -122,7 +122,7 @@ export interface SnapshotMark {
  * A request from the replica to the state machine. Requests are executed in order, and each is answered with
  * a `machine` input.
  */
-export type MachineRequest =
+export type StateMachineRequest =
   /** Saves a durable image of the current state, which corresponds to `index`. */
   | { readonly kind: 'save-snapshot'; readonly index: LogIndex }
   /** Reads at most `bytesMax` bytes of the snapshot image at `index`. */
@@ -142,7 +142,7 @@ export type MachineRequest =
    */
   | { readonly kind: 'restore-snapshot'; readonly index: LogIndex };
 
-export type MachineAnswer =
+export type StateMachineResponse =
   | { readonly kind: 'snapshot-saved'; readonly index: LogIndex; readonly bytes: number }
   | {
       readonly kind: 'chunk';
@@ -170,7 +170,7 @@ export type Input =
   | { readonly kind: 'persisted'; readonly id: PersistId }
   /** The host has applied all entries up to and including `index`. */
   | { readonly kind: 'applied'; readonly index: LogIndex }
-  | { readonly kind: 'machine'; readonly answer: MachineAnswer }
+  | { readonly kind: 'machine'; readonly answer: StateMachineResponse }
   | { readonly kind: 'operator'; readonly command: OperatorInput };
 
 /**
@@ -200,7 +200,7 @@ export type OperatorInput =
   /** Changes protocol options at runtime. Omitted options keep their values. */
   | { readonly kind: 'set-options'; readonly options: object };
 
-export interface Persist {
+export interface PersistRequest {
   readonly id: PersistId;
   /** Deletes are executed before puts. */
   readonly deletes: readonly RowRange[];
@@ -232,7 +232,7 @@ export interface Effects {
    * An atomic, durable write. The host executes writes in id order and confirms each with a `persisted`
    * input.
    */
-  readonly persist?: Persist;
+  readonly persist?: PersistRequest;
   /** Messages that may be sent before the write is durable. */
   readonly send: readonly Message[];
   /** Messages that must wait for ALL outstanding writes, even if this step requests none. */
@@ -246,7 +246,7 @@ export interface Effects {
   readonly applyHash: ChainHash;
   /** Reads that may be served from the state machine once it has applied `atIndex`. */
   readonly reads: readonly { readonly id: ReadId; readonly atIndex: LogIndex }[];
-  readonly machine: readonly MachineRequest[];
+  readonly machine: readonly StateMachineRequest[];
   readonly replies: readonly Reply[];
   /** The state changes and their reasons, in order, for the trace. */
   readonly transitions: readonly Transition[];

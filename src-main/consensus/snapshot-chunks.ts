@@ -1,8 +1,15 @@
 /** Chunked snapshot transfer between nodes. The receiver tells the sender which offset to send next. */
-import type { LogIndex, MachineRequest, Milliseconds, NodeId, SnapshotMark, Term } from './replica.ts';
+import type {
+  LogIndex,
+  StateMachineRequest,
+  Milliseconds,
+  NodeId,
+  SnapshotMetadata,
+  Term,
+} from './replica.ts';
 
 export interface IncomingSnapshot {
-  readonly mark: SnapshotMark;
+  readonly mark: SnapshotMetadata;
   /** The size of the whole snapshot in bytes. */
   readonly total: number;
   readonly parts: Uint8Array[];
@@ -14,7 +21,7 @@ export interface IncomingSnapshot {
   round: number;
 }
 
-export function incomingSnapshot(mark: SnapshotMark, total: number): IncomingSnapshot {
+export function createIncomingSnapshot(mark: SnapshotMetadata, total: number): IncomingSnapshot {
   return { mark, total, parts: [], received: 0, keeping: false, from: '', round: 0 };
 }
 
@@ -22,16 +29,16 @@ export function incomingSnapshot(mark: SnapshotMark, total: number): IncomingSna
  * True if the metadata matches the snapshot that is being received. The transfer can then resume, even from a
  * different sender.
  */
-export function isSameSnapshot(coming: IncomingSnapshot, mark: SnapshotMark, total: number): boolean {
-  const { index, term, hash } = coming.mark;
-  return index === mark.index && term === mark.term && hash === mark.hash && coming.total === total;
+export function isSameSnapshot(incoming: IncomingSnapshot, mark: SnapshotMetadata, total: number): boolean {
+  const { index, term, hash } = incoming.mark;
+  return index === mark.index && term === mark.term && hash === mark.hash && incoming.total === total;
 }
 
 /** Appends a chunk to the incoming snapshot. Returns false if the chunk is not at the expected offset. */
-export function takeChunk(coming: IncomingSnapshot, offset: number, data: Uint8Array): boolean {
-  if (offset !== coming.received) return false;
-  coming.parts.push(data);
-  coming.received += data.length;
+export function appendChunk(incoming: IncomingSnapshot, offset: number, data: Uint8Array): boolean {
+  if (offset !== incoming.received) return false;
+  incoming.parts.push(data);
+  incoming.received += data.length;
   return true;
 }
 
@@ -45,21 +52,21 @@ export interface OutgoingSnapshot {
 }
 
 /** Marks the transfer as busy and returns the request that reads its next chunk. */
-export function nextChunk(
-  going: OutgoingSnapshot,
+export function requestNextChunk(
+  outgoing: OutgoingSnapshot,
   peer: NodeId,
   bytesMax: number,
   now: Milliseconds,
-): MachineRequest {
-  going.busySince = now;
-  return { kind: 'read-chunk', index: going.index, offset: going.offset, bytesMax, peer };
+): StateMachineRequest {
+  outgoing.busySince = now;
+  return { kind: 'read-chunk', index: outgoing.index, offset: outgoing.offset, bytesMax, peer };
 }
 
 /** True if no chunk is pending, or if the pending chunk has timed out and should be sent again. */
 export function isChunkDue(
   { busySince }: OutgoingSnapshot,
   now: Milliseconds,
-  patience: Milliseconds,
+  timeoutMs: Milliseconds,
 ): boolean {
-  return busySince === null || now - busySince >= patience;
+  return busySince === null || now - busySince >= timeoutMs;
 }

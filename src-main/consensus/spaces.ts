@@ -4,7 +4,7 @@
  */
 import type { ProtocolId } from './protocols.ts';
 
-export interface Space {
+export interface RowSpace {
   readonly name: string;
   /**
    * If true, the keys are consecutive from the log start recorded in row `snapshot/0`, and a gap means
@@ -14,14 +14,14 @@ export interface Space {
 }
 
 /** The protocol's `persistence.ts` documents the contents of each space. */
-const PAXOS_SPACES: readonly Space[] = [
+const PAXOS_SPACES: readonly RowSpace[] = [
   { name: 'meta', isContiguous: false },
   { name: 'log', isContiguous: false },
   { name: 'chosen', isContiguous: false },
   { name: 'snapshot', isContiguous: false },
 ];
 
-export const SPACES: Readonly<Record<ProtocolId, readonly Space[]>> = {
+export const ROW_SPACES: Readonly<Record<ProtocolId, readonly RowSpace[]>> = {
   raft: [
     { name: 'meta', isContiguous: false },
     { name: 'log', isContiguous: true },

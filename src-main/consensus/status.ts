@@ -10,7 +10,7 @@ import type {
   NodeId,
   Replica,
   Role,
-  SnapshotMark,
+  SnapshotMetadata,
   Term,
 } from './replica.ts';
 
@@ -63,14 +63,14 @@ export interface ReplicaStatus {
   readonly lastIndex: LogIndex;
   readonly lastHash: ChainHash;
   readonly runs: readonly TermRun[];
-  readonly snapshot: SnapshotMark | null;
+  readonly snapshot: SnapshotMetadata | null;
   /** The active configuration and the entry that introduced it. */
   readonly configuration: ConfigurationEntry;
   readonly leaseHeld: boolean;
   readonly transferTo: NodeId | null;
 }
 
-export interface WatchedReplica extends Replica {
+export interface InspectableReplica extends Replica {
   readonly status: ReplicaStatus;
   readonly log: LogView;
 }

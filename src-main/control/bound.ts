@@ -1,11 +1,11 @@
 /** Tracks the deadline of an operator request and the last reason why it could not complete. */
 import type { EventId } from '../trace/model/events.ts';
-import { pause, type StageClock } from './stage.ts';
+import { pause, type ControlClock } from './stage.ts';
 
 /** Thrown if a request does not complete in time. The message gives the known reason. */
-export class NotDone extends Error {}
+export class CommandTimeoutError extends Error {}
 
-export interface Order {
+export interface CommandContext {
   /** The operator event that caused this request. */
   readonly cause: EventId;
   readonly msMax: number;
@@ -15,13 +15,13 @@ export interface Order {
 /** The pause between two attempts. */
 const PAUSE_MS = 100;
 
-export class Bound {
-  readonly order: Order;
-  readonly #clock: StageClock;
+export class CommandDeadline {
+  readonly order: CommandContext;
+  readonly #clock: ControlClock;
   readonly #endMs: number;
   #obstacle: string | undefined;
 
-  constructor(order: Order, clock: StageClock) {
+  constructor(order: CommandContext, clock: ControlClock) {
     this.order = order;
     this.#clock = clock;
     this.#endMs = clock.nowMs() + order.msMax;
@@ -33,18 +33,18 @@ export class Bound {
 
   async pause(obstacle: string): Promise<void> {
     this.#obstacle = obstacle;
-    this.demandTime(obstacle);
+    this.assertTimeLeft(obstacle);
     await pause(this.#clock, PAUSE_MS, this.order.signal);
   }
 
-  demandTime(missing: string): void {
-    if (this.leftMs === 0 || this.order.signal?.aborted === true) throw this.over(missing);
+  assertTimeLeft(missing: string): void {
+    if (this.leftMs === 0 || this.order.signal?.aborted === true) throw this.createError(missing);
   }
 
-  over(missing: string): NotDone {
+  createError(missing: string): CommandTimeoutError {
     if (this.order.signal?.aborted === true)
-      return new NotDone('The run ended before the command completed.');
+      return new CommandTimeoutError('The run ended before the command completed.');
     const obstacle = this.#obstacle === undefined || this.#obstacle === missing ? '' : ` (${this.#obstacle})`;
-    return new NotDone(`Timed out after ${this.order.msMax / 1000} s: ${missing}${obstacle}.`);
+    return new CommandTimeoutError(`Timed out after ${this.order.msMax / 1000} s: ${missing}${obstacle}.`);
   }
 }

@@ -1,12 +1,14 @@
 /** Finds the committed configuration in a live snapshot of the recording. */
 import { isJoint } from '../consensus/members.ts';
 import type { Configuration, MembershipChange, OperatorInput } from '../consensus/replica.ts';
-import type { Seen } from './live-state.ts';
+import type { ObservedSnapshot } from './live-state.ts';
 
-export type Transition = Extract<OperatorInput, { kind: 'change-membership' }>['transition'];
+export type MembershipTransition = Extract<OperatorInput, { kind: 'change-membership' }>['transition'];
 
 /** Returns the latest configuration that any node knows to be committed. */
-export function committedConfiguration(snapshot: Pick<Seen, 'state'> | undefined): Configuration | undefined {
+export function committedConfiguration(
+  snapshot: Pick<ObservedSnapshot, 'state'> | undefined,
+): Configuration | undefined {
   let newest: { index: number; configuration: Configuration } | undefined;
   for (const { configuration: known } of snapshot?.state.nodes ?? []) {
     // A restarted node reports neither the index of its configuration nor that it is committed, so skip only
@@ -21,16 +23,16 @@ export function committedConfiguration(snapshot: Pick<Seen, 'state'> | undefined
 }
 
 /** True if the configuration reflects all of the given changes. */
-export function isMade(
+export function includesChanges(
   configuration: Configuration,
   changes: readonly MembershipChange[],
-  transition: Transition,
+  transition: MembershipTransition,
 ): boolean {
   if (isJoint(configuration) && transition !== 'joint-explicit') return false;
   const { voters, learners, learnersNext } = configuration;
   return changes.every(({ kind, node }) => {
     if (kind === 'add-voter') return voters.includes(node);
-    const listens = learners.includes(node) || learnersNext.includes(node);
-    return kind === 'add-learner' ? listens : !voters.includes(node) && !listens;
+    const isLearner = learners.includes(node) || learnersNext.includes(node);
+    return kind === 'add-learner' ? isLearner : !voters.includes(node) && !isLearner;
   });
 }

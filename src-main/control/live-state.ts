@@ -3,16 +3,17 @@ import type { LogIndex, NodeId } from '../consensus/replica.ts';
 import type { EventId, TraceEvent } from '../trace/model/events.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { NodeState } from '../trace/model/state.ts';
-import { realClock, type StageClock } from './stage.ts';
+import { realClock, type ControlClock } from './stage.ts';
 
 /** A node's receipt of an operator command, with the reason if it rejected the command. */
-export interface Heard {
+export interface CommandReceipt {
   readonly node: NodeId;
   readonly refusal: string | undefined;
 }
 
 /** The part of a live snapshot that scenarios use. */
-export type Seen = Pick<LiveSnapshot, 'atNs' | 'state' | 'notable'> & Partial<Pick<LiveSnapshot, 'waits'>>;
+export type ObservedSnapshot = Pick<LiveSnapshot, 'atNs' | 'state' | 'notable'> &
+  Partial<Pick<LiveSnapshot, 'waits'>>;
 
 /** The number of commands whose receipts are kept. */
 const COMMANDS_KEPT = 200;
@@ -20,9 +21,9 @@ const COMMANDS_KEPT = 200;
 const EVENTS_KEPT = 2_000;
 
 /** The view of a cluster that scenario steps and commands use. */
-export interface Watched {
-  readonly clock: StageClock;
-  readonly latest: Seen | undefined;
+export interface ClusterObserver {
+  readonly clock: ControlClock;
+  readonly latest: ObservedSnapshot | undefined;
   /** The number of notable events received so far. */
   readonly position: number;
   /** Returns the events received at or after that position. */
@@ -31,10 +32,10 @@ export interface Watched {
   leader(): NodeId | undefined;
   node(id: NodeId): NodeState | undefined;
   /** Returns all receipts of the command with this operator event, oldest first. */
-  heard(cause: EventId): readonly Heard[];
+  receipts(cause: EventId): readonly CommandReceipt[];
   /** Resolves with the first defined result of `look`, or with undefined after `msMax`. */
   until<T>(
-    look: (snapshot: Seen) => T | undefined,
+    look: (snapshot: ObservedSnapshot) => T | undefined,
     msMax: number,
     signal?: AbortSignal,
   ): Promise<T | undefined>;
@@ -43,17 +44,17 @@ export interface Watched {
 /**
  * Holds the latest snapshot of the recording, and lets callers wait for a snapshot that meets a condition.
  */
-export class LiveState<S extends Seen = Seen> implements Watched {
-  readonly clock: StageClock;
+export class LiveState<S extends ObservedSnapshot = ObservedSnapshot> implements ClusterObserver {
+  readonly clock: ControlClock;
   #snapshot: S | undefined;
   readonly #waiting = new Set<(snapshot: S) => boolean>();
   /** The command receipts, keyed by the lab's operator event. */
-  readonly #heard = new Map<EventId, Map<EventId, Heard>>();
+  readonly #receipts = new Map<EventId, Map<EventId, CommandReceipt>>();
   /** The retained notable events, in order of arrival. The first is at position `#forgotten`. */
   readonly #events = new Map<EventId, TraceEvent>();
   #forgotten = 0;
 
-  constructor(clock: StageClock = realClock) {
+  constructor(clock: ControlClock = realClock) {
     this.clock = clock;
   }
 
@@ -61,7 +62,7 @@ export class LiveState<S extends Seen = Seen> implements Watched {
   take(snapshot: S): boolean {
     this.#snapshot = snapshot;
     this.#noteEvents(snapshot);
-    this.#noteHeard(snapshot);
+    this.#collectReceipts(snapshot);
     let found = false;
     for (const look of this.#waiting) if (look(snapshot)) found = true;
     return found;
@@ -84,15 +85,15 @@ export class LiveState<S extends Seen = Seen> implements Watched {
   }
 
   leader(): NodeId | undefined {
-    return leaderOf(this.#snapshot);
+    return findLeader(this.#snapshot);
   }
 
   node(id: NodeId): NodeState | undefined {
     return this.#snapshot?.state.nodes.find((node) => node.id === id);
   }
 
-  heard(cause: EventId): readonly Heard[] {
-    return [...(this.#heard.get(cause)?.values() ?? [])];
+  receipts(cause: EventId): readonly CommandReceipt[] {
+    return [...(this.#receipts.get(cause)?.values() ?? [])];
   }
 
   async until<T>(
@@ -104,7 +105,7 @@ export class LiveState<S extends Seen = Seen> implements Watched {
     if (now !== undefined || signal?.aborted) return now;
     return new Promise((resolve) => {
       const finish = (answer: T | undefined) => {
-        callOff();
+        cancel();
         this.#waiting.delete(check);
         signal?.removeEventListener('abort', abort);
         resolve(answer);
@@ -115,13 +116,13 @@ export class LiveState<S extends Seen = Seen> implements Watched {
         return answer !== undefined;
       };
       const abort = () => finish(undefined);
-      const callOff = this.clock.after(msMax, abort);
+      const cancel = this.clock.after(msMax, abort);
       signal?.addEventListener('abort', abort);
       this.#waiting.add(check);
     });
   }
 
-  #noteEvents({ notable }: Seen): void {
+  #noteEvents({ notable }: ObservedSnapshot): void {
     for (const { id, event } of notable) this.#events.set(id, event);
     for (const id of this.#events.keys()) {
       if (this.#events.size <= EVENTS_KEPT) break;
@@ -131,19 +132,19 @@ export class LiveState<S extends Seen = Seen> implements Watched {
   }
 
   /** Collects command receipts. A node records the command and any rejection in the same step. */
-  #noteHeard({ notable }: Seen): void {
+  #collectReceipts({ notable }: ObservedSnapshot): void {
     for (const { id, event } of notable) {
       if (event.kind !== 'operator' || event.cause === undefined || event.source === 'lab') continue;
-      const answers = this.#heard.get(event.cause) ?? new Map<EventId, Heard>();
-      this.#heard.set(event.cause, answers);
+      const answers = this.#receipts.get(event.cause) ?? new Map<EventId, CommandReceipt>();
+      this.#receipts.set(event.cause, answers);
       if (answers.has(id)) continue;
       const refused = notable.find((other) => isRefusalIn(other.event, event));
       const refusal = refused?.event.kind === 'refuse' ? refused.event.reason : undefined;
       answers.set(id, { node: event.source, refusal });
     }
-    for (const cause of this.#heard.keys()) {
-      if (this.#heard.size <= COMMANDS_KEPT) break;
-      this.#heard.delete(cause);
+    for (const cause of this.#receipts.keys()) {
+      if (this.#receipts.size <= COMMANDS_KEPT) break;
+      this.#receipts.delete(cause);
     }
   }
 }
@@ -161,8 +162,8 @@ function isRefusalIn(event: TraceEvent, command: TraceEvent): boolean {
  * Returns the leader's commit index, or the highest of any proposer in a leaderless protocol. Undefined if a
  * leader is needed but there is none.
  */
-export function committedTo({ state }: Pick<Seen, 'state'>): LogIndex | undefined {
-  const leader = leaderOf({ state });
+export function findCommitIndex({ state }: Pick<ObservedSnapshot, 'state'>): LogIndex | undefined {
+  const leader = findLeader({ state });
   const knowing = state.nodes.filter(({ id, role, status }) =>
     leader === undefined ? role === 'proposer' && status === 'running' : id === leader,
   );
@@ -170,7 +171,7 @@ export function committedTo({ state }: Pick<Seen, 'state'>): LogIndex | undefine
 }
 
 /** Returns the running leader with the highest term. */
-export function leaderOf(snapshot: Pick<Seen, 'state'> | undefined): NodeId | undefined {
+export function findLeader(snapshot: Pick<ObservedSnapshot, 'state'> | undefined): NodeId | undefined {
   const leaders =
     snapshot?.state.nodes.filter((node) => node.role === 'leader' && node.status === 'running') ?? [];
   return leaders.sort((a, b) => b.term - a.term)[0]?.id;

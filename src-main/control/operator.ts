@@ -4,61 +4,67 @@
  * retries on the new leader.
  */
 import { isJoint, isMember, isVoter } from '../consensus/members.ts';
-import { Refused } from '../trace/model/refused.ts';
-import { changeConfiguration, isRefused } from '../consensus/configuration.ts';
-import { protocolNamed, type OptionChanges } from '../consensus/protocols.ts';
+import { RejectedError } from '../trace/model/refused.ts';
+import { changeConfiguration, isChangeRejected } from '../consensus/configuration.ts';
+import { getProtocol, type OptionChanges } from '../consensus/protocols.ts';
 import type { Configuration, MembershipChange, NodeId, OperatorInput } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { NodeState } from '../trace/model/state.ts';
-import { Bound, NotDone, type Order } from './bound.ts';
-import { committedConfiguration, isMade, type Transition } from './committed.ts';
-import { committedTo, leaderOf, type Heard, type Watched, type Seen } from './live-state.ts';
-import type { StagedCluster } from '../cluster/running-cluster.ts';
+import { CommandDeadline, CommandTimeoutError, type CommandContext } from './bound.ts';
+import { committedConfiguration, includesChanges, type MembershipTransition } from './committed.ts';
+import {
+  findCommitIndex,
+  findLeader,
+  type CommandReceipt,
+  type ClusterObserver,
+  type ObservedSnapshot,
+} from './live-state.ts';
+import type { ControllableCluster } from '../cluster/running-cluster.ts';
 
 /** A set of membership changes that are made together. */
-export interface MembershipWish {
+export interface MembershipRequest {
   readonly add?: readonly { readonly node: NodeId; readonly as: 'learner' | 'voter' }[];
   readonly promote?: readonly NodeId[];
   readonly demote?: readonly NodeId[];
   readonly remove?: readonly NodeId[];
   /** Defaults to `auto`. */
-  readonly transition?: Transition;
+  readonly transition?: MembershipTransition;
 }
 
 /** How long to wait for a node to record that it received a command. */
-const HEARD_MS_MAX = 5_000;
-const UNHEARD = 'the trace does not show that it received the command';
+const RECEIPT_TIMEOUT_MS = 5_000;
+const NOT_RECEIVED = 'the trace does not show that it received the command';
 
-export class Operator {
-  readonly #cluster: StagedCluster;
-  readonly #live: Watched;
+export class ClusterOperator {
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
 
-  constructor(cluster: StagedCluster, live: Watched) {
+  constructor(cluster: ControllableCluster, live: ClusterObserver) {
     this.#cluster = cluster;
     this.#live = live;
   }
 
   /**
    * Starts any new nodes, waits for the nodes being promoted to catch up (dissertation §4.2.1), commits the
-   * change, and then stops the removed nodes. Rejects with {@link Refused} or {@link NotDone}.
+   * change, and then stops the removed nodes. Rejects with {@link RejectedError} or {@link CommandTimeoutError}.
    */
-  async changeMembership(wish: MembershipWish, order: Order): Promise<void> {
-    this.#demandKnown('change-membership');
-    const { add = [], promote = [], remove = [], transition = 'auto' } = wish;
-    const bound = this.#bound(order);
+  async changeMembership(request: MembershipRequest, order: CommandContext): Promise<void> {
+    this.#assertSupported('change-membership');
+    const { add = [], promote = [], remove = [], transition = 'auto' } = request;
+    const deadline = this.#deadline(order);
     const back = add.find(({ node, as }) => as === 'voter' && this.#cluster.wasRemoved(node));
-    if (back !== undefined) throw new Refused(comesBackAs(back.node));
+    if (back !== undefined) throw new RejectedError(comesBackAs(back.node));
     const joined: NodeId[] = [];
     try {
       for (const { node } of add) {
         await this.#cluster.addNode(node, order.cause);
         joined.push(node);
       }
-      for (const node of promote) await this.#caughtUp(node, bound);
-      await this.change(this.#changesOf(wish), transition, order);
+      for (const node of promote) await this.#caughtUp(node, deadline);
+      await this.change(this.#changesOf(request), transition, order);
     } catch (error) {
       // Stop the new nodes, because no configuration includes them.
-      if (error instanceof Refused) await this.#retire(joined, order.cause);
+      if (error instanceof RejectedError) await this.#retire(joined, order.cause);
       throw error;
     }
     if (transition !== 'joint-explicit') await this.#retire(remove, order.cause);
@@ -68,65 +74,66 @@ export class Operator {
    * Sends a change to the leader once, without waiting for it to commit. The leader's response is recorded.
    * No process is started or stopped.
    */
-  async askForChange(wish: MembershipWish, order: Order): Promise<void> {
-    const bound = this.#bound(order);
-    const { transition = 'auto' } = wish;
-    const command = { kind: 'change-membership', changes: this.#changesOf(wish), transition } as const;
-    await this.#refusalOf(await this.#leader(bound), command, bound);
+  async proposeChange(request: MembershipRequest, order: CommandContext): Promise<void> {
+    const deadline = this.#deadline(order);
+    const { transition = 'auto' } = request;
+    const command = { kind: 'change-membership', changes: this.#changesOf(request), transition } as const;
+    await this.#sendCommand(await this.#leader(deadline), command, deadline);
   }
 
   /** Changes the configuration and waits for it to commit. No process is started or stopped. */
   async change(
     changes: readonly MembershipChange[],
-    transition: Transition,
-    order: Order,
+    transition: MembershipTransition,
+    order: CommandContext,
   ): Promise<Configuration> {
-    this.#demandKnown('change-membership');
-    const bound = this.#bound(order);
+    this.#assertSupported('change-membership');
+    const deadline = this.#deadline(order);
     let asked = false;
     for (;;) {
-      const leader = await this.#leader(bound);
+      const leader = await this.#leader(deadline);
       const { latest } = this.#live;
       const committed = committedConfiguration(latest);
-      if (asked && committed !== undefined && isMade(committed, changes, transition)) return committed;
+      if (asked && committed !== undefined && includesChanges(committed, changes, transition))
+        return committed;
       const inForce = this.#live.node(leader)?.configuration;
       if (inForce === undefined || inForce === null) {
-        await bound.pause(`${leader} has not reported its configuration`);
+        await deadline.pause(`${leader} has not reported its configuration`);
         continue;
       }
       const { configuration } = inForce;
       const changed = changeConfiguration(configuration, changes, transition);
-      if (isRefused(changed)) {
+      if (isChangeRejected(changed)) {
         // After a restart, the leader may not report the change as committed yet, so wait for a node to do
         // so.
-        const isThere = asked && isMade(configuration, changes, transition);
+        const isThere = asked && includesChanges(configuration, changes, transition);
         const settling =
           isThere || inForce.committed === false || (isJoint(configuration) && configuration.autoLeave);
-        if (!settling) throw new Refused(sentence(changed.refusal));
-        await bound.pause(changed.refusal);
+        if (!settling) throw new RejectedError(sentence(changed.refusal));
+        await deadline.pause(changed.refusal);
         continue;
       }
       asked = true;
       const command = { kind: 'change-membership', changes, transition } as const;
-      if (!(await this.#ask(leader, command, bound))) continue;
-      await this.#until(bound, `the change on ${leader} is not committed`, (snapshot) => {
+      if (!(await this.#ask(leader, command, deadline))) continue;
+      await this.#until(deadline, `the change on ${leader} is not committed`, (snapshot) => {
         const now = committedConfiguration(snapshot);
-        if (now !== undefined && isMade(now, changes, transition)) return true;
-        return leaderOf(snapshot) === leader ? undefined : true;
+        if (now !== undefined && includesChanges(now, changes, transition)) return true;
+        return findLeader(snapshot) === leader ? undefined : true;
       });
     }
   }
 
   /** Leaves an explicit joint configuration and waits for that to commit. */
-  async leaveJoint(order: Order): Promise<void> {
-    this.#demandKnown('leave-joint');
-    const bound = this.#bound(order);
+  async leaveJoint(order: CommandContext): Promise<void> {
+    this.#assertSupported('leave-joint');
+    const deadline = this.#deadline(order);
     let before: Configuration | undefined;
     for (;;) {
-      const leader = await this.#leader(bound);
+      const leader = await this.#leader(deadline);
       const committed = committedConfiguration(this.#live.latest);
       if (committed !== undefined && !isJoint(committed)) {
-        if (before === undefined) throw new Refused('The cluster is not in a joint configuration.');
+        if (before === undefined) throw new RejectedError('The cluster is not in a joint configuration.');
         const { voters, learners, learnersNext } = before;
         const gone = before.outgoing.filter(
           (node) => ![...voters, ...learners, ...learnersNext].includes(node),
@@ -135,10 +142,10 @@ export class Operator {
         return;
       }
       before ??= committed;
-      if (!(await this.#ask(leader, { kind: 'leave-joint' }, bound))) continue;
-      await this.#until(bound, `the change on ${leader} is not committed`, (snapshot) => {
+      if (!(await this.#ask(leader, { kind: 'leave-joint' }, deadline))) continue;
+      await this.#until(deadline, `the change on ${leader} is not committed`, (snapshot) => {
         const now = committedConfiguration(snapshot);
-        return (now !== undefined && !isJoint(now)) || leaderOf(snapshot) !== leader ? true : undefined;
+        return (now !== undefined && !isJoint(now)) || findLeader(snapshot) !== leader ? true : undefined;
       });
     }
   }
@@ -148,11 +155,11 @@ export class Operator {
    * lost its votes and entries must not return as a voter. If membership is fixed, the node stays in the
    * configuration but only learns, because its disk no longer matches.
    */
-  async replace(node: NodeId, order: Order): Promise<void> {
+  async replace(node: NodeId, order: CommandContext): Promise<void> {
     const known = committedConfiguration(this.#live.latest);
     this.#cluster.node(node);
-    if (known === undefined || !isMember(known, node)) throw new Refused(`${node} is not a member.`);
-    const isSettled = protocolNamed(this.#cluster.protocol).refuses?.['change-membership'] !== undefined;
+    if (known === undefined || !isMember(known, node)) throw new RejectedError(`${node} is not a member.`);
+    const isSettled = getProtocol(this.#cluster.protocol).refuses?.['change-membership'] !== undefined;
     if (isSettled) return this.#cluster.replaceDisk(node, order.cause);
     await this.change([{ kind: 'remove', node }], 'auto', order);
     await this.#cluster.replaceDisk(node, order.cause);
@@ -160,23 +167,23 @@ export class Operator {
   }
 
   /** Transfers leadership and resolves once `to` is the leader. */
-  async transfer(to: NodeId, order: Order): Promise<void> {
-    this.#demandKnown('transfer-leadership');
-    const bound = this.#bound(order);
+  async transfer(to: NodeId, order: CommandContext): Promise<void> {
+    this.#assertSupported('transfer-leadership');
+    const deadline = this.#deadline(order);
     let asked = false;
     for (;;) {
-      const leader = await this.#leader(bound);
+      const leader = await this.#leader(deadline);
       if (leader === to) {
         if (asked) return;
-        throw new Refused(`${to} is already the leader.`);
+        throw new RejectedError(`${to} is already the leader.`);
       }
       const configuration = this.#live.node(leader)?.configuration?.configuration;
       if (configuration !== undefined && !isVoter(configuration, to))
-        throw new Refused(`${to} is not a voter, so it cannot become the leader.`);
+        throw new RejectedError(`${to} is not a voter, so it cannot become the leader.`);
       asked = true;
-      if (!(await this.#ask(leader, { kind: 'transfer-leadership', to }, bound))) continue;
-      await this.#until(bound, `${to} has not taken over from ${leader}`, (snapshot) => {
-        if (leaderOf(snapshot) !== leader) return leaderOf(snapshot) === undefined ? undefined : true;
+      if (!(await this.#ask(leader, { kind: 'transfer-leadership', to }, deadline))) continue;
+      await this.#until(deadline, `${to} has not taken over from ${leader}`, (snapshot) => {
+        if (findLeader(snapshot) !== leader) return findLeader(snapshot) === undefined ? undefined : true;
         // The leader has aborted the transfer.
         return nodeIn(snapshot, leader)?.transfer === null ? true : undefined;
       });
@@ -187,58 +194,58 @@ export class Operator {
    * Requests a snapshot and resolves once it covers everything that the node had applied at the time of the
    * request.
    */
-  async snapshot(node: NodeId, order: Order): Promise<void> {
-    const bound = this.#bound(order);
+  async snapshot(node: NodeId, order: CommandContext): Promise<void> {
+    const deadline = this.#deadline(order);
     const upTo = this.#live.node(node)?.applied ?? 0;
     for (;;) {
       if (hasSnapshot(this.#live.node(node), upTo)) return;
-      const refusal = await this.#refusalOf(node, { kind: 'snapshot' }, bound);
-      if (refusal !== undefined) await bound.pause(`${node} rejected the command: ${refusal}`);
-      await this.#until(bound, `${node} has not saved a snapshot`, (snapshot) =>
+      const refusal = await this.#sendCommand(node, { kind: 'snapshot' }, deadline);
+      if (refusal !== undefined) await deadline.pause(`${node} rejected the command: ${refusal}`);
+      await this.#until(deadline, `${node} has not saved a snapshot`, (snapshot) =>
         hasSnapshot(nodeIn(snapshot, node), upTo) || refusal !== undefined ? true : undefined,
       );
     }
   }
 
   /** Makes the node start an election immediately. Rejects with the node's reason if it cannot. */
-  async campaign(node: NodeId, order: Order): Promise<void> {
-    await this.#demand(node, { kind: 'campaign' }, order);
+  async campaign(node: NodeId, order: CommandContext): Promise<void> {
+    await this.#sendOrThrow(node, { kind: 'campaign' }, order);
   }
 
   /** Makes the node forget its leader. Rejects with the node's reason if it cannot. */
-  async forgetLeader(node: NodeId, order: Order): Promise<void> {
-    await this.#demand(node, { kind: 'forget-leader' }, order);
+  async forgetLeader(node: NodeId, order: CommandContext): Promise<void> {
+    await this.#sendOrThrow(node, { kind: 'forget-leader' }, order);
   }
 
   /**
    * Changes the options and resolves once every running node has received them. Rejects if a node rejects
    * them.
    */
-  async setOptions(options: OptionChanges, order: Order): Promise<void> {
-    const bound = this.#bound(order);
+  async setOptions(options: OptionChanges, order: CommandContext): Promise<void> {
+    const deadline = this.#deadline(order);
     const { cause } = order;
     const running = this.#cluster.nodes.filter(({ id }) => this.#isUp(id)).map(({ id }) => id);
     this.#cluster.setOptions(options, cause);
-    const heard = await this.#until(bound, 'not every node has received the command', () => {
-      const answers = this.#live.heard(cause);
+    const heard = await this.#until(deadline, 'not every node has received the command', () => {
+      const answers = this.#live.receipts(cause);
       return running.every((id) => answers.some(({ node }) => node === id)) ? answers : undefined;
     });
     const refused = heard.find(({ refusal }) => refusal !== undefined);
     if (refused !== undefined)
-      throw new Refused(sentence(`${refused.node} rejected the command: ${refused.refusal}`));
+      throw new RejectedError(sentence(`${refused.node} rejected the command: ${refused.refusal}`));
   }
 
   /** Resolves once the node has applied everything that was committed at the time of the call. */
-  async caughtUp(node: NodeId, order: Order): Promise<void> {
-    await this.#caughtUp(node, this.#bound(order));
+  async caughtUp(node: NodeId, order: CommandContext): Promise<void> {
+    await this.#caughtUp(node, this.#deadline(order));
   }
 
   /** Waits for a running leader and returns it. */
-  async leader(order: Order): Promise<NodeId> {
-    return this.#leader(this.#bound(order));
+  async leader(order: CommandContext): Promise<NodeId> {
+    return this.#leader(this.#deadline(order));
   }
 
-  /** Adds each node's current storage id to the changes. Throws {@link Refused} for an unknown node. */
+  /** Adds each node's current storage id to the changes. Throws {@link RejectedError} for an unknown node. */
   withDisks(changes: readonly MembershipChange[]): MembershipChange[] {
     return changes.map((change) =>
       change.kind === 'remove' ? change : { ...change, storage: this.#cluster.node(change.node).storageId },
@@ -246,12 +253,12 @@ export class Operator {
   }
 
   /** Throws if the protocol does not support the command, because retrying it would never succeed. */
-  #demandKnown(kind: OperatorInput['kind']): void {
-    const why = protocolNamed(this.#cluster.protocol).refuses?.[kind];
-    if (why !== undefined) throw new Refused(sentence(why));
+  #assertSupported(kind: OperatorInput['kind']): void {
+    const why = getProtocol(this.#cluster.protocol).refuses?.[kind];
+    if (why !== undefined) throw new RejectedError(sentence(why));
   }
 
-  #changesOf({ add = [], promote = [], demote = [], remove = [] }: MembershipWish): MembershipChange[] {
+  #changesOf({ add = [], promote = [], demote = [], remove = [] }: MembershipRequest): MembershipChange[] {
     return [
       ...add.map(({ node, as }) => this.#addition(node, as)),
       ...promote.map((node) => this.#addition(node, 'voter')),
@@ -270,22 +277,22 @@ export class Operator {
     for (const node of present) await this.#cluster.retireNode(node, cause);
   }
 
-  async #caughtUp(node: NodeId, bound: Bound): Promise<void> {
-    const upTo = await this.#until(bound, 'no leader is known', committedTo);
-    await this.#until(bound, `${node} has not caught up to entry ${upTo}`, (snapshot) =>
+  async #caughtUp(node: NodeId, deadline: CommandDeadline): Promise<void> {
+    const upTo = await this.#until(deadline, 'no leader is known', findCommitIndex);
+    await this.#until(deadline, `${node} has not caught up to entry ${upTo}`, (snapshot) =>
       (nodeIn(snapshot, node)?.applied ?? -1) >= upTo ? true : undefined,
     );
   }
 
-  async #leader(bound: Bound): Promise<NodeId> {
-    return this.#until(bound, 'no leader is known', (snapshot) => {
-      const leader = leaderOf(snapshot);
+  async #leader(deadline: CommandDeadline): Promise<NodeId> {
+    return this.#until(deadline, 'no leader is known', (snapshot) => {
+      const leader = findLeader(snapshot);
       return leader !== undefined && this.#isUp(leader) ? leader : undefined;
     });
   }
 
-  #bound(order: Order): Bound {
-    return new Bound(order, this.#live.clock);
+  #deadline(order: CommandContext): CommandDeadline {
+    return new CommandDeadline(order, this.#live.clock);
   }
 
   #isUp(id: NodeId): boolean {
@@ -296,45 +303,53 @@ export class Operator {
    * Sends a command to the leader and returns true if it was accepted. Otherwise, it notes the reason and
    * pauses briefly.
    */
-  async #ask(leader: NodeId, command: OperatorInput, bound: Bound): Promise<boolean> {
+  async #ask(leader: NodeId, command: OperatorInput, deadline: CommandDeadline): Promise<boolean> {
     let refusal: string | undefined;
     try {
-      refusal = await this.#refusalOf(leader, command, bound);
+      refusal = await this.#sendCommand(leader, command, deadline);
     } catch (error) {
       // The leader has gone down in the meantime, so retry with the next one.
-      if (!(error instanceof Refused)) throw error;
+      if (!(error instanceof RejectedError)) throw error;
       refusal = error.message;
     }
-    if (refusal !== undefined) await bound.pause(`${leader} rejected the command: ${refusal}`);
+    if (refusal !== undefined) await deadline.pause(`${leader} rejected the command: ${refusal}`);
     return refusal === undefined;
   }
 
-  async #demand(node: NodeId, command: OperatorInput, order: Order): Promise<void> {
-    const refusal = await this.#refusalOf(node, command, this.#bound(order));
-    if (refusal === UNHEARD) throw new NotDone(`${node}: ${UNHEARD}.`);
-    if (refusal !== undefined) throw new Refused(sentence(`${node} rejected the command: ${refusal}`));
+  async #sendOrThrow(node: NodeId, command: OperatorInput, order: CommandContext): Promise<void> {
+    const refusal = await this.#sendCommand(node, command, this.#deadline(order));
+    if (refusal === NOT_RECEIVED) throw new CommandTimeoutError(`${node}: ${NOT_RECEIVED}.`);
+    if (refusal !== undefined) throw new RejectedError(sentence(`${node} rejected the command: ${refusal}`));
   }
 
   /**
-   * Sends a command, waits for its receipt and returns any rejection. Throws {@link Refused} if the node
+   * Sends a command, waits for its receipt and returns any rejection. Throws {@link RejectedError} if the node
    * cannot receive commands.
    */
-  async #refusalOf(node: NodeId, command: OperatorInput, bound: Bound): Promise<string | undefined> {
-    const { cause } = bound.order;
-    const before = this.#live.heard(cause).length;
+  async #sendCommand(
+    node: NodeId,
+    command: OperatorInput,
+    deadline: CommandDeadline,
+  ): Promise<string | undefined> {
+    const { cause } = deadline.order;
+    const before = this.#live.receipts(cause).length;
     this.#cluster.operate(node, command, cause);
-    const heard = await this.#live.until<Heard>(
-      () => this.#live.heard(cause)[before],
-      Math.min(HEARD_MS_MAX, bound.leftMs),
-      bound.order.signal,
+    const heard = await this.#live.until<CommandReceipt>(
+      () => this.#live.receipts(cause)[before],
+      Math.min(RECEIPT_TIMEOUT_MS, deadline.leftMs),
+      deadline.order.signal,
     );
-    bound.demandTime(`${node} has not received the command`);
-    return heard === undefined ? UNHEARD : heard.refusal;
+    deadline.assertTimeLeft(`${node} has not received the command`);
+    return heard === undefined ? NOT_RECEIVED : heard.refusal;
   }
 
-  async #until<T>(bound: Bound, missing: string, look: (snapshot: Seen) => T | undefined): Promise<T> {
-    const found = await this.#live.until(look, bound.leftMs, bound.order.signal);
-    if (found === undefined) throw bound.over(missing);
+  async #until<T>(
+    deadline: CommandDeadline,
+    missing: string,
+    look: (snapshot: ObservedSnapshot) => T | undefined,
+  ): Promise<T> {
+    const found = await this.#live.until(look, deadline.leftMs, deadline.order.signal);
+    if (found === undefined) throw deadline.createError(missing);
     return found;
   }
 }
@@ -343,7 +358,7 @@ function hasSnapshot(state: NodeState | undefined, upTo: number): boolean {
   return (state?.snapshot?.index ?? -1) >= upTo;
 }
 
-function nodeIn(snapshot: Seen, id: NodeId): NodeState | undefined {
+function nodeIn(snapshot: ObservedSnapshot, id: NodeId): NodeState | undefined {
   return snapshot.state.nodes.find((node) => node.id === id);
 }
 

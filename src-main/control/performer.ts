@@ -2,18 +2,18 @@
  * Executes commands on a real or simulated cluster. For a command to the replicas, it waits until the command
  * completes or is rejected.
  */
-import type { Healed } from '../cluster/fault-book.ts';
-import type { StagedCluster } from '../cluster/running-cluster.ts';
+import type { HealResult } from '../cluster/fault-book.ts';
+import type { ControllableCluster } from '../cluster/running-cluster.ts';
 import type { MembershipChange, NodeId } from '../consensus/replica.ts';
 import type { CallResult, ClientCall } from '../node/node-messages.ts';
 import type { Command, CommandResult } from '../trace/model/commands.ts';
 import { describeFault } from '../trace/model/faults/describe-fault.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
-import { Refused } from '../trace/model/refused.ts';
-import type { WorkloadAsked } from '../trace/model/workload.ts';
-import type { Order } from './bound.ts';
-import type { Watched } from './live-state.ts';
-import { Operator, type MembershipWish } from './operator.ts';
+import { RejectedError } from '../trace/model/refused.ts';
+import type { WorkloadRequest } from '../trace/model/workload.ts';
+import type { CommandContext } from './bound.ts';
+import type { ClusterObserver } from './live-state.ts';
+import { ClusterOperator, type MembershipRequest } from './operator.ts';
 
 const KEYS = 100;
 const VALUE_BYTES = 128;
@@ -36,51 +36,58 @@ type ReplicaCommand = Exclude<
  * Command parameters that are not recorded. The recorded command keeps its released format, because a
  * replayed run must record exactly the same events.
  */
-export interface Unsaid {
+export interface UnrecordedParameters {
   /**
    * The new nodes that a membership change starts. Removed nodes are then stopped too. If absent, no process
    * is started or stopped.
    */
   readonly starts?: readonly NodeId[];
   /** The workload to apply instead of the recorded one, used to pause its clients. */
-  readonly workload?: WorkloadAsked;
+  readonly workload?: WorkloadRequest;
   /** If set, a heal fails unless every node is healed, except for this one, whose disk is being replaced. */
-  readonly allMendedBut?: NodeId | 'nobody';
+  readonly requireHealedExcept?: NodeId | 'nobody';
 }
 
 /** The origin of a command and how long the caller waits for it. */
-export interface Asker extends Omit<Order, 'cause'> {
+export interface CommandCaller extends Omit<CommandContext, 'cause'> {
   /** The origin to record, such as `window` or `scenario`. */
   readonly origin: string;
-  readonly unsaid?: Unsaid;
+  readonly unrecorded?: UnrecordedParameters;
 }
 
 /**
  * The function with which scenario steps execute commands. `msMax` applies to commands that the replicas must
  * accept.
  */
-export type Ask = (command: Command, unsaid?: Unsaid, msMax?: number) => Promise<CommandResult>;
+export type ExecuteCommand = (
+  command: Command,
+  unrecorded?: UnrecordedParameters,
+  msMax?: number,
+) => Promise<CommandResult>;
 
-export class Performer {
-  readonly #cluster: StagedCluster;
-  readonly #operator: Operator;
-  readonly #recorded = new WeakSet<Refused>();
+export class CommandExecutor {
+  readonly #cluster: ControllableCluster;
+  readonly #operator: ClusterOperator;
+  readonly #recorded = new WeakSet<RejectedError>();
 
-  constructor(cluster: StagedCluster, live: Watched) {
+  constructor(cluster: ControllableCluster, live: ClusterObserver) {
     this.#cluster = cluster;
-    this.#operator = new Operator(cluster, live);
+    this.#operator = new ClusterOperator(cluster, live);
   }
 
   /**
    * Records a command and executes it. Rejects with a user-facing error. If the command is not possible now,
-   * the error is `Refused` and is also recorded.
+   * the error is `RejectedError` and is also recorded.
    */
-  async ask(command: Command, { origin, unsaid = {}, ...bounds }: Asker): Promise<CommandResult> {
+  async execute(
+    command: Command,
+    { origin, unrecorded = {}, ...bounds }: CommandCaller,
+  ): Promise<CommandResult> {
     const cause = this.#cluster.recordOperator(command, origin);
     try {
-      return await this.#perform(command, unsaid, { cause, ...bounds });
+      return await this.#perform(command, unrecorded, { cause, ...bounds });
     } catch (error) {
-      if (error instanceof Refused) {
+      if (error instanceof RejectedError) {
         this.#recorded.add(error);
         this.#cluster.recordOperator(command, origin, error.message);
       }
@@ -89,15 +96,19 @@ export class Performer {
   }
 
   /** True if this rejection has already been recorded. */
-  hasRecorded(refusal: Refused): boolean {
+  hasRecorded(refusal: RejectedError): boolean {
     return this.#recorded.has(refusal);
   }
 
-  #setWorkload({ keys = KEYS, valueBytes = VALUE_BYTES, readRatio = 0, ...asked }: WorkloadAsked): void {
+  #setWorkload({ keys = KEYS, valueBytes = VALUE_BYTES, readRatio = 0, ...asked }: WorkloadRequest): void {
     this.#cluster.setWorkload({ ...asked, keys, valueBytes, readRatio });
   }
 
-  async #perform(command: Command, unsaid: Unsaid, order: Order): Promise<CommandResult> {
+  async #perform(
+    command: Command,
+    unrecorded: UnrecordedParameters,
+    order: CommandContext,
+  ): Promise<CommandResult> {
     const { cause } = order;
     switch (command.kind) {
       case 'kill':
@@ -114,12 +125,12 @@ export class Performer {
       case 'step':
         return this.#toFaults(command, order);
       case 'heal':
-        return healed(await this.#cluster.heal(cause), unsaid.allMendedBut);
+        return toHealCommandResult(await this.#cluster.heal(cause), unrecorded.requireHealedExcept);
       case 'stop-at-finding':
         return this.#stopAtFinding(command.on);
       case 'workload': {
         const { kind: _, ...workload } = command;
-        this.#setWorkload(unsaid.workload ?? workload);
+        this.#setWorkload(unrecorded.workload ?? workload);
         const { clients, perSecond } = workload;
         const rate = perSecond === undefined ? '' : `, at a total of ${perSecond} operations per second`;
         return {
@@ -138,13 +149,13 @@ export class Performer {
         return answer(await this.#cluster.call(only ? { ...call, only } : call, cause, node));
       }
       default:
-        return { text: await this.#toReplicas(command, unsaid, order) };
+        return { text: await this.#toReplicas(command, unrecorded, order) };
     }
   }
 
   #stopAtFinding(on: boolean): CommandResult {
     if (this.#cluster.stopsAtFinding === undefined)
-      throw new Refused('A simulated cluster cannot be frozen at a finding.');
+      throw new RejectedError('A simulated cluster cannot be frozen at a finding.');
     this.#cluster.stopsAtFinding = on;
     return {
       text: on
@@ -153,7 +164,7 @@ export class Performer {
     };
   }
 
-  async #toProcess({ kind, node }: ProcessCommand, { cause }: Order): Promise<CommandResult> {
+  async #toProcess({ kind, node }: ProcessCommand, { cause }: CommandContext): Promise<CommandResult> {
     const began = async (fault: Fault, text: string): Promise<CommandResult> => ({
       fault: await this.#cluster.inject(fault, cause),
       text,
@@ -177,7 +188,7 @@ export class Performer {
     }
   }
 
-  async #toFaults(command: FaultCommand, { cause }: Order): Promise<CommandResult> {
+  async #toFaults(command: FaultCommand, { cause }: CommandContext): Promise<CommandResult> {
     switch (command.kind) {
       case 'inject': {
         const fault = await this.#cluster.inject(command.fault, cause, command.forMs);
@@ -204,7 +215,11 @@ export class Performer {
     }
   }
 
-  async #toReplicas(command: ReplicaCommand, { starts }: Unsaid, order: Order): Promise<string> {
+  async #toReplicas(
+    command: ReplicaCommand,
+    { starts }: UnrecordedParameters,
+    order: CommandContext,
+  ): Promise<string> {
     const operator = this.#operator;
     switch (command.kind) {
       case 'campaign':
@@ -241,40 +256,43 @@ export class Performer {
   async #changeMembership(
     command: Extract<Command, { kind: 'change-membership' }>,
     starts: readonly NodeId[] | undefined,
-    order: Order,
+    order: CommandContext,
   ): Promise<string> {
     const { changes, transition = 'auto', awaited } = command;
     if (starts === undefined) {
       await this.#operator.change(this.#operator.withDisks(changes), transition, order);
       return 'The change is committed.';
     }
-    const wish = { ...wishOf(changes, starts), transition };
+    const request = { ...toMembershipRequest(changes, starts), transition };
     if (awaited === false) {
-      await this.#operator.askForChange(wish, order);
+      await this.#operator.proposeChange(request, order);
       return 'The change was sent to the leader.';
     }
-    await this.#operator.changeMembership(wish, order);
+    await this.#operator.changeMembership(request, order);
     return 'The change is committed.';
   }
 
   async #changeOne(
     { kind, node }: { readonly kind: 'promote' | 'demote' | 'remove-node'; readonly node: NodeId },
-    order: Order,
+    order: CommandContext,
   ): Promise<string> {
-    const wishes: Record<typeof kind, MembershipWish> = {
+    const requests: Record<typeof kind, MembershipRequest> = {
       promote: { promote: [node] },
       demote: { demote: [node] },
       'remove-node': { remove: [node] },
     };
     this.#cluster.node(node);
-    await this.#operator.changeMembership(wishes[kind], order);
+    await this.#operator.changeMembership(requests[kind], order);
     const done = { promote: 'is now a voter', demote: 'is now a learner', 'remove-node': 'was removed' };
     return `${node} ${done[kind]}.`;
   }
 }
 
 /** Sorts membership changes into additions of new nodes, promotions, demotions and removals. */
-function wishOf(changes: readonly MembershipChange[], starts: readonly NodeId[]): MembershipWish {
+function toMembershipRequest(
+  changes: readonly MembershipChange[],
+  starts: readonly NodeId[],
+): MembershipRequest {
   const present = (wanted: MembershipChange['kind']): NodeId[] =>
     changes.filter(({ kind, node }) => kind === wanted && !starts.includes(node)).map(({ node }) => node);
   return {
@@ -288,18 +306,23 @@ function wishOf(changes: readonly MembershipChange[], starts: readonly NodeId[])
 }
 
 /**
- * Builds the result of a heal. Throws {@link Refused} with the reasons if a required node was not healed. All
+ * Builds the result of a heal. Throws {@link RejectedError} with the reasons if a required node was not healed. All
  * other nodes are healed by then.
  */
-function healed(done: Healed, but: Unsaid['allMendedBut']): CommandResult {
+function toHealCommandResult(
+  done: HealResult,
+  but: UnrecordedParameters['requireHealedExcept'],
+): CommandResult {
   const out = but === undefined ? [] : done.refused.filter(({ node }) => node !== but);
   if (out.length > 0)
-    throw new Refused(out.map(({ node, reason }) => `${node} could not be healed: ${reason}`).join(' '));
-  return { text: healedWords(done) };
+    throw new RejectedError(
+      out.map(({ node, reason }) => `${node} could not be healed: ${reason}`).join(' '),
+    );
+  return { text: describeHealResult(done) };
 }
 
-function healedWords({ mended, refused }: Healed): string {
-  const words = mended.length > 0 ? [`Healed ${mended.join(', ')}.`] : [];
+function describeHealResult({ healed, refused }: HealResult): string {
+  const words = healed.length > 0 ? [`Healed ${healed.join(', ')}.`] : [];
   for (const { node, reason } of refused) words.push(`${node} could not be healed: ${reason}`);
   return words.length === 0 ? 'There was nothing to heal.' : words.join(' ');
 }

@@ -1,14 +1,14 @@
 /** The clock that scenarios and commands use, in real or virtual time. */
 
 /** A real or virtual clock. */
-export interface StageClock {
+export interface ControlClock {
   /** Returns the milliseconds since an arbitrary origin. */
   nowMs(): number;
   /** Schedules a task and returns a function that cancels it. */
   after(ms: number, task: () => void): () => void;
 }
 
-export const realClock: StageClock = {
+export const realClock: ControlClock = {
   nowMs: () => performance.now(),
   after: (ms, task) => {
     const timer = setTimeout(task, ms);
@@ -17,13 +17,13 @@ export const realClock: StageClock = {
 };
 
 /** Resolves after `ms`, or as soon as `signal` aborts. */
-export function pause(clock: StageClock, ms: number, signal?: AbortSignal): Promise<void> {
+export function pause(clock: ControlClock, ms: number, signal?: AbortSignal): Promise<void> {
   if (signal?.aborted === true || ms <= 0) return Promise.resolve();
   return new Promise((resolve) => {
-    const callOff = clock.after(ms, done);
+    const cancel = clock.after(ms, done);
     signal?.addEventListener('abort', done);
     function done(): void {
-      callOff();
+      cancel();
       signal?.removeEventListener('abort', done);
       resolve();
     }

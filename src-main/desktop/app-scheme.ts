@@ -1,10 +1,10 @@
 /** Serves the built page at `app://lab/`, the origin of the window. Nothing else is served there. */
 import { protocol, type Session } from 'electron';
-import { readPageFile } from '../lab/page.ts';
+import { readUiFile } from '../lab/page.ts';
 
 const SCHEME = 'app';
 const HOST = 'lab';
-export const PAGE = `${SCHEME}://${HOST}/`;
+export const APP_PAGE_URL = `${SCHEME}://${HOST}/`;
 
 /**
  * The schemes that a page may load from. All others, including the network, are blocked because the window
@@ -13,14 +13,14 @@ export const PAGE = `${SCHEME}://${HOST}/`;
 const LOADED_FROM = new Set([`${SCHEME}:`, 'devtools:', 'data:', 'blob:']);
 
 /** Registers the `app:` scheme. This must run before Electron is ready. */
-export function declareScheme(): void {
+export function registerAppScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: SCHEME, privileges: { standard: true, secure: true, supportFetchAPI: true, codeCache: true } },
   ]);
 }
 
-export function isOurs(url: string): boolean {
-  return url.startsWith(PAGE);
+export function isAppUrl(url: string): boolean {
+  return url.startsWith(APP_PAGE_URL);
 }
 
 /** Serves the page's requests from the build output. */
@@ -28,7 +28,7 @@ export function servePage(session: Session): void {
   session.protocol.handle(SCHEME, async (request) => {
     const url = new URL(request.url);
     if (request.method !== 'GET' || url.host !== HOST) return new Response(null, { status: 405 });
-    const { status, headers, body } = await readPageFile(url.pathname);
+    const { status, headers, body } = await readUiFile(url.pathname);
     return new Response(Buffer.from(body), { status, headers });
   });
   session.webRequest.onBeforeRequest((details, answer) =>

@@ -1,11 +1,11 @@
 /** The IPC channels between a window's preload script and the main process, with their arguments. */
 
 export const channels = {
-  /** Request from the window: a method and its parameters as JSON text. Returns a {@link Reply}. */
+  /** Request from the window: a method and its parameters as JSON text. Returns a {@link IpcReply}. */
   call: 'lab:call',
   /**
    * Request from the window: a subscription number, a stream and its parameters as JSON text. Returns a
-   * {@link Reply}.
+   * {@link IpcReply}.
    */
   subscribe: 'lab:subscribe',
   /** From the window: the number of the subscription to end. */
@@ -16,9 +16,9 @@ export const channels = {
   acknowledge: 'lab:acknowledge',
   /** To the window: the number of a subscription that ended, and the reason. */
   end: 'lab:end',
-  /** Request from the window: the path of a file that the user dropped or chose. Returns a {@link Reply}. */
+  /** Request from the window: the path of a file that the user dropped or chose. Returns a {@link IpcReply}. */
   openFile: 'lab:open-file',
-  /** Request from the window: a report as JSON text. Returns a {@link Reply}. */
+  /** Request from the window: a report as JSON text. Returns a {@link IpcReply}. */
   saveReport: 'lab:save-report',
   /** From the window: it is ready to receive links. */
   listening: 'lab:listening',
@@ -31,7 +31,7 @@ export const channels = {
  * message. Values are sent as JSON text, because copying an object property by property from the preload
  * script's world to the page's is much slower than parsing it.
  */
-export type Reply =
+export type IpcReply =
   | { readonly ok: true; readonly json: string }
   | { readonly ok: false; readonly error: string };
 

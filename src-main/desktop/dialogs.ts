@@ -1,7 +1,7 @@
 /** Native file and error dialogs. */
 import path from 'node:path';
 import { dialog, type BrowserWindow, type FileFilter } from 'electron';
-import { reasonOf } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
 import type { LastFolders } from './last-folders.ts';
 
 /** Asks for a trace or several server logs. Returns their paths, or an empty list if the user cancelled. */
@@ -26,7 +26,7 @@ export async function chooseTraces(window: BrowserWindow, folders: LastFolders):
 }
 
 /** Asks where to save an export. Returns undefined if the user cancelled. */
-export function choosePlace(
+export function chooseExportFile(
   window: BrowserWindow,
   folders: LastFolders,
   name: string,
@@ -66,12 +66,12 @@ async function save(
 }
 
 /** Shows an error dialog for a file that could not be opened. */
-export async function tellRefusal(window: BrowserWindow, error: unknown): Promise<void> {
+export async function showOpenError(window: BrowserWindow, error: unknown): Promise<void> {
   await dialog.showMessageBox(window, {
     type: 'error',
     title: 'Quorum Lab',
     message: 'The trace could not be opened.',
-    detail: reasonOf(error),
+    detail: getErrorMessage(error),
     buttons: ['Close'],
   });
 }

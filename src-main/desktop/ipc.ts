@@ -4,9 +4,9 @@
  */
 import type { IpcMainEvent, IpcMainInvokeEvent, WebContents } from 'electron';
 import { CALL_BYTES_MAX, REPORT_BYTES_MAX } from '../api/limits.ts';
-import { reasonOf } from '../runtime/reason.ts';
-import { channels, type Reply, type SnapshotMessage } from './channels.ts';
-import { isOurs } from './app-scheme.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
+import { channels, type IpcReply, type SnapshotMessage } from './channels.ts';
+import { isAppUrl } from './app-scheme.ts';
 
 /** A window shows one or two runs at a time, so more subscriptions than this indicate a bug in the page. */
 const SUBSCRIPTIONS_MAX = 64;
@@ -15,7 +15,7 @@ const SUBSCRIPTIONS_MAX = 64;
  * The services of the lab and the desktop that the IPC layer exposes. The lab validates every call against
  * its schema.
  */
-export interface Served {
+export interface DesktopServices {
   /** Calls an API method and returns the result as JSON text. */
   call(method: unknown, params: unknown): Promise<string>;
   subscribe(
@@ -41,22 +41,22 @@ interface Subscription {
 }
 
 /** Serves the API to the page in `contents` until it is destroyed. */
-export function carryApi(contents: WebContents, served: Served): void {
+export function serveApiOverIpc(contents: WebContents, served: DesktopServices): void {
   const subscriptions = new Map<number, Subscription>();
 
   const isOurPage = (event: IpcMainEvent | IpcMainInvokeEvent) => {
     const frame = event.senderFrame;
-    return event.sender === contents && frame !== null && frame === contents.mainFrame && isOurs(frame.url);
+    return event.sender === contents && frame !== null && frame === contents.mainFrame && isAppUrl(frame.url);
   };
 
   /** @param handler Returns the result as JSON text. */
   function answer(channel: string, handler: (...parameters: unknown[]) => string | Promise<string>): void {
-    contents.ipc.handle(channel, async (event, ...parameters: unknown[]): Promise<Reply> => {
+    contents.ipc.handle(channel, async (event, ...parameters: unknown[]): Promise<IpcReply> => {
       if (!isOurPage(event)) return { ok: false, error: 'This page is not allowed to access the lab.' };
       try {
         return { ok: true, json: await handler(...parameters) };
       } catch (error) {
-        return { ok: false, error: reasonOf(error) };
+        return { ok: false, error: getErrorMessage(error) };
       }
     });
   }

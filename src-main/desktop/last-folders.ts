@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { writeWhole } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/whole-file.ts';
 
 const shape = z.object({ open: z.string().optional(), save: z.string().optional() });
 type Use = keyof z.infer<typeof shape>;
@@ -30,7 +30,7 @@ export class LastFolders {
   remember(use: Use, chosen: string): void {
     const folders = { ...this.#read(), [use]: path.dirname(chosen) };
     try {
-      writeWhole(this.#file, JSON.stringify(folders));
+      writeFileAtomically(this.#file, JSON.stringify(folders));
     } catch {
       // The disk may be full, which is exactly when users save somewhere else.
     }

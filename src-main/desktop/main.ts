@@ -8,25 +8,25 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { app, dialog, session, shell, type BrowserWindow } from 'electron';
 import { formatLink } from '../api/links.ts';
-import { settleAfterTheDead } from '../lab/after-the-dead.ts';
+import { recoverAfterCrash } from '../lab/after-the-dead.ts';
 import { openDataRoot, type DataRoot } from '../lab/data-root.ts';
 import { createLab, type Lab } from '../lab/lab.ts';
-import { reasonOf } from '../runtime/reason.ts';
-import { choosePlace, chooseTraces, tellRefusal } from './dialogs.ts';
-import { carryApi } from './ipc.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
+import { chooseExportFile, chooseTraces, showOpenError } from './dialogs.ts';
+import { serveApiOverIpc } from './ipc.ts';
 import { LastFolders } from './last-folders.ts';
 import { openLog } from './log.ts';
 import { setMenu } from './menu.ts';
-import { OpenRequests, requestsIn, type OpenRequest } from './open-requests.ts';
-import { declareScheme, servePage } from './app-scheme.ts';
+import { OpenRequestQueue, parseOpenRequests, type OpenRequest } from './open-requests.ts';
+import { registerAppScheme, servePage } from './app-scheme.ts';
 import { saveReport } from './report.ts';
-import { lockDown, refusePermissions } from './security.ts';
+import { lockDown, denyPermissions } from './security.ts';
 import { openWindow, showWindow } from './window.ts';
 
 /** The time allowed for stopping clusters and closing traces. After that, the app exits anyway. */
 const CLOSE_MS_MAX = 15_000;
 
-const requests = new OpenRequests();
+const requests = new OpenRequestQueue();
 let window: BrowserWindow | undefined;
 
 function main(): void {
@@ -34,7 +34,7 @@ function main(): void {
   try {
     dataRoot = openDataRoot();
   } catch (error) {
-    dialog.showErrorBox('Quorum Lab', reasonOf(error));
+    dialog.showErrorBox('Quorum Lab', getErrorMessage(error));
     app.exit(1);
     return;
   }
@@ -47,12 +47,12 @@ function main(): void {
   // Without a graphics card, Chromium's GPU process exits immediately and is sometimes not restarted, so the
   // page would never load.
   if (process.platform === 'linux' && !existsSync('/dev/dri')) app.disableHardwareAcceleration();
-  declareScheme();
+  registerAppScheme();
   lockDown();
   if (app.isPackaged) app.setAsDefaultProtocolClient('quorum-lab');
 
   app.on('second-instance', (_event, argv, cwd) => {
-    requests.add(...requestsIn(argv, cwd));
+    requests.add(...parseOpenRequests(argv, cwd));
     if (window) showWindow(window);
   });
   app.on('open-file', (event, file) => {
@@ -61,10 +61,10 @@ function main(): void {
   });
   app.on('open-url', (event, link) => {
     event.preventDefault();
-    requests.add(...requestsIn([link], '/'));
+    requests.add(...parseOpenRequests([link], '/'));
   });
   app.on('window-all-closed', () => app.quit());
-  requests.add(...requestsIn(process.argv.slice(1), process.cwd()));
+  requests.add(...parseOpenRequests(process.argv.slice(1), process.cwd()));
 
   void app.whenReady().then(() => start(dataRoot));
 }
@@ -78,20 +78,20 @@ function start(dataRoot: DataRoot): void {
   });
   app.on('child-process-gone', (_event, details) => log.warn(details, 'a Chromium child process exited'));
 
-  void settleAfterTheDead((text) => log.info(text)).catch((error: unknown) =>
+  void recoverAfterCrash((text) => log.info(text)).catch((error: unknown) =>
     log.error(error, 'crash recovery failed'),
   );
   const folders = new LastFolders(path.join(dataRoot.folder, 'folders.json'));
   const lab = createLab({
     kind: 'desktop',
     openDialog: async () => (window ? chooseTraces(window, folders) : []),
-    saveDialog: async (name) => (window && (await choosePlace(window, folders, name))) ?? null,
+    saveDialog: async (name) => (window && (await chooseExportFile(window, folders, name))) ?? null,
     showInFolder: (file) => shell.showItemInFolder(file),
     log: (level, text) => log[level](text),
   });
-  closeBeforeLeaving(lab, (error) => log.error(error, 'closing the lab failed'));
+  closeLabOnQuit(lab, (error) => log.error(error, 'closing the lab failed'));
   servePage(session.defaultSession);
-  refusePermissions(session.defaultSession);
+  denyPermissions(session.defaultSession);
   window = openLabWindow(lab, dataRoot, folders);
   setMenu({
     openTrace: () => {
@@ -104,13 +104,13 @@ function start(dataRoot: DataRoot): void {
 
 function openLabWindow(lab: Lab, dataRoot: DataRoot, folders: LastFolders): BrowserWindow {
   const opened = openWindow(path.join(dataRoot.folder, 'window.json'));
-  carryApi(opened.webContents, {
+  serveApiOverIpc(opened.webContents, {
     call: (method, params) => lab.callText(method, params),
     subscribe: (stream, params, push, onEnd) => lab.subscribe(stream, params, push, onEnd),
     openFile: (file, ...more) => lab.openFile(file, ...more),
     saveReport: (report) => saveReport(opened, folders, report),
     // The page is ready to open links.
-    listening: (sendLink) => requests.takenBy((request) => void open(opened, lab, request, sendLink)),
+    listening: (sendLink) => requests.setHandler((request) => void open(opened, lab, request, sendLink)),
   });
   return opened;
 }
@@ -128,7 +128,7 @@ async function open(
         : formatLink({ runId: await lab.openFile(request.file, ...(request.more ?? [])), view: 'timeline' }),
     );
   } catch (error) {
-    if (!shownIn.isDestroyed()) await tellRefusal(shownIn, error);
+    if (!shownIn.isDestroyed()) await showOpenError(shownIn, error);
   }
 }
 
@@ -138,7 +138,7 @@ async function openChosen(shownIn: BrowserWindow, folders: LastFolders): Promise
 }
 
 /** Stops clusters and closes traces before the app exits. */
-function closeBeforeLeaving(lab: Lab, onError: (error: unknown) => void): void {
+function closeLabOnQuit(lab: Lab, onError: (error: unknown) => void): void {
   let closing = false;
   app.on('will-quit', (event) => {
     event.preventDefault();

@@ -14,7 +14,7 @@ export type OpenRequest =
  * Extracts traces and links from command-line arguments, resolving paths against `cwd`. Switches and the
  * app's own path are ignored.
  */
-export function requestsIn(argv: readonly string[], cwd: string): OpenRequest[] {
+export function parseOpenRequests(argv: readonly string[], cwd: string): OpenRequest[] {
   const requests: OpenRequest[] = [];
   for (const argument of argv) {
     if (parseLink(argument)) requests.push({ kind: 'link', link: argument });
@@ -26,7 +26,7 @@ export function requestsIn(argv: readonly string[], cwd: string): OpenRequest[] 
 }
 
 /** Queues open requests until a handler is set, because they may arrive before the window is ready. */
-export class OpenRequests {
+export class OpenRequestQueue {
   readonly #waiting: OpenRequest[] = [];
   #take: ((request: OpenRequest) => void) | undefined;
 
@@ -38,7 +38,7 @@ export class OpenRequests {
   }
 
   /** Sets the handler. It receives the queued requests now, and later ones immediately. */
-  takenBy(take: (request: OpenRequest) => void): void {
+  setHandler(take: (request: OpenRequest) => void): void {
     this.#take = take;
     for (const request of this.#waiting.splice(0)) take(request);
   }

@@ -30,7 +30,7 @@ export async function saveReport(
   const { name, format, html } = parseReport(given);
   const file = await chooseReportFile(window, folders, `${name}.${format}`, format);
   if (file === undefined) return { saved: false };
-  const content = format === 'pdf' ? await printed(html) : html;
+  const content = format === 'pdf' ? await printToPdf(html) : html;
   try {
     await writeFile(file, content);
   } catch (error) {
@@ -43,7 +43,7 @@ export async function saveReport(
 }
 
 /** Prints the HTML to a PDF in a hidden window with scripts disabled. */
-async function printed(html: string): Promise<Uint8Array> {
+async function printToPdf(html: string): Promise<Uint8Array> {
   const pages = session.fromPartition(PARTITION);
   serveOnly(pages, html);
   const hidden = new BrowserWindow({

@@ -5,7 +5,7 @@
 import { app, BrowserWindow, shell, type Session } from 'electron';
 import { CHROMIUM_LICENCES } from '../lab/electron-licences.ts';
 import { openPlainPage } from './plain-page.ts';
-import { isOurs, PAGE } from './app-scheme.ts';
+import { isAppUrl, APP_PAGE_URL } from './app-scheme.ts';
 
 /** The only permission that the window needs: writing to the clipboard. */
 const GRANTED = new Set(['clipboard-sanitized-write']);
@@ -17,24 +17,24 @@ export function lockDown(): void {
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
   app.on('web-contents-created', (_event, contents) => {
     contents.on('will-navigate', (event) => {
-      if (!isOurs(event.url)) event.preventDefault();
+      if (!isAppUrl(event.url)) event.preventDefault();
     });
     contents.on('will-frame-navigate', (event) => {
-      if (!event.isMainFrame || !isOurs(event.url)) event.preventDefault();
+      if (!event.isMainFrame || !isAppUrl(event.url)) event.preventDefault();
     });
     contents.on('will-redirect', (event) => event.preventDefault());
     contents.on('will-attach-webview', (event) => event.preventDefault());
     contents.setWindowOpenHandler(({ url }) => {
       // Links in the help pages open in the user's browser, never in the app.
       if (url.startsWith('https://')) void shell.openExternal(url);
-      if (url === new URL(CHROMIUM_LICENCES, PAGE).href)
+      if (url === new URL(CHROMIUM_LICENCES, APP_PAGE_URL).href)
         openPlainPage(url, BrowserWindow.fromWebContents(contents));
       return { action: 'deny' };
     });
   });
 }
 
-export function refusePermissions(session: Session): void {
+export function denyPermissions(session: Session): void {
   session.setPermissionRequestHandler((_contents, permission, answer) => answer(GRANTED.has(permission)));
   session.setPermissionCheckHandler((_contents, permission) => GRANTED.has(permission));
   session.setDevicePermissionHandler(() => false);

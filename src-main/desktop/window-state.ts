@@ -1,7 +1,7 @@
 /** Saves the window's position and size across restarts, in a file in the data folder. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { writeWhole } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/whole-file.ts';
 
 const shape = z.object({
   format: z.literal('quorum-lab-window'),
@@ -34,7 +34,7 @@ export function readWindowState(file: string): WindowState | undefined {
 
 export function writeWindowState(file: string, state: Omit<WindowState, 'format' | 'version'>): void {
   const whole: WindowState = { format: 'quorum-lab-window', version: 1, ...state };
-  writeWhole(file, JSON.stringify(whole));
+  writeFileAtomically(file, JSON.stringify(whole));
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Creates the desktop window. */
 import path from 'node:path';
 import { BrowserWindow, nativeTheme, screen } from 'electron';
-import { PAGE } from './app-scheme.ts';
+import { APP_PAGE_URL } from './app-scheme.ts';
 import { hexColour, isReachable, readWindowState, writeWindowState } from './window-state.ts';
 
 const FIRST_SIZE = { width: 1280, height: 800 };
@@ -65,7 +65,7 @@ export function openWindow(stateFile: string): BrowserWindow {
       background,
     }),
   );
-  void window.loadURL(PAGE);
+  void window.loadURL(APP_PAGE_URL);
   return window;
 }
 

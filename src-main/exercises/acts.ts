@@ -2,28 +2,28 @@
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import type { Exercise } from './exercise.ts';
-import { stepsOf } from './exercise-scenario.ts';
-import { ACTS, type Act } from './moments.ts';
+import { offerSteps } from './exercise-scenario.ts';
+import { EXERCISE_ACTIONS, type ExerciseAction } from './moments.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
-type Asked = Extract<TraceEvent, { kind: 'operator' }>;
+type OperatorEvent = Extract<TraceEvent, { kind: 'operator' }>;
 type Offers = Exercise['offers'];
 
-export interface Done {
-  readonly act: Act | undefined;
+export interface PerformedAction {
+  readonly act: ExerciseAction | undefined;
   /** The target nodes. For a single blocked link, these are both ends. */
   readonly nodes: readonly NodeId[];
   readonly offer: string | undefined;
   /** The event that the action refers to. Defaults to the action's own event. */
-  readonly place?: Place;
+  readonly place?: EventLocation;
 }
 
-export interface Place {
+export interface EventLocation {
   readonly event: EventId;
   readonly atNs: Nanoseconds;
 }
 
-const RENAMED: Readonly<Record<string, Act>> = {
+const RENAMED: Readonly<Record<string, ExerciseAction>> = {
   'end-fault': 'heal',
   'replace-node': 'replace',
   'add-node': 'add',
@@ -33,17 +33,17 @@ const RENAMED: Readonly<Record<string, Act>> = {
   'add-voter': 'promote',
 };
 /** Origins of commands that the lab issues automatically. These never count as the student's actions. */
-const BY_ITSELF: readonly string[] = ['lab', 'nemesis', 'fork'];
+const AUTOMATIC_ORIGINS: readonly string[] = ['lab', 'nemesis', 'fork'];
 
 /**
  * Returns the action that an operator event represents, or undefined if it is neither an action nor a
  * button's command. A rejection is recorded as a later event.
  */
-export function doneBy(event: Asked, offers: Offers): Done | undefined {
-  if (BY_ITSELF.includes(event.origin)) return undefined;
+export function actionOfEvent(event: OperatorEvent, offers: Offers): PerformedAction | undefined {
+  if (AUTOMATIC_ORIGINS.includes(event.origin)) return undefined;
   const command = event.command as Fields;
-  const act = actOf(command);
-  const offer = offerDoneBy(event, offers);
+  const act = actionOfCommand(command);
+  const offer = findMatchingOffer(event, offers);
   if (act === undefined && offer === undefined) return undefined;
   const { node } = partIn(command);
   const nodes = typeof node === 'string' ? [node] : cutOff(faultIn(command)?.['links']);
@@ -51,19 +51,22 @@ export function doneBy(event: Asked, offers: Offers): Done | undefined {
 }
 
 /** Returns the exercise action for a command, or undefined if exercises have no name for it. */
-export function actOf(command: Fields): Act | undefined {
+export function actionOfCommand(command: Fields): ExerciseAction | undefined {
   const { type, kind } = partIn(command);
   const name = String(type ?? kind);
-  return ACTS.find((act) => act === (RENAMED[name] ?? name));
+  return EXERCISE_ACTIONS.find((act) => act === (RENAMED[name] ?? name));
 }
 
 /**
  * Returns the button whose steps match the command, whether the student clicked the button or typed the
  * command.
  */
-export function offerDoneBy({ command }: Pick<Asked, 'command'>, offers: Offers): string | undefined {
+export function findMatchingOffer(
+  { command }: Pick<OperatorEvent, 'command'>,
+  offers: Offers,
+): string | undefined {
   return Object.entries(offers).find(([, offer]) =>
-    stepsOf(offer).some((step) => isDoing(step, command as Fields)),
+    offerSteps(offer).some((step) => matchesCommand(step, command as Fields)),
   )?.[0];
 }
 
@@ -85,11 +88,11 @@ function cutOff(links: unknown): NodeId[] {
 }
 
 /** Step fields that have a different name in the recorded command. */
-const ON_RECORD: Readonly<Record<string, string>> = { from: 'expected', to: 'value' };
+const COMMAND_FIELD_NAMES: Readonly<Record<string, string>> = { from: 'expected', to: 'value' };
 /** The read mode, which a command may omit. */
-const OFTEN_UNSAID = 'read';
+const OPTIONAL_FIELD = 'read';
 
-function isDoing(step: Fields, command: Fields): boolean {
+function matchesCommand(step: Fields, command: Fields): boolean {
   if (command['kind'] === 'heal') return step['heal'] === 'all';
   const fault = faultIn(command);
   if (fault !== undefined) return isInjecting(step, fault);
@@ -97,14 +100,14 @@ function isDoing(step: Fields, command: Fields): boolean {
   const wanted = step[isOfOptions ? 'options' : String(command['kind'])] as Fields | undefined;
   if (typeof wanted !== 'object' || wanted === null) return false;
   const given = isOfOptions ? (command['options'] as Fields) : command;
-  const fields = isOfOptions ? Object.keys(wanted) : ['key', 'value', 'from', 'to', 'node', OFTEN_UNSAID];
+  const fields = isOfOptions ? Object.keys(wanted) : ['key', 'value', 'from', 'to', 'node', OPTIONAL_FIELD];
   return fields.every((field) => {
     // A target such as `leader` has been resolved to a node id in the command, so any node matches.
     const isOpen =
       wanted[field] === undefined ||
       (field === 'node' && !/^n[1-9]$/.test(String(wanted[field]))) ||
-      (field === OFTEN_UNSAID && given[field] === undefined);
-    return isOpen || String(wanted[field]) === String(given[ON_RECORD[field] ?? field]);
+      (field === OPTIONAL_FIELD && given[field] === undefined);
+    return isOpen || String(wanted[field]) === String(given[COMMAND_FIELD_NAMES[field] ?? field]);
   });
 }
 

@@ -2,12 +2,16 @@
  * Tracks the state of an exercise attempt from its events: the cluster state, past events, and the outcome of
  * each button's operations.
  */
-import { majorityOf } from '../consensus/members.ts';
+import { majoritySize } from '../consensus/members.ts';
 import type { NodeId, OperationId } from '../consensus/replica.ts';
-import { leaderOf, type Seen } from '../control/live-state.ts';
-import { CALL_FORMS } from '../scenarios/language/calls.ts';
-import { Conditions, type Recording, type Since } from '../scenarios/performing/conditions.ts';
-import { Happenings } from '../scenarios/performing/happenings.ts';
+import { findLeader, type ObservedSnapshot } from '../control/live-state.ts';
+import { CALL_SCHEMAS } from '../scenarios/language/calls.ts';
+import {
+  ConditionEvaluator,
+  type ConditionSource,
+  type ConditionBaseline,
+} from '../scenarios/performing/conditions.ts';
+import { EventFoldCache } from '../scenarios/performing/happenings.ts';
 import {
   eventId,
   type EventId,
@@ -17,14 +21,14 @@ import {
 } from '../trace/model/events.ts';
 import { initialState, reduce } from '../trace/model/reducer.ts';
 import type { ClusterState, NodeState } from '../trace/model/state.ts';
-import { offerDoneBy } from './acts.ts';
+import { findMatchingOffer } from './acts.ts';
 import type { Exercise } from './exercise.ts';
-import { stepsOf } from './exercise-scenario.ts';
+import { offerSteps } from './exercise-scenario.ts';
 import type { OfferAnswer } from './model/graded.ts';
-import type { ExerciseCondition, OfferStanding } from './moments.ts';
+import type { ExerciseCondition, OfferStatus } from './moments.ts';
 
 /** The event kinds that event conditions look at. */
-const HAPPENINGS: ReadonlySet<EventKind> = new Set<EventKind>([
+const TRACKED_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'role',
   'truncate',
   'refuse',
@@ -33,10 +37,10 @@ const HAPPENINGS: ReadonlySet<EventKind> = new Set<EventKind>([
   'process-exited',
 ]);
 
-const CALLS = Object.keys(CALL_FORMS);
+const CALLS = Object.keys(CALL_SCHEMAS);
 
 /** The operations started by the most recent click on a button. */
-interface Offered {
+interface OfferOperations {
   readonly operations: Set<OperationId>;
   /** The number of operations that have not been issued yet. */
   unasked: number;
@@ -48,29 +52,29 @@ interface Offered {
   atNs: Nanoseconds;
 }
 
-export class Attempt {
+export class AttemptState {
   readonly state: ClusterState = initialState([]);
   /** Node aliases defined by the `as` field of a moment. */
   readonly named = new Map<string, NodeId>();
   /** The planted bug. Set when the student takes control. */
   bug: string | undefined;
   readonly #offers: Exercise['offers'];
-  readonly #conditions: Conditions;
-  readonly #happenings: Happenings;
+  readonly #conditions: ConditionEvaluator;
+  readonly #happenings: EventFoldCache;
   readonly #happened: TraceEvent[] = [];
-  readonly #offered = new Map<string, Offered>();
+  readonly #offered = new Map<string, OfferOperations>();
   /** The last time that each button issued a command, whether or not it was a client operation. */
   readonly #done = new Map<string, Nanoseconds>();
   /** Maps a command event to the button that issued it, so that its operations can be attributed. */
   readonly #pressed = new Map<EventId, string>();
-  #seen: Seen = { atNs: 0, state: this.state, notable: [] };
+  #seen: ObservedSnapshot = { atNs: 0, state: this.state, notable: [] };
   #isAcknowledged = false;
 
   constructor({ offers }: Pick<Exercise, 'offers'>) {
     this.#offers = offers;
-    const latest = (): Seen => this.#seen;
+    const latest = (): ObservedSnapshot => this.#seen;
     const happened = this.#happened;
-    const recording: Recording = {
+    const recording: ConditionSource = {
       get latest() {
         return latest();
       },
@@ -79,8 +83,8 @@ export class Attempt {
       },
       eventsSince: (position) => happened.slice(position),
     };
-    this.#happenings = new Happenings(recording);
-    this.#conditions = new Conditions(
+    this.#happenings = new EventFoldCache(recording);
+    this.#conditions = new ConditionEvaluator(
       recording,
       { now: (target) => this.#nodes(target) },
       { areOver: () => this.state.faults.length === 0 },
@@ -95,24 +99,24 @@ export class Attempt {
   take(event: TraceEvent, offers: Exercise['offers']): void {
     reduce(this.state, event);
     this.#seen = { atNs: event.atNs, state: this.state, notable: [] };
-    if (HAPPENINGS.has(event.kind)) this.#happened.push(event);
+    if (TRACKED_EVENT_KINDS.has(event.kind)) this.#happened.push(event);
     this.#isAcknowledged = event.kind === 'complete' && event.outcome === 'ok';
     this.#follow(event, offers);
   }
 
   /** A baseline for counting events from now on. */
-  get now(): Since {
+  get now(): ConditionBaseline {
     return { position: this.#happened.length, acknowledged: this.state.operations.acknowledged };
   }
 
   get leader(): NodeId | undefined {
-    return leaderOf(this.#seen);
+    return findLeader(this.#seen);
   }
 
-  holds(condition: ExerciseCondition, since: Since): boolean {
+  holds(condition: ExerciseCondition, since: ConditionBaseline): boolean {
     switch (condition.kind) {
       case 'offer':
-        return standingOf(this.#offered.get(condition.offer)) === condition.standing;
+        return statusOf(this.#offered.get(condition.offer)) === condition.standing;
       case 'offer-gives':
         return this.#offered.get(condition.offer)?.value === condition.value;
       case 'refuses-to-start':
@@ -140,7 +144,7 @@ export class Attempt {
    */
   answerTo(offer: string): OfferAnswer | undefined {
     const offered = this.#offered.get(offer);
-    const standing = standingOf(offered);
+    const standing = statusOf(offered);
     if (offered === undefined || standing === undefined) {
       const doneNs = this.#done.get(offer);
       return doneNs === undefined ? undefined : { text: 'done', atNs: doneNs };
@@ -149,20 +153,20 @@ export class Attempt {
     if (standing === 'open') return { text: 'no reply yet', atNs };
     if (standing === 'failed')
       return { text: offered.failure === 'fail' ? 'failed' : 'outcome unknown', atNs };
-    const isRead = stepsOf(this.#offers[offer]).some((step) => Object.hasOwn(step, 'get'));
+    const isRead = offerSteps(this.#offers[offer]).some((step) => Object.hasOwn(step, 'get'));
     return { text: value ?? (isRead ? 'nothing' : 'ok'), atNs };
   }
 
   #follow(event: TraceEvent, offers: Exercise['offers']): void {
     if (event.kind === 'operator') {
-      const offer = offerDoneBy(event, offers);
+      const offer = findMatchingOffer(event, offers);
       if (offer === undefined) return;
       this.#done.set(offer, event.atNs);
       if (!isCall(event.command)) return;
       this.#pressed.set(eventId(event), offer);
       const before = this.#offered.get(offer);
       if (before !== undefined && before.unasked > 0) before.unasked--;
-      else this.#offered.set(offer, this.#pressedAnew(offer, event.atNs));
+      else this.#offered.set(offer, this.#newOperations(offer, event.atNs));
     } else if (event.kind === 'invoke' && event.cause !== undefined) {
       const offer = this.#pressed.get(event.cause);
       if (offer !== undefined) this.#offered.get(offer)?.operations.add(event.operation);
@@ -176,8 +180,8 @@ export class Attempt {
     }
   }
 
-  #pressedAnew(offer: string, atNs: Nanoseconds): Offered {
-    const calls = stepsOf(this.#offers[offer]).filter((step) =>
+  #newOperations(offer: string, atNs: Nanoseconds): OfferOperations {
+    const calls = offerSteps(this.#offers[offer]).filter((step) =>
       CALLS.some((call) => Object.hasOwn(step, call)),
     ).length;
     return {
@@ -209,7 +213,7 @@ function whoWasBehind(event: TraceEvent): NodeId | undefined {
   return event.kind === 'refuse' && event.reasonCode === 'log-behind' ? event.peer : undefined;
 }
 
-function standingOf(offered: Offered | undefined): OfferStanding | undefined {
+function statusOf(offered: OfferOperations | undefined): OfferStatus | undefined {
   if (offered === undefined) return undefined;
   if (offered.unanswered > 0) return 'open';
   return offered.failure === undefined ? 'acknowledged' : 'failed';
@@ -228,5 +232,5 @@ function isSplit(nodes: readonly NodeState[]): boolean {
     if (at < term || votedFor === null) return false;
     votes.set(votedFor, (votes.get(votedFor) ?? 0) + 1);
   }
-  return votes.size > 1 && Math.max(...votes.values()) < majorityOf(nodes.length);
+  return votes.size > 1 && Math.max(...votes.values()) < majoritySize(nodes.length);
 }

@@ -3,15 +3,15 @@
  * as single files.
  */
 import { z } from 'zod';
-import { withLimits } from '../trace/model/limit-words.ts';
+import { errorWithLimits } from '../trace/model/limit-words.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
-import { formatNamed } from '../trace/model/file-formats.ts';
+import { readDeclaredFormat } from '../trace/model/file-formats.ts';
 import {
-  exerciseForm,
+  exerciseFileSchema,
   exerciseSchema,
-  nameOf,
+  toExerciseId,
   parseExercise,
   shippedExercises,
   type Exercise,
@@ -28,12 +28,12 @@ export interface Course {
 
 const title = z.string().trim().min(1).max(80);
 
-function packRead(exercise: z.ZodType) {
+function buildPackSchema(exercise: z.ZodType) {
   return z.strictObject({
     format: z.literal('quorum-lab/pack', 'a pack must start with "format: quorum-lab/pack"'),
     version: z.literal(1, 'this version of Quorum Lab supports only version 1 packs'),
     title,
-    minutes: z.int(withLimits('a whole number of minutes')).min(1).max(600).optional(),
+    minutes: z.int(errorWithLimits('a whole number of minutes')).min(1).max(600).optional(),
     showAfter: durationSchema.optional(),
     exercises: z
       .array(
@@ -48,25 +48,26 @@ function packRead(exercise: z.ZodType) {
 }
 
 /** The pack schema without transforms, for generating the JSON Schema. */
-export const packForm: z.ZodType = packRead(exerciseForm);
+export const packFileSchema: z.ZodType = buildPackSchema(exerciseFileSchema);
 
-const packSchema = packRead(exerciseSchema).transform((pack, context): Course => {
+const packSchema = buildPackSchema(exerciseSchema).transform((pack, context): Course => {
   const shipped = shippedExercises();
   const exercises: Exercise[] = [];
   for (const [at, given] of pack.exercises.entries()) {
-    const say = (message: string): void => {
+    const report = (message: string): void => {
       context.addIssue({ code: 'custom', path: ['exercises', at], message });
     };
     const own = given as Omit<Exercise, 'id'>;
     const found =
       typeof given === 'string'
         ? shipped.find(({ id }) => id === given)
-        : toldApart({ ...own, id: nameOf(own.title) }, shipped);
+        : withDistinctId({ ...own, id: toExerciseId(own.title) }, shipped);
     if (found === undefined)
-      say(
+      report(
         `unknown exercise "${String(given)}"; available exercises: ${shipped.map(({ id }) => id).join(', ')}`,
       );
-    else if (exercises.some(({ id }) => id === found.id)) say(`the exercise "${found.id}" is listed twice`);
+    else if (exercises.some(({ id }) => id === found.id))
+      report(`the exercise "${found.id}" is listed twice`);
     else exercises.push(found);
   }
   const { minutes = null, showAfter: showAfterMs = 0 } = pack;
@@ -74,7 +75,7 @@ const packSchema = packRead(exerciseSchema).transform((pack, context): Course =>
 });
 
 /** Gives a modified copy of a built-in exercise its own id, so that their results are kept separate. */
-function toldApart(exercise: Exercise, shipped: readonly Exercise[]): Exercise {
+function withDistinctId(exercise: Exercise, shipped: readonly Exercise[]): Exercise {
   const same = shipped.find(({ id }) => id === exercise.id);
   if (same === undefined || JSON.stringify(same) === JSON.stringify(exercise)) return exercise;
   return { ...exercise, id: `${exercise.id}-own` };
@@ -82,8 +83,8 @@ function toldApart(exercise: Exercise, shipped: readonly Exercise[]): Exercise {
 
 /** Parses a pack or a single exercise as a course. Throws a `FileError` with the file, line and column. */
 export function parseCourse(file: string, text: string): Course {
-  if (formatNamed(text) === 'quorum-lab/pack') return readYaml(file, text, packSchema).value;
-  const exercise = toldApart(parseExercise(file, text), shippedExercises());
+  if (readDeclaredFormat(text) === 'quorum-lab/pack') return readYaml(file, text, packSchema).value;
+  const exercise = withDistinctId(parseExercise(file, text), shippedExercises());
   return { title: exercise.title, minutes: null, showAfterMs: 0, exercises: [exercise] };
 }
 

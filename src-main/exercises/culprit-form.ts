@@ -1,7 +1,7 @@
 /** The schema for `culprit`, which identifies the first event that a planted bug causes. */
 import { z } from 'zod';
-import { EVENT_FORMS } from '../trace/exchange/event-forms.ts';
-import type { Form } from '../trace/exchange/form.ts';
+import { EVENT_FIELD_SCHEMAS } from '../trace/exchange/event-forms.ts';
+import type { FieldSchema } from '../trace/exchange/form.ts';
 import { STATE_KINDS } from '../trace/model/reducer.ts';
 
 const KINDS = [...STATE_KINDS].sort();
@@ -23,11 +23,11 @@ const eventPattern = z
       .describe('the values that the event’s fields must have'),
   })
   .superRefine(({ event, where = {} }, context) => {
-    const forms: Readonly<Record<string, Form>> = EVENT_FORMS[event];
+    const forms: Readonly<Record<string, FieldSchema>> = EVENT_FIELD_SCHEMAS[event];
     const names = Object.keys(forms).filter((name) => !TEXT_FIELDS.includes(name));
     for (const [name, value] of Object.entries(where)) {
       const flaw = names.includes(name)
-        ? forms[name]?.flaw(value)
+        ? forms[name]?.validate(value)
         : `cannot be matched in a ${event} event; use ${names.join(', ')}`;
       if (flaw !== undefined)
         context.addIssue({ code: 'custom', path: ['where', name], message: `${name} ${flaw}` });
@@ -37,4 +37,4 @@ const eventPattern = z
 export type EventPattern = z.infer<typeof eventPattern>;
 
 /** An event pattern or, in older files, a phrase (see `released-sentences.ts`). */
-export const culpritForm = z.union([eventPattern, z.string().trim().min(1).max(400)]);
+export const culpritSchema = z.union([eventPattern, z.string().trim().min(1).max(400)]);

@@ -18,7 +18,7 @@ interface Found {
 /** `reworded` means that the event matches a phrase except for the wording of its reason. */
 type Match = 'exact' | 'reworded' | undefined;
 
-export class Culprit {
+export class CulpritFinder {
   /** One search per bug, because the trace identifies the selected bug only after its events. */
   readonly #searches: { readonly wanted: EventPattern | string; exact?: Found; reworded?: Found }[];
 
@@ -63,14 +63,14 @@ function matchPhrase(phrase: string, event: TraceEvent): Match {
 }
 
 function foundIn(event: TraceEvent): Found {
-  return { event: eventId(event), atNs: event.atNs, of: stimulusOf(event) };
+  return { event: eventId(event), atNs: event.atNs, of: triggeringEventId(event) };
 }
 
 /**
  * Returns the local event that triggered this one, such as a message delivery, a timer or a command. Returns
  * the event's own id if there is none.
  */
-export function stimulusOf(event: TraceEvent): EventId {
+export function triggeringEventId(event: TraceEvent): EventId {
   const own = `${event.source}/${event.incarnation}/`;
   return event.cause?.startsWith(own) === true ? event.cause : eventId(event);
 }

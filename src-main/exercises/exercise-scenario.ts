@@ -4,56 +4,62 @@ import { scenarioSchema, shippedScenario, type Scenario } from '../scenarios/sce
 import type { Exercise, ExerciseFields } from './exercise.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
-type Staged = ExerciseFields & Pick<Exercise, 'drawn'>;
+type ExerciseVariant = ExerciseFields & Pick<Exercise, 'drawn'>;
 
 /** Returns the scenario that prepares the cluster and then leaves it running for the student. */
-export function preparationOf(exercise: Exercise): Scenario {
+export function buildSetupScenario(exercise: Exercise): Scenario {
   const scenario = scenarioSchema.parse(scenarioFields(exercise, { exercise: exercise.id }, []));
   return { ...scenario, steps: scenario.steps.slice(0, -1) };
 }
 
 /** Returns a scenario that prepares the cluster and then runs `steps` in place of a student. */
-export function playOf(exercise: Exercise, played: string, steps: unknown): Scenario {
+export function buildAttemptScenario(exercise: Exercise, played: string, steps: unknown): Scenario {
   const handOver = { exercise: exercise.id, played };
-  return scenarioSchema.parse(scenarioFields(exercise, handOver, expanded(exercise, steps)));
+  return scenarioSchema.parse(scenarioFields(exercise, handOver, expandSteps(exercise, steps)));
 }
 
 /** Returns a scenario that runs a button's steps on a running cluster. */
-export function pressOf(exercise: Exercise, offer: string): Scenario {
-  const scenario = preparationOf(exercise);
-  const steps = scenarioSchema.shape.steps.parse(expanded(exercise, [{ offer }]));
+export function buildOfferScenario(exercise: Exercise, offer: string): Scenario {
+  const scenario = buildSetupScenario(exercise);
+  const steps = scenarioSchema.shape.steps.parse(expandSteps(exercise, [{ offer }]));
   return { ...scenario, workload: { ...scenario.workload, clients: 0 }, steps };
 }
 
 /** Returns the steps that a button runs. */
-export function stepsOf(offer: ExerciseFields['offers'][string] | undefined): readonly Fields[] {
+export function offerSteps(offer: ExerciseFields['offers'][string] | undefined): readonly Fields[] {
   const steps = offer?.do ?? [];
   return Array.isArray(steps) ? (steps as Fields[]) : [steps as Fields];
 }
 
 /** Returns the selected planted bug, or undefined if the exercise has none. */
-export function bugIn({ bugs, drawn = 1 }: Staged): string | undefined {
+export function selectedBug({ bugs, drawn = 1 }: ExerciseVariant): string | undefined {
   return bugs?.[drawn - 1]?.bug;
 }
 
 /** Replaces each `offer` step with the button's steps, and each `answer` step with the correct choice. */
-export function expanded(exercise: Staged, steps: unknown): Fields[] {
+export function expandSteps(exercise: ExerciseVariant, steps: unknown): Fields[] {
   return (steps as readonly Fields[]).flatMap((step) => {
     const { offer, answer, ...rest } = step;
     if (typeof answer === 'string') return [{ ...rest, answer: rightAnswer(exercise, answer) }];
     if (offer === undefined) return [step];
-    const [first, ...others] = stepsOf(exercise.offers[String(offer)]);
+    const [first, ...others] = offerSteps(exercise.offers[String(offer)]);
     return [{ ...rest, ...first }, ...others];
   });
 }
 
-function rightAnswer(exercise: Staged, question: string): Fields {
+function rightAnswer(exercise: ExerciseVariant, question: string): Fields {
   const asked = exercise.questions.find(({ id }) => id === question);
-  const at = asked?.choices.findIndex(({ when }) => when.kind === 'planted' && when.bug === bugIn(exercise));
+  const at = asked?.choices.findIndex(
+    ({ when }) => when.kind === 'planted' && when.bug === selectedBug(exercise),
+  );
   return { question, choice: (at ?? -1) + 1 };
 }
 
-export function scenarioFields(exercise: Staged, handOver: Fields, steps: readonly Fields[]): Fields {
+export function scenarioFields(
+  exercise: ExerciseVariant,
+  handOver: Fields,
+  steps: readonly Fields[],
+): Fields {
   const { patience, steps: before, ...setup } = setupOf(exercise);
   const drawn = exercise.bugs === undefined ? {} : { drawn: exercise.drawn ?? 1 };
   return {
@@ -73,8 +79,8 @@ interface Setup extends Fields {
 }
 
 /** Returns the exercise's own setup, or the setup of the scenario that triggers its planted bug. */
-function setupOf(exercise: Staged): Setup {
-  const bug = bugIn(exercise);
+function setupOf(exercise: ExerciseVariant): Setup {
+  const bug = selectedBug(exercise);
   if (bug !== undefined) {
     const { cluster, steps } = parse(shippedScenario(`bugs/${bug}`).text) as Setup;
     return { cluster, bug, steps: steps.filter(({ end }) => end === undefined) };

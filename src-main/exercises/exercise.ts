@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { withLimits } from '../trace/model/limit-words.ts';
+import { errorWithLimits } from '../trace/model/limit-words.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { stepSchema, stepTiming } from '../scenarios/language/step.ts';
 import { PLANTED_BUGS } from '../node/planted-bugs.ts';
@@ -14,9 +14,9 @@ import { scenarioSchema } from '../scenarios/scenario.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { resourceFolder } from '../runtime/resources.ts';
-import { culpritForm } from './culprit-form.ts';
-import { expanded, scenarioFields } from './exercise-scenario.ts';
-import { ACTS, IN_PANEL, momentForm, wantedForm } from './moments.ts';
+import { culpritSchema } from './culprit-form.ts';
+import { expandSteps, scenarioFields } from './exercise-scenario.ts';
+import { EXERCISE_ACTIONS, PANEL_ACTIONS, momentSchema, exerciseConditionSchema } from './moments.ts';
 
 const id = z
   .string()
@@ -24,10 +24,10 @@ const id = z
 const line = z.string().trim().min(1).max(400);
 
 /** Wraps the schema of a field that is passed through to the generated scenario. */
-type Reading = (schema: z.ZodType) => z.ZodType<unknown>;
+type SchemaWrapper = (schema: z.ZodType) => z.ZodType<unknown>;
 
 /** Validates a field but keeps its raw value, because the generated scenario is parsed again as a whole. */
-const asWritten: Reading = (schema) =>
+const asWritten: SchemaWrapper = (schema) =>
   z.unknown().superRefine((value, context) => {
     const checked = schema.safeParse(value);
     for (const issue of checked.error?.issues ?? []) context.issues.push({ ...issue, input: value } as never);
@@ -36,7 +36,7 @@ const asWritten: Reading = (schema) =>
 const { cluster, workload } = scenarioSchema.shape;
 const { at, after, when, within } = stepTiming;
 
-function fieldsRead(as: Reading) {
+function buildExerciseSchema(as: SchemaWrapper) {
   /** A step that clicks one of the exercise's buttons. */
   const press = z.strictObject({ offer: id, at, after, when, within });
   /**
@@ -51,7 +51,7 @@ function fieldsRead(as: Reading) {
     group: z.string().trim().min(1).max(40).default('Exercises'),
     /** The exercise's position in the course. */
     order: z.int().min(1).max(999).default(999),
-    minutes: z.int(withLimits('a whole number of minutes')).min(1).max(60),
+    minutes: z.int(errorWithLimits('a whole number of minutes')).min(1).max(60),
     /** The idea that the exercise teaches, in one sentence. It gives away the answers. */
     goal: line,
     /** The common misconception that the exercise corrects. */
@@ -77,7 +77,7 @@ function fieldsRead(as: Reading) {
         z.strictObject({
           bug: z.enum(PLANTED_BUGS, `the planted bug must be one of ${PLANTED_BUGS.join(', ')}`),
           /** The first event that breaks a rule. */
-          culprit: culpritForm,
+          culprit: culpritSchema,
           /** The final hint, which says where to look. */
           hint: line,
           explain: z.string().trim().min(1).max(1_000),
@@ -89,7 +89,9 @@ function fieldsRead(as: Reading) {
     /** Shows the nodes' logs below the cluster, for exercises that are about the logs. */
     logs: z.boolean('expected true or false').default(false),
     /** The actions that the student may use. Other actions are rejected. */
-    tools: z.array(z.enum(ACTS, `the tool must be one of ${ACTS.join(', ')}`)).default([]),
+    tools: z
+      .array(z.enum(EXERCISE_ACTIONS, `the tool must be one of ${EXERCISE_ACTIONS.join(', ')}`))
+      .default([]),
     /** Buttons that run predefined steps, so that students do not have to type commands. */
     offers: z
       .record(
@@ -121,8 +123,8 @@ function fieldsRead(as: Reading) {
             .array(
               z.strictObject({
                 say: line,
-                when: wantedForm,
-                while: wantedForm.optional(),
+                when: exerciseConditionSchema,
+                while: exerciseConditionSchema.optional(),
                 for: durationSchema.optional(),
               }),
             )
@@ -138,9 +140,9 @@ function fieldsRead(as: Reading) {
         z.strictObject({
           id,
           text: line,
-          moments: z.array(momentForm).min(1).max(10),
+          moments: z.array(momentSchema).min(1).max(10),
           /** Messages to show for common mistakes. */
-          misses: z.array(z.strictObject({ when: wantedForm, say: line })).default([]),
+          misses: z.array(z.strictObject({ when: exerciseConditionSchema, say: line })).default([]),
           /** Marks an optional objective for students who finish early. */
           bonus: z.boolean('expected true or false').default(false),
           /** The explanation shown when a bonus objective is met. */
@@ -150,7 +152,7 @@ function fieldsRead(as: Reading) {
       .min(1)
       .max(10),
     /** Conditions that fail the attempt as soon as one of them is true. */
-    never: z.array(wantedForm).default([]),
+    never: z.array(exerciseConditionSchema).default([]),
     /** Up to three increasingly specific hints: where to look, what to do, and what to click. */
     hints: z.array(line).max(3).default([]),
     explain: z.string().trim().min(1).max(4_000),
@@ -162,31 +164,32 @@ function fieldsRead(as: Reading) {
   });
 }
 
-const exerciseFields = fieldsRead(asWritten);
+const exerciseFields = buildExerciseSchema(asWritten);
 export type ExerciseFields = z.infer<typeof exerciseFields>;
 
 /** The schema of an exercise file. The exercise's id is not a field; it comes from the file name. */
 export const exerciseSchema = exerciseFields.superRefine((exercise, context) => {
-  const say = (path: PropertyKey[], message: string): void => {
+  const report = (path: PropertyKey[], message: string): void => {
     context.addIssue({ code: 'custom', path, message });
   };
   if ((exercise.setup === undefined) === (exercise.bugs === undefined))
-    return say([], 'an exercise must have exactly one of "setup" and "bugs"');
-  for (const { path, message } of [...unknownNames(exercise), ...flawsOfBonus(exercise)]) say(path, message);
+    return report([], 'an exercise must have exactly one of "setup" and "bugs"');
+  for (const { path, message } of [...unknownNames(exercise), ...flawsOfBonus(exercise)])
+    report(path, message);
   const lists = [
     ['solution', exercise.solution],
-    ['further', furtherPlay(exercise)],
+    ['further', solutionWithBonus(exercise)],
     ...exercise.decoys.map((decoy, at) => [`decoys.${at}.steps`, decoy.steps] as const),
   ] as const;
   for (const [field, steps] of lists) {
-    const all = scenarioFields(exercise, { exercise: 'check' }, expanded(exercise, steps));
+    const all = scenarioFields(exercise, { exercise: 'check' }, expandSteps(exercise, steps));
     const [issue] = scenarioSchema.safeParse(all).error?.issues ?? [];
-    if (issue !== undefined) say(field.split('.'), `${issue.message} (${issue.path.join('.')})`);
+    if (issue !== undefined) report(field.split('.'), `${issue.message} (${issue.path.join('.')})`);
   }
 });
 
 /** Returns the solution followed by the bonus steps, if there are any. */
-export function furtherPlay({
+export function solutionWithBonus({
   solution,
   further = [],
 }: Pick<ExerciseFields, 'solution' | 'further'>): unknown[] {
@@ -251,7 +254,7 @@ function* unknownNames({ objectives, offers, questions, decoys, bugs }: Exercise
   for (const [name, { during = [] }] of Object.entries(offers))
     for (const one of during)
       if (!ids.includes(one)) yield { path: ['offers', name, 'during'], message: noObjective(one) };
-  const acts: readonly string[] = [...ACTS, ...IN_PANEL];
+  const acts: readonly string[] = [...EXERCISE_ACTIONS, ...PANEL_ACTIONS];
   for (const [at, { moments }] of objectives.entries())
     for (const [place, { did, when: wanted }] of moments.entries()) {
       const names = [
@@ -268,7 +271,7 @@ function* unknownNames({ objectives, offers, questions, decoys, bugs }: Exercise
 }
 
 /** The exercise schema with the full scenario sub-schemas, for generating the JSON Schema. */
-export const exerciseForm: z.ZodType = fieldsRead((schema) => schema);
+export const exerciseFileSchema: z.ZodType = buildExerciseSchema((schema) => schema);
 
 export interface Exercise extends ExerciseFields {
   /** Derived from the file name. */
@@ -282,13 +285,13 @@ export interface Exercise extends ExerciseFields {
  *
  * @param number Selects the bug, modulo the number of bugs.
  */
-export function drawnFrom(exercise: Exercise, number: number): Exercise {
+export function withSelectedBug(exercise: Exercise, number: number): Exercise {
   const { bugs, hints, explain } = exercise;
   const place = number % (bugs?.length ?? 1);
   const one = bugs?.[place];
   if (one === undefined) return exercise;
-  const told = { hints: [...hints, one.hint], explain: `${one.explain} ${explain}` };
-  return { ...exercise, ...told, drawn: place + 1 };
+  const extra = { hints: [...hints, one.hint], explain: `${one.explain} ${explain}` };
+  return { ...exercise, ...extra, drawn: place + 1 };
 }
 
 /** Reads an exercise file. Throws {@link FileError} with the file, line and column. */
@@ -298,11 +301,11 @@ export function readExercise(file: string): Exercise {
 
 export function parseExercise(file: string, text: string): Exercise {
   const { value } = readYaml(file, text, exerciseSchema);
-  return { ...value, id: nameOf(file) };
+  return { ...value, id: toExerciseId(file) };
 }
 
 /** Derives a valid exercise id from an arbitrary file name or title. */
-export function nameOf(file: string): string {
+export function toExerciseId(file: string): string {
   const title = path.basename(file);
   const name = title
     .replace(/\.ya?ml$/i, '')
@@ -311,8 +314,8 @@ export function nameOf(file: string): string {
     .replace(/^-|-$/g, '');
   const isWhole = /^[\x20-\x7e]*$/.test(title);
   // Add a hash so that different titles in non-Latin scripts get different ids.
-  const told = isWhole ? '' : createHash('sha256').update(title).digest('hex').slice(0, 8);
-  return [name.slice(0, 48), told].filter((part) => part !== '').join('-') || 'exercise';
+  const extra = isWhole ? '' : createHash('sha256').update(title).digest('hex').slice(0, 8);
+  return [name.slice(0, 48), extra].filter((part) => part !== '').join('-') || 'exercise';
 }
 
 /** Returns the built-in exercises in course order. */

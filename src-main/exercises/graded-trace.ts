@@ -1,12 +1,15 @@
 /** Grades an exercise attempt from its trace, using any trace reader. */
 import type { EventId, Nanoseconds } from '../trace/model/events.ts';
-import type { QueryAnswer, QueryName, QueryParams } from '../trace/model/queries.ts';
+import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { Exercise } from './exercise.ts';
 import { Grader } from './grader.ts';
-import type { Graded, OfferAnswer } from './model/graded.ts';
+import type { AttemptGrade, OfferAnswer } from './model/graded.ts';
 
 /** A function that queries one trace. */
-export type AskTrace = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryAnswer<Q>>;
+export type TraceQueryFunction = <Q extends QueryName>(
+  query: Q,
+  params: QueryParams<Q>,
+) => Promise<QueryResult<Q>>;
 
 const EVENTS_AT_ONCE = 5_000;
 const END_NS = Number.MAX_SAFE_INTEGER;
@@ -15,7 +18,7 @@ const END_NS = Number.MAX_SAFE_INTEGER;
  * Returns the id of the exercise that the run is an attempt at, from its `hand-over` event. Undefined for
  * other runs.
  */
-export async function exerciseOfTrace(ask: AskTrace): Promise<string | undefined> {
+export async function findExerciseId(ask: TraceQueryFunction): Promise<string | undefined> {
   const { events } = await ask('events', {
     ...{ fromNs: 0, toNs: END_NS, limit: 1 },
     filter: { kinds: ['operator'], sources: ['lab'], text: '"kind":"hand-over"' },
@@ -25,24 +28,27 @@ export async function exerciseOfTrace(ask: AskTrace): Promise<string | undefined
   return typeof command?.exercise === 'string' ? command.exercise : undefined;
 }
 
-export async function gradeTrace(exercise: Exercise, ask: AskTrace): Promise<Graded> {
-  return (await readGraded(exercise, ask)).graded;
+export async function gradeTrace(exercise: Exercise, ask: TraceQueryFunction): Promise<AttemptGrade> {
+  return (await gradeWholeTrace(exercise, ask)).graded;
 }
 
 /** Feeds the whole trace to a new grader. */
-export async function readGraded(exercise: Exercise, ask: AskTrace): Promise<GradedReading> {
-  const reading = new GradedReading(exercise, ask);
+export async function gradeWholeTrace(
+  exercise: Exercise,
+  ask: TraceQueryFunction,
+): Promise<IncrementalGrader> {
+  const reading = new IncrementalGrader(exercise, ask);
   await reading.readTo(END_NS);
   return reading;
 }
 
 /** Grades a trace incrementally, so that it can follow a run that is still being recorded. */
-export class GradedReading {
+export class IncrementalGrader {
   readonly #grader: Grader;
-  readonly #ask: AskTrace;
+  readonly #ask: TraceQueryFunction;
   #after: { readonly id: EventId; readonly atNs: Nanoseconds } | undefined;
 
-  constructor(exercise: Exercise, ask: AskTrace) {
+  constructor(exercise: Exercise, ask: TraceQueryFunction) {
     this.#grader = new Grader(exercise);
     this.#ask = ask;
   }
@@ -70,7 +76,7 @@ export class GradedReading {
     return this.#grader.untimely;
   }
 
-  get graded(): Graded {
+  get graded(): AttemptGrade {
     return this.#grader.graded;
   }
 }

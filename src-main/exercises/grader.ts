@@ -3,24 +3,24 @@
  * is the same during and after the run.
  */
 import type { NodeId } from '../consensus/replica.ts';
-import type { Since } from '../scenarios/performing/conditions.ts';
+import type { ConditionBaseline } from '../scenarios/performing/conditions.ts';
 import { eventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
-import { isChange } from '../trace/model/reducer.ts';
-import { doneBy, type Done, type Place } from './acts.ts';
-import { Attempt } from './attempt.ts';
-import { Culprit } from './culprit.ts';
+import { isStateChange } from '../trace/model/reducer.ts';
+import { actionOfEvent, type PerformedAction, type EventLocation } from './acts.ts';
+import { AttemptState } from './attempt.ts';
+import { CulpritFinder } from './culprit.ts';
 import type { Exercise } from './exercise.ts';
-import { Help } from './help.ts';
-import type { InPanel, Moment, Wanted } from './moments.ts';
-import type { Graded, GradedObjective, OfferAnswer } from './model/graded.ts';
-import { Questions } from './questions.ts';
+import { HelpTracker } from './help.ts';
+import type { PanelAction, ObjectiveMoment, ParsedExerciseCondition } from './moments.ts';
+import type { AttemptGrade, GradedObjective, OfferAnswer } from './model/graded.ts';
+import { QuestionTracker } from './questions.ts';
 import {
   describeClusterStatus,
   describeExerciseCondition,
   describeNextMoment,
   describePanelAction,
 } from './reasons.ts';
-import { offersNow } from './tools.ts';
+import { availableOffers } from './tools.ts';
 
 type Operator = Extract<TraceEvent, { kind: 'operator' }>;
 type Fields = Readonly<Record<string, unknown>>;
@@ -30,7 +30,7 @@ interface LastDone {
   /** How many times the same command has been repeated since. */
   again: number;
   readonly goneOnTo: string;
-  readonly before: { readonly at: number; readonly begun: Place; readonly since: Since };
+  readonly before: { readonly at: number; readonly begun: EventLocation; readonly since: ConditionBaseline };
 }
 
 /** The maximum number of moments that a single event can complete. */
@@ -38,42 +38,42 @@ const MOMENTS_AT_ONCE = 20;
 
 export class Grader {
   readonly #exercise: Exercise;
-  readonly #attempt: Attempt;
-  readonly #questions: Questions;
-  readonly #help = new Help();
-  readonly #culprit: Culprit;
+  readonly #attempt: AttemptState;
+  readonly #questions: QuestionTracker;
+  readonly #help = new HelpTracker();
+  readonly #culprit: CulpritFinder;
   /** The number of the selected bug, starting at 1. */
   #drawn: number | null = null;
   /** The baseline at which the student took control. Undefined during setup. */
-  #handedOver: (Since & Pick<Place, 'atNs'>) | undefined;
+  #handedOver: (ConditionBaseline & Pick<EventLocation, 'atNs'>) | undefined;
   #played: string | null = null;
   /** True if the run is a fork of another run. Forks do not count as attempts. */
   #isForked = false;
   #isIncomplete = false;
   /** True once the run is shutting down. Later events are not the student's actions. */
   #isOver = false;
-  #failed: (Place & { readonly reason: string }) | undefined;
+  #failed: (EventLocation & { readonly reason: string }) | undefined;
   /** One entry per objective that has been met, in order. */
-  readonly #met: { readonly place: Place; readonly overNs: Nanoseconds }[] = [];
+  readonly #met: { readonly place: EventLocation; readonly overNs: Nanoseconds }[] = [];
   /** The index of the current moment within the current objective. */
   #at = 0;
   /** The point at which the previous moment was completed. */
-  #begun: Place = { event: '', atNs: 0 };
-  #since: Since = { position: 0, acknowledged: 0 };
+  #begun: EventLocation = { event: '', atNs: 0 };
+  #since: ConditionBaseline = { position: 0, acknowledged: 0 };
   /** How often the condition has been met, for a moment with `times`. */
   #times = 0;
   /** The point since which the current condition has held continuously. */
-  #held: Place | undefined;
+  #held: EventLocation | undefined;
   /** The command that completed the previous moment. It is kept because it may still be rejected. */
   #lastDone: LastDone | undefined;
   /** A message that explains the latest setback, such as a restarted objective or a wrong answer. */
-  #lapse = '';
+  #setback = '';
 
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
-    this.#attempt = new Attempt(exercise);
-    this.#culprit = new Culprit(exercise);
-    this.#questions = new Questions(exercise, (objective) =>
+    this.#attempt = new AttemptState(exercise);
+    this.#culprit = new CulpritFinder(exercise);
+    this.#questions = new QuestionTracker(exercise, (objective) =>
       exercise.objectives.some(({ id }, place) => id === objective && place < this.#met.length),
     );
   }
@@ -83,7 +83,7 @@ export class Grader {
 
   /** Applies the next event. Events that do not change the state may be omitted. */
   take(event: TraceEvent): void {
-    if (this.#isOver || !isChange(event.kind)) return;
+    if (this.#isOver || !isStateChange(event.kind)) return;
     this.passTo(event.atNs);
     const { leader } = this.#attempt;
     // Only operator events can come from a button, so skip computing the button order for all others.
@@ -91,7 +91,7 @@ export class Grader {
     this.#attempt.take(event, offers);
     if (event.kind === 'gap' && this.#handedOver !== undefined) this.#isIncomplete = true;
     this.#culprit.take(event);
-    const inPanel = event.kind === 'operator' ? this.#hear(event) : undefined;
+    const inPanel = event.kind === 'operator' ? this.#onOperator(event) : undefined;
     if (this.#handedOver === undefined || !this.#isOpen) return;
     this.#questions.look(this.#attempt, this.#handedOver, event.atNs);
     if (this.#moment === undefined) return;
@@ -105,14 +105,14 @@ export class Grader {
       };
       return;
     }
-    const done = event.kind === 'operator' ? (inPanel ?? doneBy(event, offers)) : undefined;
-    if (event.kind === 'operator' && event.refused !== undefined) return this.#takeBack(event);
+    const done = event.kind === 'operator' ? (inPanel ?? actionOfEvent(event, offers)) : undefined;
+    if (event.kind === 'operator' && event.refused !== undefined) return this.#undoRejected(event);
     const { during, label } = this.#exercise.offers[done?.offer ?? ''] ?? {};
     if (during?.every((one) => one !== this.#exercise.objectives[this.#met.length]?.id) === true)
       this.untimely ??= label;
     if (event.kind === 'operator' && this.#lastDone?.command === JSON.stringify(event.command))
       this.#lastDone.again++;
-    for (let count = 0; count < MOMENTS_AT_ONCE && this.#look(event, done, leader); count++);
+    for (let count = 0; count < MOMENTS_AT_ONCE && this.#tryAdvance(event, done, leader); count++);
   }
 
   /** Advances time without an event. This can complete a timed condition or expire a `within` deadline. */
@@ -127,14 +127,14 @@ export class Grader {
     if (forMs !== undefined && from !== undefined && atNs - from.atNs >= forMs * 1e6)
       return this.#next(from, from.atNs + forMs * 1e6);
     if (within !== undefined && atNs - this.#begun.atNs > within * 1e6)
-      this.#again({ ...this.#begun, atNs }, `That took longer than ${within / 1000} s.`);
+      this.#restartObjective({ ...this.#begun, atNs }, `That took longer than ${within / 1000} s.`);
   }
 
   answerTo(offer: string): OfferAnswer | undefined {
     return this.#attempt.answerTo(offer);
   }
 
-  get graded(): Graded {
+  get graded(): AttemptGrade {
     const { id, objectives } = this.#exercise;
     const graded = objectives.map(({ id: name, text, explain = 'Done.' }, place): GradedObjective => {
       const met = this.#met[place];
@@ -165,11 +165,11 @@ export class Grader {
     const moment = this.#moment;
     if (objective === undefined || moment === undefined) return '';
     const looksFor = describePanelAction(moment);
-    if (looksFor !== undefined) return `${this.#lapse} ${looksFor}`.trim();
+    if (looksFor !== undefined) return `${this.#setback} ${looksFor}`.trim();
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
     const next = describeNextMoment(moment, this.#exercise, this.#attempt.named);
-    const stands = miss?.say ?? describeClusterStatus(this.#attempt.state, this.#exercise);
-    return [this.#lapse, next, stands].filter((part) => part !== '').join(' ');
+    const status = miss?.say ?? describeClusterStatus(this.#attempt.state, this.#exercise);
+    return [this.#setback, next, status].filter((part) => part !== '').join(' ');
   }
 
   /** The last required objective, once it has been met. */
@@ -186,10 +186,10 @@ export class Grader {
    */
   get #offers(): Exercise['offers'] {
     const objective = this.#exercise.objectives[this.#met.length]?.id;
-    return { ...offersNow(this.#exercise, { isReady: true, objective }), ...this.#exercise.offers };
+    return { ...availableOffers(this.#exercise, { isReady: true, objective }), ...this.#exercise.offers };
   }
 
-  #describe(condition: Wanted | undefined): string {
+  #describe(condition: ParsedExerciseCondition | undefined): string {
     return condition === undefined
       ? ''
       : describeExerciseCondition(condition, this.#exercise, this.#attempt.named);
@@ -204,16 +204,16 @@ export class Grader {
     return `${this.#met.length} ${this.#at}`;
   }
 
-  get #moment(): Moment | undefined {
+  get #moment(): ObjectiveMoment | undefined {
     return this.#exercise.objectives[this.#met.length]?.moments[this.#at];
   }
 
   /** Handles an operator event. Returns an action if it is a correct answer or a correct event submission. */
-  #hear(event: Operator): Done | undefined {
+  #onOperator(event: Operator): PerformedAction | undefined {
     const command = event.command as Fields;
     if (command['kind'] === 'end') this.#isOver = true;
     if (command['kind'] === 'fork') this.#isForked = true;
-    this.#help.hear(command, event.atNs);
+    this.#help.applyCommand(command, event.atNs);
     if (command['kind'] === 'answer') return this.#answer(command);
     if (command['kind'] === 'point') return this.#point(command);
     if (command['kind'] !== 'hand-over' || command['exercise'] !== this.#exercise.id) return undefined;
@@ -226,25 +226,25 @@ export class Grader {
     return undefined;
   }
 
-  #answer({ question, choice }: Fields): Done | undefined {
+  #answer({ question, choice }: Fields): PerformedAction | undefined {
     const isRight = this.#questions.answer(question, choice);
     if (isRight === true) return doneInPanel('answer');
-    if (isRight === false) this.#lapse = 'That is not correct.';
+    if (isRight === false) this.#setback = 'That is not correct.';
     return undefined;
   }
 
-  #point({ event, of }: Fields): Done | undefined {
+  #point({ event, of }: Fields): PerformedAction | undefined {
     const culprit = this.#drawn === null ? undefined : this.#culprit.of(this.#drawn);
     if (culprit === undefined || this.#moment?.did !== 'point') return undefined;
     // Only a scripted attempt may omit the event.
     const isRight = event === undefined ? this.#played !== null : [event, of].includes(culprit.of);
     if (isRight) return { ...doneInPanel('point'), place: culprit };
     const [node = 'That node'] = String(event).split('/');
-    this.#lapse = `Not this event: ${node} followed the rules, given what it knew. Try the finding’s other events and their causes.`;
+    this.#setback = `Not this event: ${node} followed the rules, given what it knew. Try the finding’s other events and their causes.`;
     return undefined;
   }
 
-  #begin(place: Place, times = 0): void {
+  #begin(place: EventLocation, times = 0): void {
     this.#begun = place;
     this.#since = this.#attempt.now;
     this.#times = times;
@@ -255,7 +255,11 @@ export class Grader {
    * Tests the current moment against an event. Returns true if it was completed and the next moment should be
    * tested too.
    */
-  #look(event: TraceEvent, done: Done | undefined, leaderBefore: NodeId | undefined): boolean {
+  #tryAdvance(
+    event: TraceEvent,
+    done: PerformedAction | undefined,
+    leaderBefore: NodeId | undefined,
+  ): boolean {
     const moment = this.#moment;
     if (moment === undefined) return false;
     const { did, when, none, while: meanwhile, for: forMs, times = 1, as } = moment;
@@ -264,7 +268,7 @@ export class Grader {
       const node = done && nodeWanted(did, done, leaderBefore);
       if (done === undefined || node === undefined) return false;
       if (!isMeanwhile) {
-        this.#lapse = `That only counts while ${this.#describe(meanwhile)}.`;
+        this.#setback = `That only counts while ${this.#describe(meanwhile)}.`;
         return false;
       }
       if (as !== undefined && node !== null) this.#attempt.named.set(as, node);
@@ -276,7 +280,7 @@ export class Grader {
       return false;
     }
     if (!isMeanwhile) {
-      this.#again(placeOf(event), `It is no longer true that ${this.#describe(meanwhile)}.`);
+      this.#restartObjective(placeOf(event), `It is no longer true that ${this.#describe(meanwhile)}.`);
       return false;
     }
     if (none !== undefined) {
@@ -302,7 +306,7 @@ export class Grader {
   }
 
   /** Undoes the progress made by a command that turned out to be rejected. */
-  #takeBack(event: Operator): void {
+  #undoRejected(event: Operator): void {
     if (this.#lastDone?.command !== JSON.stringify(event.command)) return;
     const { again, goneOnTo, before } = this.#lastDone;
     // After a double click, only the second command is rejected.
@@ -315,7 +319,7 @@ export class Grader {
     if (goneOnTo !== this.#place) return;
     if (before.at > this.#at) this.#met.pop();
     [this.#at, this.#begun, this.#since] = [before.at, before.begun, before.since];
-    this.#lapse = `That action was rejected: ${event.refused ?? ''}`;
+    this.#setback = `That action was rejected: ${event.refused ?? ''}`;
   }
 
   /**
@@ -323,8 +327,8 @@ export class Grader {
    *
    * @param overNs The completion time, from which the next moment is timed.
    */
-  #next(place: Place, overNs: Nanoseconds): void {
-    this.#lapse = '';
+  #next(place: EventLocation, overNs: Nanoseconds): void {
+    this.#setback = '';
     this.#at++;
     this.#begin({ ...place, atNs: overNs });
     if (this.#moment !== undefined) return;
@@ -333,9 +337,9 @@ export class Grader {
   }
 
   /** Restarts the current objective from its first moment. */
-  #again(place: Place, reason: string): void {
+  #restartObjective(place: EventLocation, reason: string): void {
     if (this.#at === 0 && this.#times === 0) return;
-    this.#lapse = reason;
+    this.#setback = reason;
     this.#at = 0;
     this.#begin(place);
   }
@@ -346,8 +350,8 @@ export class Grader {
  * it does not match.
  */
 function nodeWanted(
-  did: NonNullable<Moment['did']>,
-  { act, nodes, offer }: Done,
+  did: NonNullable<ObjectiveMoment['did']>,
+  { act, nodes, offer }: PerformedAction,
   leaderBefore: NodeId | undefined,
 ): NodeId | null | undefined {
   if (typeof did === 'string') return offer === did || act === did ? (nodes[0] ?? null) : undefined;
@@ -362,10 +366,10 @@ function nodeWanted(
   return undefined;
 }
 
-function doneInPanel(name: InPanel): Done {
+function doneInPanel(name: PanelAction): PerformedAction {
   return { act: undefined, nodes: [], offer: name };
 }
 
-function placeOf(event: TraceEvent): Place {
+function placeOf(event: TraceEvent): EventLocation {
   return { event: eventId(event), atNs: event.atNs };
 }

@@ -2,14 +2,14 @@
 import type { Nanoseconds } from '../trace/model/events.ts';
 import type { HelpTaken } from './model/graded.ts';
 
-export class Help {
+export class HelpTracker {
   #hints = 0;
   #stuckNs = 0;
   #stuckSinceNs: Nanoseconds | undefined;
   #nowNs: Nanoseconds = 0;
 
   /** Applies a recorded `hint` or `stuck` command. */
-  hear(command: Readonly<Record<string, unknown>>, atNs: Nanoseconds): void {
+  applyCommand(command: Readonly<Record<string, unknown>>, atNs: Nanoseconds): void {
     this.passTo(atNs);
     const { kind, hint, on } = command;
     if (kind === 'hint' && typeof hint === 'number') this.#hints = Math.max(this.#hints, hint);

@@ -1,20 +1,20 @@
 /** The schema for moments: the ordered actions and conditions that make up an objective. */
 import { z } from 'zod';
-import { withLimits } from '../trace/model/limit-words.ts';
+import { errorWithLimits } from '../trace/model/limit-words.ts';
 import {
-  conditionText,
+  conditionInput,
   CONDITION_EXAMPLES,
-  readCondition,
+  parseCondition,
   type Condition,
 } from '../scenarios/language/condition.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
-import { boundName } from '../scenarios/language/names.ts';
+import { nodeAliasSchema } from '../scenarios/language/names.ts';
 
 /** The status of an operation that a button started. */
-export type OfferStanding = 'open' | 'acknowledged' | 'failed';
+export type OfferStatus = 'open' | 'acknowledged' | 'failed';
 export type ExerciseCondition =
   | Condition
-  | { readonly kind: 'offer'; readonly offer: string; readonly standing: OfferStanding }
+  | { readonly kind: 'offer'; readonly offer: string; readonly standing: OfferStatus }
   /** A read that a button started returned this value. */
   | { readonly kind: 'offer-gives'; readonly offer: string; readonly value: string }
   /**
@@ -31,21 +31,25 @@ export type ExerciseCondition =
   /** This bug was selected from the exercise's list of bugs. */
   | { readonly kind: 'planted'; readonly bug: string };
 /** A parsed exercise condition together with its source phrase. */
-export type Wanted = ExerciseCondition & { readonly sentence: string };
+export type ParsedExerciseCondition = ExerciseCondition & { readonly sentence: string };
 
-const STANDINGS = { 'is open': 'open', 'is acknowledged': 'acknowledged', 'has failed': 'failed' } as const;
+const OFFER_STATUSES = {
+  'is open': 'open',
+  'is acknowledged': 'acknowledged',
+  'has failed': 'failed',
+} as const;
 const GIVES = /^([a-z][a-z0-9-]*) gives (.+)$/;
 const UNANSWERED = 'nobody is answered';
 const SPLIT = 'votes are split';
 const PLANTED = /^the bug is ([a-z-]+)$/;
 const NOT_STARTED = /^(n[1-9]|\$[a-z][a-z0-9-]*) refuses to start$/;
 const REFUSED = /^(n[1-9]|\$[a-z][a-z0-9-]*) is refused for its log$/;
-const OF_OFFER = new RegExp(`^([a-z][a-z0-9-]*) (${Object.keys(STANDINGS).join('|')})$`);
+const OF_OFFER = new RegExp(`^([a-z][a-z0-9-]*) (${Object.keys(OFFER_STATUSES).join('|')})$`);
 
-export const wantedForm = conditionText.transform((given, context): Wanted => {
+export const exerciseConditionSchema = conditionInput.transform((given, context): ParsedExerciseCondition => {
   const sentence = given.trim();
   const [, offer, how] = OF_OFFER.exec(sentence) ?? [];
-  const known = readCondition(sentence);
+  const known = parseCondition(sentence);
   if (known !== undefined) return { ...known, sentence };
   if (sentence === UNANSWERED) return { kind: 'unanswered', sentence };
   if (sentence === SPLIT) return { kind: 'split-vote', sentence };
@@ -56,7 +60,7 @@ export const wantedForm = conditionText.transform((given, context): Wanted => {
   const [, node] = REFUSED.exec(sentence) ?? [];
   if (node !== undefined) return { kind: 'refused-for-log', node, sentence };
   if (offer !== undefined && how !== undefined)
-    return { kind: 'offer', offer, standing: STANDINGS[how as keyof typeof STANDINGS], sentence };
+    return { kind: 'offer', offer, standing: OFFER_STATUSES[how as keyof typeof OFFER_STATUSES], sentence };
   const [, read, value] = GIVES.exec(sentence) ?? [];
   if (read !== undefined && value !== undefined) return { kind: 'offer-gives', offer: read, value, sentence };
   context.addIssue({
@@ -67,7 +71,7 @@ export const wantedForm = conditionText.transform((given, context): Wanted => {
 });
 
 /** The actions that a student can perform with the mouse. An exercise's `tools` use the same names. */
-export const ACTS = [
+export const EXERCISE_ACTIONS = [
   'kill',
   'restart',
   'pause',
@@ -84,16 +88,16 @@ export const ACTS = [
   'replace',
   'lying-disk',
 ] as const;
-export type Act = (typeof ACTS)[number];
+export type ExerciseAction = (typeof EXERCISE_ACTIONS)[number];
 
 /**
  * Actions in the exercise panel: submitting an event and answering the question. They count only if they are
  * correct.
  */
-export const IN_PANEL = ['point', 'answer'] as const;
-export type InPanel = (typeof IN_PANEL)[number];
+export const PANEL_ACTIONS = ['point', 'answer'] as const;
+export type PanelAction = (typeof PANEL_ACTIONS)[number];
 
-const actForm = z.enum(ACTS, `the action must be one of ${ACTS.join(', ')}`);
+const actForm = z.enum(EXERCISE_ACTIONS, `the action must be one of ${EXERCISE_ACTIONS.join(', ')}`);
 const didForm = z.union(
   [
     z.string().regex(/^[a-z][a-z0-9-]*$/),
@@ -108,21 +112,21 @@ const didForm = z.union(
   },
 );
 
-export const momentForm = z
+export const momentSchema = z
   .strictObject({
     did: didForm.optional(),
-    when: wantedForm.optional(),
+    when: exerciseConditionSchema.optional(),
     /** A condition that must stay false for the duration `for`. */
-    none: wantedForm.optional(),
+    none: exerciseConditionSchema.optional(),
     /** How long the condition must hold. */
     for: durationSchema.optional(),
     /** The deadline, measured from the previous moment. */
     within: durationSchema.optional(),
-    times: z.int(withLimits('a number of times')).min(1).max(100).optional(),
+    times: z.int(errorWithLimits('a number of times')).min(1).max(100).optional(),
     /** A condition that must hold from the previous moment until this one. */
-    while: wantedForm.optional(),
+    while: exerciseConditionSchema.optional(),
     /** An alias for the node that the action targets. */
-    as: boundName.optional(),
+    as: nodeAliasSchema.optional(),
   })
   .refine(({ did, when, none }) => [did, when, none].filter((one) => one !== undefined).length === 1, {
     error: 'a moment must have exactly one of did, when and none',
@@ -131,4 +135,4 @@ export const momentForm = z
     path: ['for'],
     error: '"none" requires a duration in "for"',
   });
-export type Moment = z.infer<typeof momentForm>;
+export type ObjectiveMoment = z.infer<typeof momentSchema>;

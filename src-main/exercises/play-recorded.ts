@@ -3,18 +3,24 @@
  * run, and grades the trace.
  */
 import path from 'node:path';
-import { makeScratch } from '../runtime/scratch.ts';
-import { runHeader } from '../scenarios/header.ts';
+import { createScratchFolder } from '../runtime/scratch.ts';
+import { createRunHeader } from '../scenarios/header.ts';
 import type { Engine } from '../scenarios/judge.ts';
 import { recordScenario } from '../scenarios/run-scenario.ts';
 import { recordSimulated } from '../scenarios/run-simulated.ts';
 import { openTrace } from '../trace/reader/open.ts';
 import type { Exercise } from './exercise.ts';
-import { readGraded, type GradedReading } from './graded-trace.ts';
-import { planOf, playedOf, type Part, type Played, type Player } from './play.ts';
+import { gradeWholeTrace, type IncrementalGrader } from './graded-trace.ts';
+import {
+  planScriptedAttempt,
+  toScriptResult,
+  type AttemptScript,
+  type ScriptResult,
+  type Player,
+} from './play.ts';
 
 /** Where a run's disks and its trace are stored. */
-interface Place {
+interface RunLocation {
   readonly folder: string;
   readonly traceFile: string;
   started(): void;
@@ -25,11 +31,11 @@ interface Place {
 export interface PlayOptions {
   readonly engine: Engine;
   readonly seed: number;
-  readonly place: (runId: string) => Place;
+  readonly place: (runId: string) => RunLocation;
   readonly signal?: AbortSignal;
 }
 
-export interface PlayedRun extends Played {
+export interface PlayedRun extends ScriptResult {
   readonly runId: string;
   readonly seed: number;
   readonly trace: string;
@@ -38,12 +44,16 @@ export interface PlayedRun extends Played {
 /**
  * Records and grades one scripted attempt. Used by `exercise run`, and by `exercise check` for the solution.
  */
-export async function playRecorded(exercise: Exercise, part: Part, how: PlayOptions): Promise<PlayedRun> {
+export async function playRecorded(
+  exercise: Exercise,
+  part: AttemptScript,
+  how: PlayOptions,
+): Promise<PlayedRun> {
   const { engine, seed, signal } = how;
-  const plan = planOf(exercise, part, seed, engine);
+  const plan = planScriptedAttempt(exercise, part, seed, engine);
   const { scenario, ...setup } = plan;
   const { profile, nodes } = scenario.cluster;
-  const header = runHeader({ ...setup, title: scenario.title, profile, nodes });
+  const header = createRunHeader({ ...setup, title: scenario.title, profile, nodes });
   const place = how.place(header.runId);
   const { folder, traceFile } = place;
   const run = { ...plan, header, folder, traceFile, ...(signal === undefined ? {} : { signal }) };
@@ -54,7 +64,7 @@ export async function playRecorded(exercise: Exercise, part: Part, how: PlayOpti
       ({ failure } = (await recordSimulated(run)).performed);
       place.started();
     } else ({ failure } = await recordScenario({ ...run, onStarted: () => place.started() }));
-    const played = playedOf(await readOwnTrace(exercise, traceFile), part, failure);
+    const played = toScriptResult(await readOwnTrace(exercise, traceFile), part, failure);
     return { ...played, runId: header.runId, seed, trace: traceFile };
   } catch (error) {
     failed = (error as Error).message;
@@ -66,8 +76,8 @@ export async function playRecorded(exercise: Exercise, part: Part, how: PlayOpti
 
 /** Returns a player that records each run in a scratch folder and deletes it afterwards. */
 export function recordingPlayer(engine: Engine): Player {
-  const place = (): Place => {
-    const { folder, remove } = makeScratch('exercise');
+  const place = (): RunLocation => {
+    const { folder, remove } = createScratchFolder('exercise');
     const traceFile = path.join(folder, 'run.qlab');
     return { folder: path.join(folder, 'run'), traceFile, started: () => undefined, cleanUp: remove };
   };
@@ -78,10 +88,10 @@ export function recordingPlayer(engine: Engine): Player {
  * Grades the trace in this process. The lab has just written it, so it is trusted and needs no separate
  * reader process.
  */
-async function readOwnTrace(exercise: Exercise, file: string): Promise<GradedReading> {
+async function readOwnTrace(exercise: Exercise, file: string): Promise<IncrementalGrader> {
   const trace = openTrace(file);
   try {
-    return await readGraded(exercise, (query, params) => Promise.resolve(trace.query(query, params)));
+    return await gradeWholeTrace(exercise, (query, params) => Promise.resolve(trace.query(query, params)));
   } finally {
     trace.close();
   }

@@ -1,28 +1,28 @@
 /** Runs scripted attempts at an exercise in virtual time and grades them. */
 import { invariant } from '../consensus/invariant.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
-import { assertRunsHere, beginningOf } from '../scenarios/beginning.ts';
-import { firstNodes } from '../scenarios/header.ts';
+import { assertRunsHere, resolveClusterSetup } from '../scenarios/beginning.ts';
+import { initialNodeIds } from '../scenarios/header.ts';
 import type { Engine } from '../scenarios/judge.ts';
-import { StagedRun, type StagedPlan } from '../scenarios/staged-run.ts';
+import { VirtualRun, type VirtualRunPlan } from '../scenarios/staged-run.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 import { compareEvents } from '../trace/recorder/spool-folder.ts';
-import { drawnFrom, furtherPlay, type Exercise } from './exercise.ts';
-import { playOf } from './exercise-scenario.ts';
+import { withSelectedBug, solutionWithBonus, type Exercise } from './exercise.ts';
+import { buildAttemptScenario } from './exercise-scenario.ts';
 import { Grader } from './grader.ts';
-import type { Graded } from './model/graded.ts';
+import type { AttemptGrade } from './model/graded.ts';
 
 /** A named list of steps to run in place of a student. */
-export interface Part {
+export interface AttemptScript {
   readonly name: string;
   readonly steps: readonly unknown[];
 }
 
-export const SOLUTION = 'solution';
-export const NOTHING = 'nothing';
+export const SOLUTION_SCRIPT = 'solution';
+export const IDLE_SCRIPT = 'nothing';
 /** The name of the script that runs the solution and then the bonus steps. */
-export const BONUS = 'bonus';
+export const BONUS_SCRIPT = 'bonus';
 
 /**
  * How long the do-nothing script waits on real processes. It is short because the user waits in real time.
@@ -30,33 +30,38 @@ export const BONUS = 'bonus';
 const IDLE_ON_PROCESSES = '10s';
 
 /** Returns the script that also meets the bonus, or undefined if the exercise has no bonus. */
-export function bonusPart(exercise: Exercise): Part | undefined {
-  return exercise.further === undefined ? undefined : { name: BONUS, steps: furtherPlay(exercise) };
+export function bonusScript(exercise: Exercise): AttemptScript | undefined {
+  return exercise.further === undefined
+    ? undefined
+    : { name: BONUS_SCRIPT, steps: solutionWithBonus(exercise) };
 }
 
 /**
  * Returns the scripts to test: the solution, a script that does nothing (in virtual time, for twice the
  * exercise's duration), and every decoy.
  */
-export function partsOf({ minutes, solution, decoys }: Exercise, engine: Engine): [Part, Part, ...Part[]] {
+export function listScripts(
+  { minutes, solution, decoys }: Exercise,
+  engine: Engine,
+): [AttemptScript, AttemptScript, ...AttemptScript[]] {
   const idle = engine === 'process' ? IDLE_ON_PROCESSES : `${minutes * 2}m`;
   return [
-    { name: SOLUTION, steps: solution as unknown[] },
-    { name: NOTHING, steps: [{ after: idle, say: 'Nothing was done' }] },
+    { name: SOLUTION_SCRIPT, steps: solution as unknown[] },
+    { name: IDLE_SCRIPT, steps: [{ after: idle, say: 'Nothing was done' }] },
     ...decoys.map(({ name, steps }) => ({ name, steps: steps as unknown[] })),
   ];
 }
 
-export interface Played extends Graded {
+export interface ScriptResult extends AttemptGrade {
   /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
 }
 
 /** Runs a script on a new cluster with the given seed, and grades it. */
-export type Player = (exercise: Exercise, part: Part, seed: number) => Promise<Played>;
+export type Player = (exercise: Exercise, part: AttemptScript, seed: number) => Promise<ScriptResult>;
 
 /** The inputs for running a script, with or without recording. */
-export type PlayPlan = Pick<StagedPlan, 'scenario' | 'options' | 'seed' | 'bug'> & {
+export type PlayPlan = Pick<VirtualRunPlan, 'scenario' | 'options' | 'seed' | 'bug'> & {
   readonly protocol: ProtocolId;
 };
 
@@ -65,14 +70,19 @@ export type PlayPlan = Pick<StagedPlan, 'scenario' | 'options' | 'seed' | 'bug'>
  *
  * @throws FileError if the exercise cannot run on this engine.
  */
-export function planOf(exercise: Exercise, { name, steps }: Part, seed: number, engine: Engine): PlayPlan {
+export function planScriptedAttempt(
+  exercise: Exercise,
+  { name, steps }: AttemptScript,
+  seed: number,
+  engine: Engine,
+): PlayPlan {
   if (engine === 'simulation' && !exercise.engines.includes(engine))
     throw new FileError(
       `The exercise ${exercise.id} cannot run in the simulation: its file says "engines: [${exercise.engines.join(', ')}]". Use --engine process.`,
     );
-  const scenario = playOf(drawnFrom(exercise, seed), name, steps);
+  const scenario = buildAttemptScenario(withSelectedBug(exercise, seed), name, steps);
   if (engine === 'process') assertRunsHere(scenario);
-  const { protocol, options } = beginningOf(scenario);
+  const { protocol, options } = resolveClusterSetup(scenario);
   return { scenario, protocol, options, seed, ...(scenario.bug === undefined ? {} : { bug: scenario.bug }) };
 }
 
@@ -81,13 +91,13 @@ export function planOf(exercise: Exercise, { name, steps }: Part, seed: number, 
  *
  * @param failure Describes the step that failed and why.
  */
-export function playedOf(
+export function toScriptResult(
   { graded, untimely }: Pick<Grader, 'graded' | 'untimely'>,
-  { name }: Part,
+  { name }: AttemptScript,
   failure: string | null,
-): Played {
+): ScriptResult {
   const tooEarly =
-    [SOLUTION, BONUS].includes(name) && untimely !== undefined
+    [SOLUTION_SCRIPT, BONUS_SCRIPT].includes(name) && untimely !== undefined
       ? `“${untimely}” is used at a time when the window does not offer it.`
       : null;
   return { ...graded, failure: failure ?? tooEarly };
@@ -99,17 +109,17 @@ export function playedOf(
  * and the simulation emits events in trace order.
  */
 export const playSimulated: Player = async (exercise, part, seed) => {
-  const plan = planOf(exercise, part, seed, 'simulation');
+  const plan = planScriptedAttempt(exercise, part, seed, 'simulation');
   const grader = new Grader(exercise);
-  const nodes = firstNodes(plan.scenario.cluster.nodes);
+  const nodes = initialNodeIds(plan.scenario.cluster.nodes);
   let last: TraceEvent | undefined;
   let isInOrder = true;
-  const run = new StagedRun({ ...plan, nodes }, (event) => {
+  const run = new VirtualRun({ ...plan, nodes }, (event) => {
     if (last !== undefined && compareEvents(last, event) > 0) isInOrder = false;
     last = event;
     grader.take(event);
   });
   const { performed } = await run.perform();
   invariant(isInOrder, 'the simulation emits events in the order of a trace');
-  return playedOf(grader, part, performed.failure);
+  return toScriptResult(grader, part, performed.failure);
 };

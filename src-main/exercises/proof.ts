@@ -5,10 +5,17 @@
 import type { Engine } from '../scenarios/judge.ts';
 import type { Exercise } from './exercise.ts';
 import type { GradedObjective } from './model/graded.ts';
-import { bonusPart, partsOf, playSimulated, type Part, type Played, type Player } from './play.ts';
+import {
+  bonusScript,
+  listScripts,
+  playSimulated,
+  type AttemptScript,
+  type ScriptResult,
+  type Player,
+} from './play.ts';
 import { recordingPlayer } from './play-recorded.ts';
 
-export interface Proof {
+export interface ExerciseVerification {
   readonly id: string;
   readonly ok: boolean;
   readonly solution: { readonly runs: number; readonly solved: number; readonly seconds: number };
@@ -33,11 +40,11 @@ const NO_ACTS = ['say', 'wait', 'expect', 'let'];
  * `exercise run`. On real processes, so are the decoys and the bonus. All other runs are simulated without a
  * trace, if the exercise supports the simulation.
  */
-export async function prove(
+export async function verifyExercise(
   exercise: Exercise,
   seeds: readonly number[],
   engine: Engine = 'simulation',
-): Promise<Proof> {
+): Promise<ExerciseVerification> {
   const problems: string[] = [];
   /** Objectives that at least one attempt did not meet. */
   const left = new Set<string>();
@@ -52,7 +59,7 @@ export async function prove(
   const isSimulated = exercise.engines.includes('simulation');
   const gradeSimulated = isSimulated ? gradeWith(playSimulated) : gradeRecorded;
   const grade = engine === 'simulation' ? gradeSimulated : gradeRecorded;
-  const [solution, nothing, ...others] = partsOf(exercise, isSimulated ? 'simulation' : 'process');
+  const [solution, nothing, ...others] = listScripts(exercise, isSimulated ? 'simulation' : 'process');
 
   let solved = 0;
   let longestMs = 0;
@@ -67,11 +74,11 @@ export async function prove(
     if (failure !== null) problems.push(`The solution stops with seed ${seed}: ${failure}`);
   }
   // Idle runs are long and vary little, so a quarter of the seeds is enough.
-  const calm = seeds.slice(0, Math.ceil(seeds.length / 4));
-  const { met: metByNobody } = await metWith(nothing, calm, gradeSimulated);
-  if (metByNobody.length > 0)
-    problems.push(`These objectives are met without any action: ${metByNobody.join(', ')}.`);
-  const decoys: Proof['decoys'][number][] = [];
+  const idleSeeds = seeds.slice(0, Math.ceil(seeds.length / 4));
+  const { met: metWhenIdle } = await metWith(nothing, idleSeeds, gradeSimulated);
+  if (metWhenIdle.length > 0)
+    problems.push(`These objectives are met without any action: ${metWhenIdle.join(', ')}.`);
+  const decoys: ExerciseVerification['decoys'][number][] = [];
   for (const [at, { name, unmet }] of exercise.decoys.entries()) {
     const { met, failure } = await metWith(others[at] ?? nothing, seeds, grade);
     const wrongly = met.filter((id) => unmet.includes(id));
@@ -83,7 +90,7 @@ export async function prove(
   }
   if (decoys.length === 0)
     problems.push('The exercise has no decoy. Add a common mistake and the objectives that it leaves unmet.');
-  const further = bonusPart(exercise);
+  const further = bonusScript(exercise);
   let bonusMet = 0;
   for (const seed of further === undefined ? [] : seeds) {
     const { bonus, failure } = await grade(further ?? solution, seed);
@@ -104,20 +111,20 @@ export async function prove(
   return {
     ...{ id: exercise.id, ok: problems.length === 0 },
     solution: { runs: seeds.length, solved, seconds: Math.round(longestMs / 1000) },
-    nothing: { runs: calm.length, met: metByNobody },
+    nothing: { runs: idleSeeds.length, met: metWhenIdle },
     bonus: further === undefined ? null : { runs: seeds.length, met: bonusMet },
     ...{ decoys, needless, problems },
   };
 }
 
-type Grade = (part: Part, seed: number) => Promise<Played>;
+type Grade = (part: AttemptScript, seed: number) => Promise<ScriptResult>;
 
-const allOf = ({ objectives, bonus }: Played): GradedObjective[] => [...objectives, ...bonus];
-const hasBonus = ({ bonus }: Played): boolean => bonus.every(({ verdict }) => verdict === 'met');
+const allOf = ({ objectives, bonus }: ScriptResult): GradedObjective[] => [...objectives, ...bonus];
+const hasBonus = ({ bonus }: ScriptResult): boolean => bonus.every(({ verdict }) => verdict === 'met');
 
 /** Returns the objectives that a script met with any seed, and its first failure. */
 async function metWith(
-  part: Part,
+  part: AttemptScript,
   seeds: readonly number[],
   grade: Grade,
 ): Promise<{ met: string[]; failure: string | null }> {
@@ -138,9 +145,9 @@ async function metWith(
  * @param from The index of the first step to test.
  */
 async function needlessActs(
-  part: Part,
+  part: AttemptScript,
   from: number,
-  isDone: (played: Played) => boolean,
+  isDone: (played: ScriptResult) => boolean,
   seeds: readonly number[],
   grade: Grade,
 ): Promise<string[]> {
@@ -158,8 +165,8 @@ async function needlessActs(
 }
 
 async function isAlwaysDone(
-  part: Part,
-  isDone: (played: Played) => boolean,
+  part: AttemptScript,
+  isDone: (played: ScriptResult) => boolean,
   seeds: readonly number[],
   grade: Grade,
 ): Promise<boolean> {

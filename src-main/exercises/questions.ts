@@ -1,14 +1,14 @@
 /** Tracks an exercise's questions: the student's answers and the correct choices. */
-import type { Since } from '../scenarios/performing/conditions.ts';
+import type { ConditionBaseline } from '../scenarios/performing/conditions.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
-import type { Attempt } from './attempt.ts';
+import type { AttemptState } from './attempt.ts';
 import type { Exercise } from './exercise.ts';
 import type { GradedQuestion } from './model/graded.ts';
 
 type Question = Exercise['questions'][number];
 type Choice = Question['choices'][number];
 
-export class Questions {
+export class QuestionTracker {
   readonly #asked: readonly Question[];
   /** The answers given to each question, in order. */
   readonly #answers = new Map<string, number[]>();
@@ -36,7 +36,7 @@ export class Questions {
     return asked.after === undefined ? undefined : choice === this.#truths.get(asked.id);
   }
 
-  look(attempt: Attempt, since: Since, atNs: Nanoseconds): void {
+  look(attempt: AttemptState, since: ConditionBaseline, atNs: Nanoseconds): void {
     for (const { id, choices } of this.#asked) {
       if (this.#truths.has(id)) continue;
       for (const choice of choices) {

@@ -1,14 +1,23 @@
 /** Builds the status text of an unmet objective: what comes next, and the current state of the cluster. */
 import type { NodeId } from '../consensus/replica.ts';
 import { describeCondition, describeTarget, describeWait } from '../scenarios/language/describe-condition.ts';
-import { countHeld } from '../trace/model/held.ts';
-import { wordsOf } from '../trace/model/protocols.ts';
+import { countHeldMessages } from '../trace/model/held.ts';
+import { getVocabulary } from '../trace/model/protocols.ts';
 import type { ClusterState } from '../trace/model/state.ts';
 import type { Exercise } from './exercise.ts';
-import { IN_PANEL, type Act, type InPanel, type Moment, type OfferStanding, type Wanted } from './moments.ts';
+import {
+  PANEL_ACTIONS,
+  type ExerciseAction,
+  type PanelAction,
+  type ObjectiveMoment,
+  type OfferStatus,
+  type ParsedExerciseCondition,
+} from './moments.ts';
 
 /** The instruction for each action, for a specific node and for any node. */
-const ACTION_INSTRUCTIONS: Readonly<Record<Act, readonly [one: (node: string) => string, any: string]>> = {
+const ACTION_INSTRUCTIONS: Readonly<
+  Record<ExerciseAction, readonly [one: (node: string) => string, any: string]>
+> = {
   kill: [(node) => `kill ${node}`, 'kill a node'],
   restart: [(node) => `restart ${node}`, 'restart a node that is down'],
   pause: [(node) => `pause ${node}`, 'pause a node'],
@@ -35,20 +44,20 @@ const ACTION_INSTRUCTIONS: Readonly<Record<Act, readonly [one: (node: string) =>
   'lying-disk': [(node) => `make the disk of ${node} lie about fsync`, 'make a disk lie about fsync'],
 };
 
-const PANEL_INSTRUCTIONS: Readonly<Record<InPanel, string>> = {
+const PANEL_INSTRUCTIONS: Readonly<Record<PanelAction, string>> = {
   point: 'Next: select the event, then click Submit.',
   answer: 'Next: answer the question.',
 };
 
 /** Returns the instruction for a moment that is completed in the exercise panel, or undefined for any other moment. */
-export function describePanelAction({ did }: Moment): string | undefined {
-  const action = IN_PANEL.find((one) => one === did);
+export function describePanelAction({ did }: ObjectiveMoment): string | undefined {
+  const action = PANEL_ACTIONS.find((one) => one === did);
   return action && PANEL_INSTRUCTIONS[action];
 }
 
 /** Says what the student has to do or wait for: `Next: kill the leader.`, `Waiting for round 8.` */
 export function describeNextMoment(
-  { did, when, none, for: forMs }: Moment,
+  { did, when, none, for: forMs }: ObjectiveMoment,
   exercise: Pick<Exercise, 'offers'>,
   named: ReadonlyMap<string, NodeId>,
 ): string {
@@ -64,13 +73,13 @@ export function describeNextMoment(
     return `Next: wait${duration}. The wait starts again if ${describeExerciseCondition(none, exercise, named)}.`;
   if (typeof did === 'string') {
     const offer = exercise.offers[did];
-    return `Next: ${offer === undefined ? ACTION_INSTRUCTIONS[did as Act][1] : `click “${offer.label}”`}.`;
+    return `Next: ${offer === undefined ? ACTION_INSTRUCTIONS[did as ExerciseAction][1] : `click “${offer.label}”`}.`;
   }
   const [action, target = ''] = Object.entries(did ?? {})[0] ?? [];
-  return `Next: ${ACTION_INSTRUCTIONS[action as Act][0](describeTarget(target))}.`;
+  return `Next: ${ACTION_INSTRUCTIONS[action as ExerciseAction][0](describeTarget(target))}.`;
 }
 
-const OFFER_STATUS_TEXT: Readonly<Record<OfferStanding, string>> = {
+const OFFER_STATUS_TEXT: Readonly<Record<OfferStatus, string>> = {
   open: 'is in flight',
   acknowledged: 'is acknowledged',
   failed: 'fails',
@@ -82,7 +91,7 @@ const OFFER_STATUS_TEXT: Readonly<Record<OfferStanding, string>> = {
  * @param named The node aliases that the attempt has bound so far.
  */
 export function describeExerciseCondition(
-  condition: Wanted,
+  condition: ParsedExerciseCondition,
   { offers }: Pick<Exercise, 'offers'>,
   named: ReadonlyMap<string, NodeId>,
 ): string {
@@ -117,12 +126,12 @@ export function describeClusterStatus(
   const { protocol = 'raft' } = (setup?.cluster ?? {}) as { protocol?: string };
   const leaders = nodes
     .filter(({ role, status }) => role === 'leader' && status === 'running')
-    .map(({ id, term }) => `${id} is the leader in ${wordsOf(protocol).named(term)}`);
+    .map(({ id, term }) => `${id} is the leader in ${getVocabulary(protocol).named(term)}`);
   const down = nodes
     .filter(({ status }) => ['killed', 'stopped', 'failed'].includes(status))
     .map(({ id }) => id);
   const usesLeader = nodes.every(({ role }) => role !== 'proposer');
-  const held = nodes.reduce((sum, node) => sum + countHeld(node), 0);
+  const held = nodes.reduce((sum, node) => sum + countHeldMessages(node), 0);
   const parts = [
     ...(leaders.length === 0 && usesLeader ? ['there is no leader'] : leaders),
     ...(down.length === 0 ? [] : [`${joinWithAnd(down)} ${down.length === 1 ? 'is' : 'are'} down`]),

@@ -70,7 +70,7 @@ export function readResults(file: string, text: string): Student {
   return student;
 }
 
-export function resultsText({ lab, seat, name, attempts }: Student): string {
+export function serializeResults({ lab, seat, name, attempts }: Student): string {
   const head = JSON.stringify({ format: FORMAT, version: 1, lab, seat, name });
   return `${head.slice(0, -1)},"attempts":[\n${attempts.map((one) => JSON.stringify(one)).join(',\n')}\n]}\n`;
 }

@@ -1,13 +1,13 @@
 /** Decides which commands a student may use in an exercise. */
-import { actOf, offerDoneBy } from './acts.ts';
+import { actionOfCommand, findMatchingOffer } from './acts.ts';
 import type { Exercise } from './exercise.ts';
-import type { Act } from './moments.ts';
+import type { ExerciseAction } from './moments.ts';
 
 /** Commands that are always allowed, because they only read or pause the cluster. */
-const FREE: readonly string[] = ['stepping', 'step', 'stop-at-finding', 'get'];
+const ALWAYS_ALLOWED: readonly string[] = ['stepping', 'step', 'stop-at-finding', 'get'];
 
 /** The label of the button for each action. */
-const BUTTONS: Partial<Record<Act, string>> = {
+const BUTTONS: Partial<Record<ExerciseAction, string>> = {
   kill: 'Kill',
   restart: 'Restart',
   partition: 'Isolate',
@@ -25,9 +25,9 @@ function asksFirst({ questions }: Pick<Exercise, 'questions'>): boolean {
 }
 
 /** Returns a message if the opening question still has to be answered, and undefined otherwise. */
-export function reasonToGuess(
+export function pendingQuestionMessage(
   exercise: Pick<Exercise, 'questions'>,
-  { isAnswered }: Pick<Standing, 'isAnswered'>,
+  { isAnswered }: Pick<AttemptProgress, 'isAnswered'>,
 ): string | undefined {
   return !isAnswered && asksFirst(exercise)
     ? 'Answer the question first. There is no penalty for guessing.'
@@ -35,7 +35,7 @@ export function reasonToGuess(
 }
 
 /** The progress of an attempt. */
-export interface Standing {
+export interface AttemptProgress {
   /** True once setup has finished and the student is in control. */
   readonly isReady: boolean;
   /** True once the opening question has been answered. */
@@ -45,9 +45,9 @@ export interface Standing {
 }
 
 /** Returns the buttons that are available at this stage of the attempt. */
-export function offersNow(
+export function availableOffers(
   { offers }: Pick<Exercise, 'offers'>,
-  { isReady, objective }: Pick<Standing, 'isReady' | 'objective'>,
+  { isReady, objective }: Pick<AttemptProgress, 'isReady' | 'objective'>,
 ): Exercise['offers'] {
   return Object.fromEntries(
     Object.entries(offers).filter(
@@ -57,17 +57,21 @@ export function offersNow(
 }
 
 /** Returns the reason why a command is not allowed, or undefined if it is allowed. */
-export function reasonAgainst(exercise: Exercise, command: object, standing: Standing): string | undefined {
-  if (!standing.isReady) return 'The cluster is still being prepared.';
+export function commandRejectionReason(
+  exercise: Exercise,
+  command: object,
+  progress: AttemptProgress,
+): string | undefined {
+  if (!progress.isReady) return 'The cluster is still being prepared.';
   const { tools } = exercise;
-  const offers = offersNow(exercise, standing);
-  const unanswered = reasonToGuess(exercise, standing);
+  const offers = availableOffers(exercise, progress);
+  const unanswered = pendingQuestionMessage(exercise, progress);
   if (unanswered !== undefined) return unanswered;
-  const act = actOf(command as Readonly<Record<string, unknown>>);
+  const act = actionOfCommand(command as Readonly<Record<string, unknown>>);
   const isAllowed =
     (act !== undefined && tools.includes(act)) ||
-    FREE.includes(String((command as { kind?: unknown }).kind)) ||
-    offerDoneBy({ command }, offers) !== undefined;
+    ALWAYS_ALLOWED.includes(String((command as { kind?: unknown }).kind)) ||
+    findMatchingOffer({ command }, offers) !== undefined;
   if (isAllowed) return undefined;
   const means = [
     ...tools.map((tool) => BUTTONS[tool] ?? tool),

@@ -1,15 +1,15 @@
 /** Cleans up at startup after lab processes that were killed. */
 import { existsSync, readdirSync } from 'node:fs';
-import { removeAbandoned } from '../runtime/scratch.ts';
+import { removeAbandonedScratch } from '../runtime/scratch.ts';
 import { openDataRoot, type DataRoot } from './data-root.ts';
 
 /**
  * Removes abandoned temporary files and recovers interrupted recordings.
  *
- * @param tell Receives messages for the user.
+ * @param notify Receives messages for the user.
  */
-export async function settleAfterTheDead(tell: (text: string) => void): Promise<void> {
-  removeAbandoned();
+export async function recoverAfterCrash(notify: (text: string) => void): Promise<void> {
+  removeAbandonedScratch();
   let root: DataRoot;
   try {
     root = openDataRoot();
@@ -18,13 +18,13 @@ export async function settleAfterTheDead(tell: (text: string) => void): Promise<
   }
   if (!existsSync(root.recordings) || readdirSync(root.recordings).length === 0) return;
   // Import these lazily, because most starts have nothing to recover.
-  const [{ Recordings }, { Reaper }] = await Promise.all([
+  const [{ RecordingRegistry }, { Reaper }] = await Promise.all([
     import('./recordings.ts'),
     import('../cluster/reaper.ts'),
   ]);
   const reaper = new Reaper();
   try {
-    await new Recordings(root.recordings).settle(root.runs, reaper, tell);
+    await new RecordingRegistry(root.recordings).settle(root.runs, reaper, notify);
   } finally {
     reaper.close();
   }

@@ -5,7 +5,7 @@
 import { closeSync, openSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { z } from 'zod';
 import type { RunId, RunSummary } from '../api/contract.ts';
-import { writeWhole } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/whole-file.ts';
 
 const RUNS_MAX = 2_000;
 const VERSION = 1;
@@ -29,7 +29,7 @@ const summarySchema = z.object({
 });
 
 const printSchema = z.object({ fileBytes: z.number(), changedMs: z.number() });
-type Print = z.infer<typeof printSchema>;
+type FileFingerprint = z.infer<typeof printSchema>;
 
 const catalogueSchema = z.object({
   format: z.literal('quorum-lab/catalogue'),
@@ -56,22 +56,22 @@ const catalogueSchema = z.object({
 const laterSchema = z.object({ format: z.literal('quorum-lab/catalogue'), version: z.number().gt(VERSION) });
 type Runs = z.infer<typeof catalogueSchema>['runs'];
 
-export class Catalogue {
+export class RunCatalogue {
   #file: string;
   #runs = new Map<RunId, Runs[string]>();
   /** The catalogue file's fingerprint when it was last read or written. */
-  #read: Print | undefined;
+  #read: FileFingerprint | undefined;
 
   constructor(file: string) {
     this.#file = file;
     this.#refresh();
   }
 
-  elsewhere(runId: RunId): string | undefined {
+  originalPath(runId: RunId): string | undefined {
     return this.#known(runId)?.file;
   }
 
-  runsElsewhere(): RunId[] {
+  externalRuns(): RunId[] {
     this.#refresh();
     return [...this.#runs].filter(([, run]) => run.file !== undefined).map(([runId]) => runId);
   }
@@ -80,13 +80,13 @@ export class Catalogue {
    * Registers the private copy of an external trace. `original` is the source file's fingerprint before it
    * was copied.
    */
-  addElsewhere(runId: RunId, file: string | undefined, original: Print | undefined): void {
+  addExternal(runId: RunId, file: string | undefined, original: FileFingerprint | undefined): void {
     this.#change(runId, { file, original, verified: undefined, summary: undefined });
   }
 
   /** Returns the run that was opened from this file, if the file has not changed since. */
   runFrom(file: string): RunId | undefined {
-    const now = fingerprint(file);
+    const now = fileFingerprint(file);
     if (now === undefined) return undefined;
     this.#refresh();
     for (const [runId, run] of this.#runs) if (run.file === file && isSame(run.original, now)) return runId;
@@ -95,7 +95,7 @@ export class Catalogue {
 
   /** True if the file is unchanged since its private copy was made. */
   isUnchanged(runId: RunId, file: string): boolean {
-    return isSame(this.#known(runId)?.original, fingerprint(file));
+    return isSame(this.#known(runId)?.original, fileFingerprint(file));
   }
 
   verified(runId: RunId): { problems: string[] } | undefined {
@@ -124,25 +124,25 @@ export class Catalogue {
   /** Returns the cached summary, or undefined if the file has changed. */
   summary(runId: RunId, file: string): RunSummary | undefined {
     const known = this.#known(runId)?.summary;
-    const now = fingerprint(file);
+    const now = fileFingerprint(file);
     if (!known || !isSame(known, now)) return undefined;
     return this.titled(known.value);
   }
 
   remember(summary: RunSummary, file: string): void {
-    const now = fingerprint(file);
+    const now = fileFingerprint(file);
     const value = summarySchema.safeParse(summary);
     if (now && value.success) this.#change(summary.runId, { summary: { ...now, value: value.data } });
   }
 
   drop(runId: RunId): void {
-    this.#alone(() => {
+    this.#withLock(() => {
       if (this.#runs.delete(runId)) this.#write();
     });
   }
 
   #change(runId: RunId, change: { [K in keyof Runs[string]]: Runs[string][K] | undefined }): void {
-    this.#alone(() => {
+    this.#withLock(() => {
       const before = this.#runs.get(runId);
       this.#runs.delete(runId);
       this.#runs.set(runId, { ...before, ...change } as Runs[string]);
@@ -154,7 +154,7 @@ export class Catalogue {
    * Applies a change under a lock, to the current contents of the file, because other lab processes also
    * write it.
    */
-  #alone(change: () => void): void {
+  #withLock(change: () => void): void {
     const lock = takeLock(`${this.#file}.lock`);
     try {
       this.#refresh();
@@ -171,7 +171,7 @@ export class Catalogue {
   }
 
   #refresh(): void {
-    const now = fingerprint(this.#file);
+    const now = fileFingerprint(this.#file);
     if (now === undefined || isSame(this.#read, now)) return;
     const runs = read(this.#file);
     if (runs === 'of a later lab') {
@@ -189,8 +189,8 @@ export class Catalogue {
   #write(): void {
     const runs = Object.fromEntries([...this.#runs].slice(-RUNS_MAX));
     const text = JSON.stringify({ format: 'quorum-lab/catalogue', version: VERSION, runs });
-    writeWhole(this.#file, text);
-    this.#read = fingerprint(this.#file);
+    writeFileAtomically(this.#file, text);
+    this.#read = fileFingerprint(this.#file);
   }
 }
 
@@ -200,20 +200,20 @@ const LOCK_WAIT_MS = 5;
 
 /** Acquires a lock file. Returns undefined if it cannot be created, in which case the last writer wins. */
 function takeLock(file: string): { release(): void } | undefined {
-  const giveUpMs = performance.now() + LOCK_MS_MAX;
+  const deadlineMs = performance.now() + LOCK_MS_MAX;
   for (;;) {
     try {
       closeSync(openSync(file, 'wx'));
       return { release: () => rmSync(file, { force: true }) };
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') return undefined;
-      if (performance.now() > giveUpMs) rmSync(file, { force: true });
+      if (performance.now() > deadlineMs) rmSync(file, { force: true });
       else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOCK_WAIT_MS);
     }
   }
 }
 
-function isSame(one: Print | undefined, other: Print | undefined): boolean {
+function isSame(one: FileFingerprint | undefined, other: FileFingerprint | undefined): boolean {
   return one?.fileBytes === other?.fileBytes && one?.changedMs === other?.changedMs;
 }
 
@@ -231,7 +231,7 @@ function read(file: string): Runs | 'of a later lab' | undefined {
   }
 }
 
-export function fingerprint(file: string): Print | undefined {
+export function fileFingerprint(file: string): FileFingerprint | undefined {
   try {
     const { size, mtimeMs } = statSync(file);
     return { fileBytes: size, changedMs: mtimeMs };

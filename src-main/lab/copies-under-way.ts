@@ -1,8 +1,8 @@
 /** Tracks the progress of external traces that are being copied into the data folder. */
 import type { IncomingTrace } from '../api/contract.ts';
-import type { CopyProgress, Incoming } from './foreign-traces.ts';
+import type { CopyProgress, StagedTrace } from './foreign-traces.ts';
 
-export class CopiesUnderWay {
+export class CopyTracker {
   readonly #copies = new Set<IncomingTrace>();
   readonly #changed: () => void;
 
@@ -16,7 +16,7 @@ export class CopiesUnderWay {
   }
 
   /** Runs a copy and publishes its progress. */
-  async show(name: string, bring: (progress: CopyProgress) => Promise<Incoming>): Promise<Incoming> {
+  async show(name: string, bring: (progress: CopyProgress) => Promise<StagedTrace>): Promise<StagedTrace> {
     const copy: IncomingTrace = { name, bytes: 0, ofBytes: 0 };
     try {
       return await bring((bytes, ofBytes) => {
@@ -34,7 +34,7 @@ export class CopiesUnderWay {
 /**
  * Passes the chunks through and reports progress for each. `ofBytes` is the expected total, or 0 if unknown.
  */
-export async function* counted(
+export async function* withCopyProgress(
   chunks: AsyncIterable<Uint8Array>,
   ofBytes: number,
   progress: CopyProgress,

@@ -5,9 +5,9 @@
 import { existsSync, rmSync } from 'node:fs';
 import { parseCourse, readCourse, shippedCourse, type Course } from '../exercises/course.ts';
 import type { Exercise } from '../exercises/exercise.ts';
-import { writeWhole } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/whole-file.ts';
 
-export class Courses {
+export class CourseStore {
   readonly #file: string;
   #shipped: Course | undefined;
   #pack: Course | undefined;
@@ -49,7 +49,7 @@ export class Courses {
     this.#pack = parseCourse(file, text);
     this.#isRead = true;
     this.#problem = null;
-    writeWhole(this.#file, text);
+    writeFileAtomically(this.#file, text);
   }
 
   close(): void {

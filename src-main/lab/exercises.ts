@@ -1,19 +1,24 @@
 /** Runs exercises for the UI: lists them, restricts the commands in an attempt, and grades its progress. */
 import { setTimeout } from 'node:timers/promises';
 import type { RunId } from '../api/contract.ts';
-import type { CourseShown, ExerciseAttempt, ExerciseNote, ExerciseSummary } from '../api/exercise-shown.ts';
-import { stimulusOf } from '../exercises/culprit.ts';
-import { drawnFrom, type Exercise } from '../exercises/exercise.ts';
-import { pressOf } from '../exercises/exercise-scenario.ts';
-import { exerciseOfTrace, GradedReading, readGraded } from '../exercises/graded-trace.ts';
-import type { Graded, GradedObjective } from '../exercises/model/graded.ts';
-import { offersNow, reasonAgainst, reasonToGuess, type Standing } from '../exercises/tools.ts';
-import { resultsText } from '../exercises/results-file.ts';
+import type { CourseSummary, ExerciseAttempt, ExerciseNote, ExerciseSummary } from '../api/exercise-shown.ts';
+import { triggeringEventId } from '../exercises/culprit.ts';
+import { withSelectedBug, type Exercise } from '../exercises/exercise.ts';
+import { buildOfferScenario } from '../exercises/exercise-scenario.ts';
+import { findExerciseId, IncrementalGrader, gradeWholeTrace } from '../exercises/graded-trace.ts';
+import type { AttemptGrade, GradedObjective } from '../exercises/model/graded.ts';
+import {
+  availableOffers,
+  commandRejectionReason,
+  pendingQuestionMessage,
+  type AttemptProgress,
+} from '../exercises/tools.ts';
+import { serializeResults } from '../exercises/results-file.ts';
 import type { Command } from '../trace/model/commands.ts';
-import type { Courses } from './courses.ts';
+import type { CourseStore } from './courses.ts';
 import type { LiveRun } from './live-run.ts';
-import type { OwnResults } from './own-results.ts';
-import type { Runs } from './runs.ts';
+import type { StudentResultsStore } from './own-results.ts';
+import type { RunManager } from './runs.ts';
 
 /** Newer events are not graded yet, because a paused process may still write an older one. */
 const SETTLED_NS = 500e6;
@@ -21,29 +26,29 @@ const SETTLED_NS = 500e6;
 const PRESSED_MS = 1_000;
 
 /** An attempt in progress. */
-interface Attempting {
+interface LiveAttempt {
   readonly exercise: Exercise;
-  readonly reading: GradedReading;
+  readonly reading: IncrementalGrader;
   isAnswered: boolean;
   /** The pending read of the trace. Reads are serialized. */
   readingOn: Promise<void>;
 }
 
-export class Exercises {
-  readonly #runs: Runs;
-  readonly #courses: Courses;
-  readonly #results: OwnResults;
-  readonly #live = new WeakMap<LiveRun, Attempting>();
+export class ExerciseService {
+  readonly #runs: RunManager;
+  readonly #courses: CourseStore;
+  readonly #results: StudentResultsStore;
+  readonly #live = new WeakMap<LiveRun, LiveAttempt>();
   /** The cached attempt for the most recently requested saved run. */
   #saved: { readonly runId: RunId; readonly attempt: ExerciseAttempt | null } | undefined;
 
-  constructor(runs: Runs, courses: Courses, results: OwnResults) {
+  constructor(runs: RunManager, courses: CourseStore, results: StudentResultsStore) {
     this.#runs = runs;
     this.#courses = courses;
     this.#results = results;
   }
 
-  get course(): CourseShown {
+  get course(): CourseSummary {
     const { current, isOwn, problem } = this.#courses;
     const { title, minutes, showAfterMs, exercises } = current;
     const { seat, name } = this.#results.student;
@@ -57,17 +62,17 @@ export class Exercises {
    */
   begin(name: string): Exercise {
     const exercise = this.#courses.find(name);
-    if (exercise !== undefined) return drawnFrom(exercise, this.#results.turnOf(name));
+    if (exercise !== undefined) return withSelectedBug(exercise, this.#results.variantFor(name));
     throw new Error(`The exercise "${name}" is no longer in this course.`);
   }
 
   async handIn(name: string): Promise<{ file: string; text: string }> {
     // Finish grading the attempts that ended without being graded.
     for (const { runId, ...graded } of this.#results.student.attempts)
-      if (nextIn(graded) !== undefined && !this.#runs.live.has(runId)) await this.settle(runId);
+      if (nextObjective(graded) !== undefined && !this.#runs.live.has(runId)) await this.settle(runId);
     this.#results.name(name);
     const { student } = this.#results;
-    return { file: `results-${student.seat}.json`, text: resultsText(student) };
+    return { file: `results-${student.seat}.json`, text: serializeResults(student) };
   }
 
   /** Records the final result of a finished attempt. */
@@ -77,27 +82,28 @@ export class Exercises {
   }
 
   /** Resets the results and recorded attempts for the next student. */
-  async beginAnew(): Promise<void> {
+  async resetForNextStudent(): Promise<void> {
     const runs = this.#results.student.attempts.map(({ runId }) => runId);
     if (runs.some((runId) => this.#runs.live.has(runId)))
       throw new Error('An exercise is still running. Stop it first.');
     for (const runId of runs) await this.#runs.saved.remove(runId);
     this.#runs.changed();
     this.#saved = undefined;
-    this.#results.beginAnew();
+    this.#results.reset();
   }
 
   async attempt(runId: RunId): Promise<ExerciseAttempt | null> {
     const live = this.#runs.live.get(runId);
     if (live !== undefined) return this.#attemptLive(live);
     if (this.#saved?.runId === runId) return this.#saved.attempt;
-    const ask = this.#runs.askerOf(runId);
-    const name = await exerciseOfTrace(ask);
+    const ask = this.#runs.queryFunctionFor(runId);
+    const name = await findExerciseId(ask);
     const exercise = this.#courses.find(name);
-    const reading = exercise && (await readGraded(exercise, ask));
+    const reading = exercise && (await gradeWholeTrace(exercise, ask));
     // Only update this student's own attempts, because other people's runs can be opened too.
     if (reading !== undefined && this.#results.has(runId)) this.#results.take(runId, reading.graded);
-    const attempt = exercise === undefined || reading === undefined ? null : this.#toldOf(exercise, reading);
+    const attempt =
+      exercise === undefined || reading === undefined ? null : this.#toAttempt(exercise, reading);
     this.#saved = { runId, attempt };
     return attempt;
   }
@@ -122,13 +128,13 @@ export class Exercises {
    * the same answer.
    */
   async #stimulusOf(runId: RunId, id: string): Promise<string> {
-    const ask = this.#runs.askerOf(runId);
+    const ask = this.#runs.queryFunctionFor(runId);
     const found = await ask('event', { id });
     if (found === null) throw new Error('There is no such event in this run.');
     const { cause, kind } = found.event;
-    if (kind !== 'persist-completed' || cause === undefined) return stimulusOf(found.event);
+    if (kind !== 'persist-completed' || cause === undefined) return triggeringEventId(found.event);
     const begun = await ask('event', { id: cause });
-    return begun === null ? id : stimulusOf(begun.event);
+    return begun === null ? id : triggeringEventId(begun.event);
   }
 
   /** Performs the action of an exercise button. Rejects with a user-facing message if it is not possible. */
@@ -136,11 +142,11 @@ export class Exercises {
     const { live, attempting } = this.#ofRun(runId);
     const { exercise } = attempting;
     const standing = standingOf(attempting);
-    if (offersNow(exercise, standing)[offer] === undefined)
+    if (availableOffers(exercise, standing)[offer] === undefined)
       throw new Error(`The button "${offer}" is not available at this point in the exercise.`);
-    const reason = reasonToGuess(exercise, standing);
+    const reason = pendingQuestionMessage(exercise, standing);
     if (reason !== undefined) throw new Error(reason);
-    const pressed = live.perform(pressOf(exercise, offer));
+    const pressed = live.perform(buildOfferScenario(exercise, offer));
     await Promise.race([pressed, setTimeout(PRESSED_MS, undefined, { ref: false })]);
     // The outcome is recorded in the trace.
     pressed.catch(() => undefined);
@@ -151,7 +157,7 @@ export class Exercises {
    */
   reasonAgainst(live: LiveRun, command: Command): string | undefined {
     const attempting = this.#attemptingIn(live);
-    return attempting && reasonAgainst(attempting.exercise, command, standingOf(attempting));
+    return attempting && commandRejectionReason(attempting.exercise, command, standingOf(attempting));
   }
 
   async #attemptLive(live: LiveRun): Promise<ExerciseAttempt | null> {
@@ -163,10 +169,10 @@ export class Exercises {
     await attempting.readingOn;
     const { graded } = reading;
     if (graded.beganNs !== null) this.#results.take(live.header.runId, graded);
-    return this.#toldOf(exercise, reading, live.nowNs);
+    return this.#toAttempt(exercise, reading, live.nowNs);
   }
 
-  #ofRun(runId: RunId): { live: LiveRun; attempting: Attempting } {
+  #ofRun(runId: RunId): { live: LiveRun; attempting: LiveAttempt } {
     const live = this.#runs.live.get(runId);
     const attempting = live && this.#attemptingIn(live);
     if (live === undefined || attempting === undefined)
@@ -174,12 +180,12 @@ export class Exercises {
     return { live, attempting };
   }
 
-  #attemptingIn(live: LiveRun): Attempting | undefined {
+  #attemptingIn(live: LiveRun): LiveAttempt | undefined {
     const { exercise, header } = live;
     if (exercise === undefined) return undefined;
     const known = this.#live.get(live);
     if (known !== undefined) return known;
-    const reading = new GradedReading(exercise, this.#runs.askerOf(header.runId));
+    const reading = new IncrementalGrader(exercise, this.#runs.queryFunctionFor(header.runId));
     const attempting = { exercise, reading, isAnswered: false, readingOn: Promise.resolve() };
     this.#live.set(live, attempting);
     return attempting;
@@ -190,12 +196,12 @@ export class Exercises {
   }
 
   /** Builds the attempt for the UI, leaving out the solution and the correct answers. */
-  #toldOf(begun: Exercise, reading: GradedReading, nowNs?: number): ExerciseAttempt {
+  #toAttempt(begun: Exercise, reading: IncrementalGrader, nowNs?: number): ExerciseAttempt {
     const { graded } = reading;
     const isDrawn = begun.drawn !== undefined || graded.drawn === null;
-    const exercise = isDrawn ? begun : drawnFrom(begun, graded.drawn - 1);
+    const exercise = isDrawn ? begun : withSelectedBug(begun, graded.drawn - 1);
     const { questions, offers, hints, explain, source } = exercise;
-    const now = offersNow(exercise, progressOf(graded));
+    const now = availableOffers(exercise, progressOf(graded));
     const early = exercise.objectives.flatMap(({ id, bonus }) => (bonus ? [id] : []));
     const [asked] = questions;
     const question =
@@ -219,15 +225,15 @@ export class Exercises {
   }
 }
 
-function standingOf({ isAnswered, reading }: Attempting): Standing {
+function standingOf({ isAnswered, reading }: LiveAttempt): AttemptProgress {
   return { isAnswered, ...progressOf(reading.graded) };
 }
 
-function progressOf(graded: Graded): Omit<Standing, 'isAnswered'> {
-  return { isReady: graded.beganNs !== null, objective: nextIn(graded)?.id };
+function progressOf(graded: AttemptGrade): Omit<AttemptProgress, 'isAnswered'> {
+  return { isReady: graded.beganNs !== null, objective: nextObjective(graded)?.id };
 }
 
 /** Returns the first objective that is not met yet. Bonus objectives come last. */
-function nextIn({ objectives, bonus }: Graded): GradedObjective | undefined {
+function nextObjective({ objectives, bonus }: AttemptGrade): GradedObjective | undefined {
   return [...objectives, ...bonus].find(({ verdict }) => verdict !== 'met');
 }

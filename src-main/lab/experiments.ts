@@ -1,10 +1,10 @@
 /** Lists, runs and reads experiments for the UI. All the work happens in child processes. */
 import type {
-  FromExperimenter,
-  QuestionName,
-  ResultsQuestions,
-  RunOrder,
-  ToExperimenter,
+  FromExperimentProcess,
+  ResultsQueryName,
+  ResultsQueries,
+  ExperimentRequest,
+  ToExperimentProcess,
 } from '../experiments/results/result-messages.ts';
 import type {
   ResultsId,
@@ -13,13 +13,13 @@ import type {
   TrialEngine,
 } from '../experiments/model/results.ts';
 import type { StreamSnapshot } from '../api/contract.ts';
-import { Child } from '../cluster/child.ts';
+import { LabChildProcess } from '../cluster/child.ts';
 import type { Reaper } from '../cluster/reaper.ts';
 
 type Snapshot = StreamSnapshot<'experiments'>;
 
 interface Running {
-  readonly child: Child<FromExperimenter, ToExperimenter>;
+  readonly child: LabChildProcess<FromExperimentProcess, ToExperimentProcess>;
   readonly engine: TrialEngine;
   at: RunningExperiment | undefined;
 }
@@ -32,7 +32,7 @@ interface Waiting {
 /** The results reader is stopped after this long without a query, and restarted on demand. */
 const IDLE_MS = 30_000;
 /** The polling interval for results while an experiment is writing them. */
-const LOOK_MS = 2_000;
+const POLL_MS = 2_000;
 /** The minimum interval between progress reports. */
 const PROGRESS_MS = 500;
 /**
@@ -41,14 +41,14 @@ const PROGRESS_MS = 500;
  */
 const STOP_MS_MAX = 20_000;
 
-export class Experiments {
+export class ExperimentService {
   readonly #root: string;
   readonly #reaper: Reaper;
   /** Throws if a cluster is running. */
-  readonly #demandNoCluster: () => void;
+  readonly #assertNoCluster: () => void;
   readonly #watchers = new Set<(snapshot: Snapshot) => void>();
   readonly #waiting = new Map<number, Waiting>();
-  #reader: Child<FromExperimenter, ToExperimenter> | undefined;
+  #reader: LabChildProcess<FromExperimentProcess, ToExperimentProcess> | undefined;
   #idle: NodeJS.Timeout | undefined;
   #questions = 0;
   #running: Running | undefined;
@@ -62,10 +62,10 @@ export class Experiments {
   /** Why the results could not be read last time. */
   #lookError: string | null = null;
 
-  constructor(root: string, reaper: Reaper, demandNoCluster: () => void) {
+  constructor(root: string, reaper: Reaper, assertNoCluster: () => void) {
     this.#root = root;
     this.#reaper = reaper;
-    this.#demandNoCluster = demandNoCluster;
+    this.#assertNoCluster = assertNoCluster;
   }
 
   /** Why a cluster cannot be started now, or undefined if it can. */
@@ -76,42 +76,46 @@ export class Experiments {
   }
 
   /** Sends a query to the results reader. Rejects with a user-facing message. */
-  ask<Q extends QuestionName>(
+  ask<Q extends ResultsQueryName>(
     question: Q,
-    params: ResultsQuestions[Q]['params'],
-  ): Promise<ResultsQuestions[Q]['answer']> {
+    params: ResultsQueries[Q]['params'],
+  ): Promise<ResultsQueries[Q]['answer']> {
     const id = ++this.#questions;
     const reader = (this.#reader ??= this.#openReader());
     clearTimeout(this.#idle);
     return new Promise<unknown>((resolve, reject) => {
       this.#waiting.set(id, { resolve, reject });
       reader.send({ kind: 'ask', id, root: this.#root, question, params });
-    }) as Promise<ResultsQuestions[Q]['answer']>;
+    }) as Promise<ResultsQueries[Q]['answer']>;
   }
 
   /**
    * Starts an experiment. Resolves once its results file exists, and rejects with a user-facing message if it
    * cannot run.
    */
-  run(order: RunOrder, engine: TrialEngine): Promise<ResultsId> {
+  run(order: ExperimentRequest, engine: TrialEngine): Promise<ResultsId> {
     if (this.#running !== undefined)
       return Promise.reject(new Error('An experiment is already running. Stop it or wait for it to finish.'));
-    if (engine === 'process') this.#demandNoCluster();
+    if (engine === 'process') this.#assertNoCluster();
     this.#failure = null;
     return new Promise((resolve, reject) => {
       let failure: string | undefined;
-      const child = new Child<FromExperimenter, ToExperimenter>('experimenter', this.#reaper, (message) => {
-        if (message.kind === 'begun') {
-          const at = { id: message.id, done: 0, wanted: 0, secondsLeft: null, stopping: false };
-          running.at = at;
-          this.#look();
-          resolve(message.id);
-        } else if (message.kind === 'progress' && running.at !== undefined) {
-          const { done, wanted, secondsLeft } = message;
-          running.at = { ...running.at, done, wanted, secondsLeft };
-          this.#soon ??= setTimeout(() => this.#tell(), PROGRESS_MS).unref();
-        } else if (message.kind === 'failed') failure = message.error;
-      });
+      const child = new LabChildProcess<FromExperimentProcess, ToExperimentProcess>(
+        'experimenter',
+        this.#reaper,
+        (message) => {
+          if (message.kind === 'begun') {
+            const at = { id: message.id, done: 0, wanted: 0, secondsLeft: null, stopping: false };
+            running.at = at;
+            this.#refresh();
+            resolve(message.id);
+          } else if (message.kind === 'progress' && running.at !== undefined) {
+            const { done, wanted, secondsLeft } = message;
+            running.at = { ...running.at, done, wanted, secondsLeft };
+            this.#soon ??= setTimeout(() => this.#publish(), PROGRESS_MS).unref();
+          } else if (message.kind === 'failed') failure = message.error;
+        },
+      );
       const running: Running = { child, engine, at: undefined };
       this.#running = running;
       child.send({ kind: 'run', root: this.#root, order });
@@ -124,7 +128,7 @@ export class Experiments {
           if (running.at === undefined) reject(new Error(reason));
           else this.#failure = reason;
         }
-        this.#look();
+        this.#refresh();
       });
     });
   }
@@ -152,9 +156,9 @@ export class Experiments {
     const running = this.#running;
     if (running === undefined) return;
     if (running.at !== undefined) running.at = { ...running.at, stopping: true };
-    this.#tell();
+    this.#publish();
     running.child.send({ kind: 'stop' });
-    await running.child.leave(STOP_MS_MAX);
+    await running.child.waitForExit(STOP_MS_MAX);
   }
 
   /**
@@ -162,7 +166,7 @@ export class Experiments {
    */
   watch(watcher: (snapshot: Snapshot) => void): () => void {
     this.#watchers.add(watcher);
-    this.#look();
+    this.#refresh();
     return () => {
       this.#watchers.delete(watcher);
       if (this.#watchers.size === 0) clearTimeout(this.#next);
@@ -178,20 +182,24 @@ export class Experiments {
     await Promise.all([this.#reader?.exited, this.stop()]);
   }
 
-  #openReader(): Child<FromExperimenter, ToExperimenter> {
-    const reader = new Child<FromExperimenter, ToExperimenter>('experimenter', this.#reaper, (message) => {
-      if (message.kind !== 'answer' && message.kind !== 'error') return;
-      const waiting = this.#waiting.get(message.id);
-      this.#waiting.delete(message.id);
-      if (message.kind === 'answer') waiting?.resolve(message.answer);
-      else waiting?.reject(new Error(message.error));
-      if (this.#waiting.size > 0) return;
-      clearTimeout(this.#idle);
-      this.#idle = setTimeout(() => {
-        this.#reader = undefined;
-        reader.signal('SIGKILL');
-      }, IDLE_MS).unref();
-    });
+  #openReader(): LabChildProcess<FromExperimentProcess, ToExperimentProcess> {
+    const reader = new LabChildProcess<FromExperimentProcess, ToExperimentProcess>(
+      'experimenter',
+      this.#reaper,
+      (message) => {
+        if (message.kind !== 'answer' && message.kind !== 'error') return;
+        const waiting = this.#waiting.get(message.id);
+        this.#waiting.delete(message.id);
+        if (message.kind === 'answer') waiting?.resolve(message.answer);
+        else waiting?.reject(new Error(message.error));
+        if (this.#waiting.size > 0) return;
+        clearTimeout(this.#idle);
+        this.#idle = setTimeout(() => {
+          this.#reader = undefined;
+          reader.signal('SIGKILL');
+        }, IDLE_MS).unref();
+      },
+    );
     void reader.exited.then(({ lastWords }) => {
       // A reader that was stopped for being idle has no pending queries.
       if (this.#reader !== reader) return;
@@ -205,7 +213,7 @@ export class Experiments {
   }
 
   /** Reloads the results, one request at a time, and keeps polling while an experiment is running. */
-  #look(): void {
+  #refresh(): void {
     if (this.#watchers.size === 0) return;
     if (this.#looking !== undefined) {
       this.#lookAgain = true;
@@ -225,16 +233,16 @@ export class Experiments {
         if (this.#lookAgain) {
           // These results are stale: an experiment that has since ended would still appear to be running.
           this.#lookAgain = false;
-          this.#look();
+          this.#refresh();
           return;
         }
-        this.#tell();
+        this.#publish();
         if (this.#results.some(({ state }) => state === 'running'))
-          this.#next = setTimeout(() => this.#look(), LOOK_MS).unref();
+          this.#next = setTimeout(() => this.#refresh(), POLL_MS).unref();
       });
   }
 
-  #tell(): void {
+  #publish(): void {
     this.#forgetSoon();
     const error = this.#lookError ?? this.#failure;
     const snapshot = { results: [...this.#results], running: this.#running?.at ?? null, error };

@@ -15,9 +15,9 @@ import {
 import { copyFile, link, open, rename, statfs } from 'node:fs/promises';
 import path from 'node:path';
 import type { RunId } from '../api/contract.ts';
-import { makeScratch, type Scratch } from '../runtime/scratch.ts';
-import { checkBytes } from '../trace/reader/refusal.ts';
-import { keepUpload } from './upload.ts';
+import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
+import { checkTraceHeader } from '../trace/reader/refusal.ts';
+import { saveUpload } from './upload.ts';
 
 /**
  * If the file system cannot clone files, larger traces are hard-linked, because copying would take too long.
@@ -35,11 +35,11 @@ const SIDE_FILES = ['-wal', '-journal'];
 export type CopyProgress = (bytes: number, ofBytes: number) => void;
 
 /** A file in the staging folder that has not been validated yet. */
-export interface Incoming extends Scratch {
+export interface StagedTrace extends ScratchFolder {
   readonly file: string;
 }
 
-export class ForeignTraces {
+export class ExternalTraceStore {
   readonly #folder: string;
 
   constructor(folder: string) {
@@ -59,15 +59,15 @@ export class ForeignTraces {
    *
    * @throws TraceRefused if the file cannot be a trace.
    */
-  async take(original: string, progress: CopyProgress = () => undefined): Promise<Incoming> {
-    checkBytes(original);
+  async take(original: string, progress: CopyProgress = () => undefined): Promise<StagedTrace> {
+    checkTraceHeader(original);
     return this.#incoming(async (file) => {
       for (let attempt = 1; ; attempt++) {
         const before = await stateOf(original);
-        await this.#bring(original, file, progress);
+        await this.#copyOrLink(original, file, progress);
         for (const side of SIDE_FILES) {
           if (statSync(original + side, { throwIfNoEntry: false })?.isFile())
-            await this.#bring(original + side, file + side, () => undefined, 'copied');
+            await this.#copyOrLink(original + side, file + side, () => undefined, 'copied');
         }
         const after = await stateOf(original);
         if (before === after || attempt === COPY_TRIES) return;
@@ -81,15 +81,15 @@ export class ForeignTraces {
    *
    * @throws If it exceeds `bytesMax`.
    */
-  receive(chunks: AsyncIterable<Uint8Array>, bytesMax: number): Promise<Incoming> {
+  receive(chunks: AsyncIterable<Uint8Array>, bytesMax: number): Promise<StagedTrace> {
     return this.#incoming(async (file) => {
-      await keepUpload(file, chunks, bytesMax, 'trace');
-      checkBytes(file);
+      await saveUpload(file, chunks, bytesMax, 'trace');
+      checkTraceHeader(file);
     });
   }
 
   /** Moves the copy to its final folder. An existing copy goes to `trash`, because it may contain notes. */
-  settle(incoming: Incoming, runId: RunId, trash: string): string {
+  settle(incoming: StagedTrace, runId: RunId, trash: string): string {
     const place = path.dirname(this.fileOf(runId));
     if (existsSync(place)) {
       const trashed = path.join(trash, runId);
@@ -101,7 +101,7 @@ export class ForeignTraces {
     return this.fileOf(runId);
   }
 
-  discard(incoming: Incoming): void {
+  discard(incoming: StagedTrace): void {
     incoming.remove();
   }
 
@@ -132,9 +132,9 @@ export class ForeignTraces {
     return readdirSync(this.#folder).filter((name) => !name.startsWith('.') && this.has(name));
   }
 
-  async #incoming(fill: (file: string) => Promise<void>): Promise<Incoming> {
+  async #incoming(fill: (file: string) => Promise<void>): Promise<StagedTrace> {
     mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
-    const scratch = makeScratch('incoming', this.#folder);
+    const scratch = createScratchFolder('incoming', this.#folder);
     const file = path.join(scratch.folder, 'run.qlab');
     try {
       await fill(file);
@@ -149,7 +149,7 @@ export class ForeignTraces {
    * Clones the file if the file system supports it. Otherwise copies it, or hard-links it if it is very
    * large.
    */
-  async #bring(from: string, to: string, progress: CopyProgress, how?: 'copied'): Promise<void> {
+  async #copyOrLink(from: string, to: string, progress: CopyProgress, how?: 'copied'): Promise<void> {
     try {
       await copyFile(from, to, constants.COPYFILE_FICLONE_FORCE);
       chmodSync(to, 0o600);

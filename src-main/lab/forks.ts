@@ -1,8 +1,8 @@
 /** Forks runs: starts a new run from a point in time of another one. */
 import { existsSync, rmSync } from 'node:fs';
-import type { ForkAnswer, ForkAsked, RunId } from '../api/contract.ts';
+import type { ForkResponse, ForkRequest, RunId } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
-import { reasonOf } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
 import {
   describeCommitted,
   describeReplayed,
@@ -10,36 +10,39 @@ import {
   forkSimulation,
   idleScenario,
   prepareFork,
-  replayOf,
+  readReplaySource,
   replayOrRestore,
-  type Moment,
-  type Replay,
+  type ForkPoint,
+  type ReplaySource,
 } from '../scenarios/fork.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 import type { LiveRunPlan } from './live-run.ts';
-import { inRunFolder, traceFileOf } from './run-folder.ts';
-import { limitsOf } from './run-plans.ts';
-import type { Runs } from './runs.ts';
+import { withRunFolder, traceFilePath } from './run-folder.ts';
+import { toTraceLimits } from './run-plans.ts';
+import type { RunManager } from './runs.ts';
 
 const REST_MS_MIN = 2_000;
 
 /** Forks a run. On failure, rejects with a user-facing message and removes the new run's files. */
-export async function forkRun(runs: Runs, reaper: Reaper, asked: ForkAsked): Promise<ForkAnswer> {
+export async function forkRun(runs: RunManager, reaper: Reaper, asked: ForkRequest): Promise<ForkResponse> {
   const { traceFile, info } = await traceOf(runs, asked.runId);
   const title = runs.saved.title(asked.runId) ?? info.title;
   // The live view may be slightly ahead of the trace.
   const atNs = info.status === 'recording' ? Math.min(asked.atNs, info.durationNs) : asked.atNs;
-  const moment: Moment = { traceFile, info: { ...info, title }, atNs };
-  const replay = replayOf(info);
+  const moment: ForkPoint = { traceFile, info: { ...info, title }, atNs };
+  const replay = readReplaySource(info);
   if (replay === undefined) return onProcesses(runs, reaper, moment, asked);
   return replayOrRestore(
     () => inSimulation(runs, reaper, moment, replay, asked),
     async (replayMismatch) => {
       const answer = await onProcesses(runs, reaper, moment, asked).catch((error: unknown) => {
-        throw new Error(`The run cannot be replayed, and restoring its state failed. ${reasonOf(error)}`, {
-          cause: error,
-        });
+        throw new Error(
+          `The run cannot be replayed, and restoring its state failed. ${getErrorMessage(error)}`,
+          {
+            cause: error,
+          },
+        );
       });
       return { ...answer, replayMismatch };
     },
@@ -47,31 +50,31 @@ export async function forkRun(runs: Runs, reaper: Reaper, asked: ForkAsked): Pro
 }
 
 /** Returns the trace file and metadata of a live or saved run. Rejects if a different run is live. */
-async function traceOf(runs: Runs, runId: RunId): Promise<{ traceFile: string; info: TraceInfo }> {
+async function traceOf(runs: RunManager, runId: RunId): Promise<{ traceFile: string; info: TraceInfo }> {
   const live = runs.live.get(runId);
   if (live !== undefined)
     return {
       traceFile: live.traceFile,
       info: await runs.saved.queryFile(runId, live.traceFile, 'info', {}),
     };
-  runs.live.demandNoOther();
+  runs.live.assertNoLiveRun();
   const info = await runs.saved.query(runId, 'info', {});
   return { traceFile: runs.saved.fileOf(runId), info };
 }
 
 async function inSimulation(
-  runs: Runs,
+  runs: RunManager,
   reaper: Reaper,
-  moment: Moment,
-  replay: Replay,
-  asked: ForkAsked,
-): Promise<ForkAnswer> {
+  moment: ForkPoint,
+  replay: ReplaySource,
+  asked: ForkRequest,
+): Promise<ForkResponse> {
   const continuation = {
     ...(asked.options === undefined ? {} : { options: asked.options }),
     ...(asked.seed === undefined ? {} : { seed: asked.seed }),
   };
   const stops = asked.keepFaults === false;
-  const { header, sameEvents } = await inRunFolder<{ header: RunHeader; sameEvents: number }>(
+  const { header, sameEvents } = await withRunFolder<{ header: RunHeader; sameEvents: number }>(
     (runId) => runs.saved.folderOf(runId),
     (place) =>
       replay.kind === 'schedule'
@@ -95,7 +98,7 @@ async function inSimulation(
 }
 
 /** Returns a scenario that stays idle for the rest of the original run's duration. */
-function restOf({ info, atNs }: Moment): string {
+function restOf({ info, atNs }: ForkPoint): string {
   return idleScenario(
     info.title,
     { clients: 0 },
@@ -104,11 +107,11 @@ function restOf({ info, atNs }: Moment): string {
 }
 
 async function onProcesses(
-  runs: Runs,
+  runs: RunManager,
   reaper: Reaper,
-  moment: Moment,
-  asked: ForkAsked,
-): Promise<ForkAnswer> {
+  moment: ForkPoint,
+  asked: ForkRequest,
+): Promise<ForkResponse> {
   let folder: string | undefined;
   try {
     const place = ({ runId }: RunHeader): string => (folder = runs.saved.folderOf(runId));
@@ -123,7 +126,7 @@ async function onProcesses(
       folder: runs.saved.folderOf(header.runId),
       fork,
       ...(bug === undefined ? {} : { bug }),
-      ...limitsOf(asked),
+      ...toTraceLimits(asked),
     };
     // Two clusters would affect each other's timing. Stop the original only now, so that a failed fork does
     // not stop it.
@@ -141,7 +144,7 @@ async function onProcesses(
     };
   } catch (error) {
     // The nodes' disks are useless without a trace.
-    if (folder !== undefined && !existsSync(traceFileOf(folder)))
+    if (folder !== undefined && !existsSync(traceFilePath(folder)))
       rmSync(folder, { recursive: true, force: true });
     throw error;
   }

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { HelpPageSummary } from '../api/contract.ts';
 import { resourceFolder } from '../runtime/resources.ts';
-import { asTypedHere } from '../runtime/started-as.ts';
+import { rewriteCommandsForThisCopy } from '../runtime/started-as.ts';
 import { CHROMIUM_LICENCES, electronLicence } from './electron-licences.ts';
 
 interface HelpPage extends HelpPageSummary {
@@ -39,7 +39,10 @@ export function helpPages(): HelpPage[] {
   const pages = readdirSync(folder)
     .filter((file) => file.endsWith('.md'))
     .map((file) => {
-      const text = asTypedHere(readFileSync(path.join(folder, file), 'utf8')).replaceAll(MARKS, '');
+      const text = rewriteCommandsForThisCopy(readFileSync(path.join(folder, file), 'utf8')).replaceAll(
+        MARKS,
+        '',
+      );
       const markdown = withPictures(text, folder);
       const name = file.slice(0, -'.md'.length);
       const title = /^#\s+(.+)$/m.exec(markdown)?.[1] ?? name;

@@ -1,5 +1,5 @@
 /** Describes the lab's host, either the desktop app or the browser server, and its capabilities. */
-import { pauseObstacle } from '../runtime/platform.ts';
+import { explainPauseUnsupported } from '../runtime/platform.ts';
 import { labVersion } from '../runtime/version.ts';
 import type { Capabilities } from '../api/contract.ts';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
@@ -22,8 +22,8 @@ export interface LabHost {
   log(level: 'info' | 'warn' | 'error', text: string): void;
 }
 
-export function capabilitiesOf(host: LabHost, dataFolder: string): Capabilities {
-  const noPause = pauseObstacle();
+export function getHostCapabilities(host: LabHost, dataFolder: string): Capabilities {
+  const noPause = explainPauseUnsupported();
   return {
     host: host.kind,
     platform: process.platform,

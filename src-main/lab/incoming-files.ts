@@ -1,24 +1,24 @@
 /** Opens local and uploaded files. Traces are opened as they are, and other formats are imported. */
 import { createReadStream, existsSync, renameSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { makeScratch } from '../runtime/scratch.ts';
+import { createScratchFolder } from '../runtime/scratch.ts';
 import type { RunId } from '../api/contract.ts';
 import type { DataRoot } from './data-root.ts';
 import type { SavedRuns } from './saved-runs.ts';
-import { NotOneRun } from '../trace/exchange/output-file.ts';
-import { isForeign, isForeignHead, type NamedFile, type Transfers } from './transfers.ts';
-import { keepUpload, keepUploads, peek, type SentFile } from './upload.ts';
+import { UnrelatedFilesError } from '../trace/exchange/output-file.ts';
+import { needsImport, headNeedsImport, type NamedFile, type TransferManager } from './transfers.ts';
+import { saveUpload, saveUploads, peekUpload, type UploadedFile } from './upload.ts';
 
 export const UPLOAD_BYTES_MAX = 1024 * 1024 * 1024;
 
-export class IncomingFiles {
+export class FileOpener {
   readonly #dataRoot: DataRoot;
   readonly #saved: SavedRuns;
-  readonly #transfers: Transfers;
+  readonly #transfers: TransferManager;
   readonly #changed: () => void;
 
   /** @param changed Called when a run has been added. */
-  constructor(dataRoot: DataRoot, saved: SavedRuns, transfers: Transfers, changed: () => void) {
+  constructor(dataRoot: DataRoot, saved: SavedRuns, transfers: TransferManager, changed: () => void) {
     this.#dataRoot = dataRoot;
     this.#saved = saved;
     this.#transfers = transfers;
@@ -32,21 +32,21 @@ export class IncomingFiles {
   async open(path: string, more: readonly string[] = []): Promise<RunId> {
     if (more.length > 0) {
       const files = [path, ...more].map((file) => ({ file: resolve(file), name: basename(file) }));
-      return this.#together(files, ({ file }) => this.open(file));
+      return this.#openTogether(files, ({ file }) => this.open(file));
     }
-    if (isForeign(path)) return this.#takeIn([{ file: resolve(path), name: basename(path) }]);
+    if (needsImport(path)) return this.#import([{ file: resolve(path), name: basename(path) }]);
     const { runId } = await this.#saved.openFile(path);
     this.#changed();
     return runId;
   }
 
-  /** Streams an upload and opens it. Rejects with `TooLarge` if it exceeds the size limit. */
+  /** Streams an upload and opens it. Rejects with `UploadTooLargeError` if it exceeds the size limit. */
   async receive(name: string, chunks: AsyncIterable<Uint8Array>, ofBytes?: number): Promise<RunId> {
-    const upload = await peek(chunks);
-    if (isForeignHead(upload.head, name))
+    const upload = await peekUpload(chunks);
+    if (headNeedsImport(upload.head, name))
       return this.#uploaded([{ name }], async (files) => {
-        for (const { file } of files) await keepUpload(file, upload.chunks, UPLOAD_BYTES_MAX, 'file');
-        return this.#takeIn(files);
+        for (const { file } of files) await saveUpload(file, upload.chunks, UPLOAD_BYTES_MAX, 'file');
+        return this.#import(files);
       });
     const { runId } = await this.#saved.receive(name, upload.chunks, UPLOAD_BYTES_MAX, ofBytes);
     this.#changed();
@@ -54,20 +54,20 @@ export class IncomingFiles {
   }
 
   /** Receives several concatenated uploads and opens them like `open`. */
-  receiveAll(sent: readonly SentFile[], chunks: AsyncIterable<Uint8Array>): Promise<RunId> {
+  receiveAll(sent: readonly UploadedFile[], chunks: AsyncIterable<Uint8Array>): Promise<RunId> {
     return this.#uploaded(sent, async (files) => {
       const kept = files.map(({ file }, at) => ({ file, bytes: sent[at]?.bytes ?? 0 }));
-      await keepUploads(kept, chunks, UPLOAD_BYTES_MAX);
-      return this.#together(files, ({ file, name }) => this.receive(name, createReadStream(file)));
+      await saveUploads(kept, chunks, UPLOAD_BYTES_MAX);
+      return this.#openTogether(files, ({ file, name }) => this.receive(name, createReadStream(file)));
     });
   }
 
   /** Calls `take` with temporary paths for the uploads, and removes the files afterwards. */
   async #uploaded(
-    sent: readonly Pick<SentFile, 'name'>[],
+    sent: readonly Pick<UploadedFile, 'name'>[],
     take: (files: readonly NamedFile[]) => Promise<RunId>,
   ): Promise<RunId> {
-    const scratch = makeScratch('upload', this.#dataRoot.folder);
+    const scratch = createScratchFolder('upload', this.#dataRoot.folder);
     const files = sent.map(({ name }, at) => ({ file: join(scratch.folder, `${at + 1}.upload`), name }));
     try {
       return await take(files);
@@ -85,14 +85,14 @@ export class IncomingFiles {
    * Imports the files as one run if they are the logs of one cluster, and otherwise as one run each. Returns
    * the last run.
    */
-  async #together(
+  async #openTogether(
     files: readonly NamedFile[],
     openAlone: (file: NamedFile) => Promise<RunId>,
   ): Promise<RunId> {
     try {
-      if (files.every(({ file, name }) => isForeign(file, name))) return await this.#takeIn(files);
+      if (files.every(({ file, name }) => needsImport(file, name))) return await this.#import(files);
     } catch (error) {
-      if (!(error instanceof NotOneRun)) throw error;
+      if (!(error instanceof UnrelatedFilesError)) throw error;
     }
     let last: RunId | undefined;
     for (const file of files) last = await openAlone(file);
@@ -101,9 +101,9 @@ export class IncomingFiles {
   }
 
   /** Converts files in another format to a trace and adds it to the saved runs. */
-  async #takeIn([first, ...more]: readonly NamedFile[]): Promise<RunId> {
+  async #import([first, ...more]: readonly NamedFile[]): Promise<RunId> {
     if (first === undefined) throw new Error('No file was selected. Choose a file.');
-    const scratch = makeScratch('import', this.#dataRoot.folder);
+    const scratch = createScratchFolder('import', this.#dataRoot.folder);
     try {
       const { runId } = await this.#transfers.import(first, join(scratch.folder, 'run.qlab'), more);
       this.#settle(scratch.folder, runId);

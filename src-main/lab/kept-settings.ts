@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { writeWhole } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/whole-file.ts';
 
 /** Stores the UI's settings in the data folder, so that the desktop app and the browser share them. */
-export class KeptSettings {
+export class SettingsFile {
   readonly #file: string;
 
   constructor(file: string) {
@@ -15,6 +15,6 @@ export class KeptSettings {
   }
 
   write(text: string): void {
-    writeWhole(this.#file, text);
+    writeFileAtomically(this.#file, text);
   }
 }

@@ -1,32 +1,39 @@
 /** Implements the API on top of live clusters and saved traces, for both the desktop and the browser host. */
 import { v7 as uuid } from 'uuid';
 import type { LabMethods, MethodName, RunId, StartedRun } from '../api/contract.ts';
-import { InvalidCall, parseCall, parseSubscription, type ParsedCall } from '../api/schemas.ts';
+import { InvalidCallError, parseCall, parseSubscription, type ParsedCall } from '../api/schemas.ts';
 import { Reaper } from '../cluster/reaper.ts';
 import { readResults } from '../exercises/results-file.ts';
 import type { QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { BookmarkRow } from '../trace/model/rows.ts';
-import { KeptSettings } from './kept-settings.ts';
-import { Courses } from './courses.ts';
+import { SettingsFile } from './kept-settings.ts';
+import { CourseStore } from './courses.ts';
 import { openDataRoot, type DataRoot } from './data-root.ts';
-import { Exercises } from './exercises.ts';
-import { Experiments } from './experiments.ts';
+import { ExerciseService } from './exercises.ts';
+import { ExperimentService } from './experiments.ts';
 import { forkRun } from './forks.ts';
 import { helpPages } from './help-pages.ts';
-import { capabilitiesOf, type LabHost } from './host.ts';
-import { IncomingFiles } from './incoming-files.ts';
-import { recordedScenario, scenarioFileName } from './recorded-scenario.ts';
-import { limitsOf, planExercise, planOwnScenario, planRun, planScenario, type RunPlan } from './run-plans.ts';
-import { OwnResults } from './own-results.ts';
-import { prepareAgain } from './run-again.ts';
-import { Runs } from './runs.ts';
-import { Sample } from './sample.ts';
+import { getHostCapabilities, type LabHost } from './host.ts';
+import { FileOpener } from './incoming-files.ts';
+import { scenarioFromRecording, scenarioFileName } from './recorded-scenario.ts';
+import {
+  toTraceLimits,
+  planExercise,
+  planOwnScenario,
+  planRun,
+  planScenario,
+  type RunPlan,
+} from './run-plans.ts';
+import { StudentResultsStore } from './own-results.ts';
+import { prepareRerun } from './run-again.ts';
+import { RunManager } from './runs.ts';
+import { SampleRun } from './sample.ts';
 import { profileSummaries, publishedCurves, scenarioSummaries } from './shipped.ts';
 import { Reruns } from './start-again.ts';
 import { subscribe } from './subscriptions.ts';
 import { TraceChecks } from './trace-checks.ts';
-import { Transfers } from './transfers.ts';
-import type { SentFile } from './upload.ts';
+import { TransferManager } from './transfers.ts';
+import type { UploadedFile } from './upload.ts';
 
 export interface Lab {
   /** Validates and executes a call from the UI. Rejects with an Error that has a user-facing message. */
@@ -51,12 +58,12 @@ export interface Lab {
   /** Returns the file for a download URL from `exportTrace`. Each URL works only once. */
   takeDownload(address: string): { file: string; name: string; done(): void } | undefined;
   /**
-   * Streams an uploaded trace or importable file and opens it. Rejects with `TooLarge` if it exceeds the size
+   * Streams an uploaded trace or importable file and opens it. Rejects with `UploadTooLargeError` if it exceeds the size
    * limit.
    */
   importTrace(name: string, chunks: AsyncIterable<Uint8Array>, ofBytes?: number): Promise<RunId>;
   /** Like `importTrace`, for several concatenated files. */
-  importTraces(files: readonly SentFile[], chunks: AsyncIterable<Uint8Array>): Promise<RunId>;
+  importTraces(files: readonly UploadedFile[], chunks: AsyncIterable<Uint8Array>): Promise<RunId>;
   readonly dataRoot: DataRoot;
   /** Stops every cluster and closes its trace. */
   close(): Promise<void>;
@@ -77,38 +84,38 @@ class DesktopLab implements Lab {
   readonly dataRoot: DataRoot;
   readonly #host: LabHost;
   readonly #reaper = new Reaper();
-  readonly #runs: Runs;
+  readonly #runs: RunManager;
   readonly #reruns: Reruns;
-  readonly #transfers: Transfers;
+  readonly #transfers: TransferManager;
   readonly #checks: TraceChecks;
-  readonly #incoming: IncomingFiles;
-  readonly #sample: Sample;
-  readonly #experiments: Experiments;
-  readonly #courses: Courses;
-  readonly #exercises: Exercises;
-  readonly #settings: KeptSettings;
+  readonly #incoming: FileOpener;
+  readonly #sample: SampleRun;
+  readonly #experiments: ExperimentService;
+  readonly #courses: CourseStore;
+  readonly #exercises: ExerciseService;
+  readonly #settings: SettingsFile;
 
   constructor(host: LabHost) {
     this.#host = host;
     this.dataRoot = openDataRoot();
-    this.#settings = new KeptSettings(this.dataRoot.settingsFile);
-    this.#runs = new Runs(this.dataRoot, this.#reaper, {
+    this.#settings = new SettingsFile(this.dataRoot.settingsFile);
+    this.#runs = new RunManager(this.dataRoot, this.#reaper, {
       failed: (error) => host.log('error', error),
       obstacle: () => this.#experiments.obstacle,
     });
-    this.#experiments = new Experiments(this.dataRoot.experiments, this.#reaper, () =>
-      this.#runs.live.demandNoOther(),
+    this.#experiments = new ExperimentService(this.dataRoot.experiments, this.#reaper, () =>
+      this.#runs.live.assertNoLiveRun(),
     );
-    this.#courses = new Courses(this.dataRoot.courseFile);
-    const results = new OwnResults(this.dataRoot.resultsFile, this.dataRoot.trash);
-    this.#exercises = new Exercises(this.#runs, this.#courses, results);
+    this.#courses = new CourseStore(this.dataRoot.courseFile);
+    const results = new StudentResultsStore(this.dataRoot.resultsFile, this.dataRoot.trash);
+    this.#exercises = new ExerciseService(this.#runs, this.#courses, results);
     this.#reruns = new Reruns(this.#runs, this.#reaper);
-    this.#transfers = new Transfers(this.dataRoot, this.#reaper);
+    this.#transfers = new TransferManager(this.dataRoot, this.#reaper);
     this.#checks = new TraceChecks(this.#reaper);
-    this.#incoming = new IncomingFiles(this.dataRoot, this.#runs.saved, this.#transfers, () =>
+    this.#incoming = new FileOpener(this.dataRoot, this.#runs.saved, this.#transfers, () =>
       this.#runs.changed(),
     );
-    this.#sample = new Sample(this.#runs.saved);
+    this.#sample = new SampleRun(this.#runs.saved);
   }
 
   async call(method: unknown, params: unknown, origin = 'window'): Promise<unknown> {
@@ -137,7 +144,7 @@ class DesktopLab implements Lab {
     try {
       return parseCall(method, params);
     } catch (error) {
-      if (error instanceof InvalidCall && method === 'execute') {
+      if (error instanceof InvalidCallError && method === 'execute') {
         const { runId, command } = (params ?? {}) as { readonly runId?: unknown; readonly command?: unknown };
         if (typeof runId === 'string') this.#runs.live.get(runId)?.refuse(command, origin, error.message);
       }
@@ -154,15 +161,15 @@ class DesktopLab implements Lab {
   }
 
   readonly #handlers: Handlers = {
-    capabilities: () => capabilitiesOf(this.#host, this.dataRoot.folder),
+    capabilities: () => getHostCapabilities(this.#host, this.dataRoot.folder),
     listRuns: () => this.#runs.list(),
     listProfiles: () => ({ profiles: profileSummaries() }),
     listScenarios: () => ({ scenarios: scenarioSummaries() }),
     startRun: (wanted) => this.#start(planRun(wanted), wanted.clients),
     startScenario: ({ name, stopAtFinding = false, ...recording }) =>
-      this.#start({ ...planScenario(name), stopAtFinding, ...limitsOf(recording) }),
+      this.#start({ ...planScenario(name), stopAtFinding, ...toTraceLimits(recording) }),
     startOwnScenario: ({ file, text, stopAtFinding = false, ...recording }) =>
-      this.#start({ ...planOwnScenario(file, text), stopAtFinding, ...limitsOf(recording) }),
+      this.#start({ ...planOwnScenario(file, text), stopAtFinding, ...toTraceLimits(recording) }),
     listExercises: () => this.#exercises.course,
     openCourse: ({ file, text }) => {
       this.#courses.open(file, text);
@@ -175,11 +182,11 @@ class DesktopLab implements Lab {
     handInResults: ({ name }) => this.#exercises.handIn(name),
     readResults: ({ file, text }) => ({ student: readResults(file, text) }),
     nextGroup: async () => {
-      await this.#exercises.beginAnew();
+      await this.#exercises.resetForNextStudent();
       return this.#exercises.course;
     },
     startExercise: ({ name, shown = false, ...recording }) =>
-      this.#start({ ...planExercise(this.#exercises.begin(name), shown), ...limitsOf(recording) }),
+      this.#start({ ...planExercise(this.#exercises.begin(name), shown), ...toTraceLimits(recording) }),
     exerciseAttempt: async ({ runId }) => ({ attempt: await this.#exercises.attempt(runId) }),
     noteInExercise: async ({ runId, note }) => {
       await this.#exercises.note(runId, note);
@@ -192,8 +199,8 @@ class DesktopLab implements Lab {
     forkRun: (asked) => forkRun(this.#runs, this.#reaper, asked),
     planAgain: async (asked) => {
       const { runId } = asked;
-      const { run: _, ...plan } = await prepareAgain(
-        this.#runs.askerOf(runId),
+      const { run: _, ...plan } = await prepareRerun(
+        this.#runs.queryFunctionFor(runId),
         asked,
         this.#runs.title(runId),
       );
@@ -208,7 +215,7 @@ class DesktopLab implements Lab {
       await this.#exercises.assertFound(runId);
       const title = this.#runs.title(runId);
       return {
-        text: await recordedScenario(this.#runs.askerOf(runId), title),
+        text: await scenarioFromRecording(this.#runs.queryFunctionFor(runId), title),
         name: scenarioFileName(title),
       };
     },
@@ -365,7 +372,7 @@ class DesktopLab implements Lab {
     return this.#incoming.receive(name, chunks, ofBytes);
   }
 
-  async importTraces(files: readonly SentFile[], chunks: AsyncIterable<Uint8Array>): Promise<RunId> {
+  async importTraces(files: readonly UploadedFile[], chunks: AsyncIterable<Uint8Array>): Promise<RunId> {
     return this.#incoming.receiveAll(files, chunks);
   }
 

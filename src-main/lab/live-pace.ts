@@ -10,13 +10,13 @@ const SERVING_MS = 100;
 const IDLE_MS = 250;
 
 /** Returns the minimum delay between two snapshots. */
-export function livePaceMs(before: LiveSnapshot, after: LiveSnapshot): number {
-  if (hasTurned(before, after) || isFrozen(after)) return 0;
+export function liveSnapshotIntervalMs(before: LiveSnapshot, after: LiveSnapshot): number {
+  if (hasNotableChange(before, after) || isFrozen(after)) return 0;
   return isServing(after) ? SERVING_MS : IDLE_MS;
 }
 
 /** True if there is a new notable event, vote or finding. */
-function hasTurned(before: LiveSnapshot, after: LiveSnapshot): boolean {
+function hasNotableChange(before: LiveSnapshot, after: LiveSnapshot): boolean {
   return (
     before.notable.at(-1)?.id !== after.notable.at(-1)?.id ||
     before.votes.at(-1)?.id !== after.votes.at(-1)?.id ||

@@ -1,7 +1,7 @@
 /** A run with a running cluster. It executes commands from the UI and publishes live snapshots. */
 import { setTimeout } from 'node:timers/promises';
 import type { Exercise } from '../exercises/exercise.ts';
-import type { Command, CommandResult, Note, RecordedCommand } from '../trace/model/commands.ts';
+import type { Command, CommandResult, RunAnnotation, RecordedCommand } from '../trace/model/commands.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { RunningCluster } from '../cluster/running-cluster.ts';
 import { MemoryLog } from '../cluster/memory-log.ts';
@@ -11,18 +11,18 @@ import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { ForkedFrom } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import { LiveState } from '../control/live-state.ts';
-import { areLeftOpen } from '../scenarios/language/step.ts';
-import type { MetExpectation } from '../scenarios/performing/met.ts';
-import { Performer } from '../control/performer.ts';
-import { perform, type Performed } from '../scenarios/performing/perform.ts';
-import { leftUnjudged } from '../scenarios/performing/unjudged.ts';
-import { judgeRun, operationTimeoutMs, type ScenarioResult } from '../scenarios/run-scenario.ts';
+import { isOpenEnded } from '../scenarios/language/step.ts';
+import type { ExpectationResult } from '../scenarios/performing/met.ts';
+import { CommandExecutor } from '../control/performer.ts';
+import { runSteps, type StepsOutcome } from '../scenarios/performing/perform.ts';
+import { listUnevaluated } from '../scenarios/performing/unjudged.ts';
+import { evaluateProcessRun, operationTimeoutMs, type ScenarioResult } from '../scenarios/run-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { RunHeader, TraceLimits } from '../trace/trace-messages.ts';
-import { traceFileOf } from './run-folder.ts';
+import { traceFilePath } from './run-folder.ts';
 
 const SNAPSHOTS_PER_SECOND = 30;
 /** The snapshot rate when no window is watching and only a scenario or command is waiting. */
@@ -60,7 +60,7 @@ export interface LiveRunEvents {
 
 export class LiveRun {
   /** The planted bug to show to the user. Undefined in an exercise, where the student has to find it. */
-  readonly toldBug: PlantedBug | undefined;
+  readonly visibleBug: PlantedBug | undefined;
   readonly header: RunHeader;
   readonly traceFile: string;
   readonly folder: string;
@@ -76,9 +76,9 @@ export class LiveRun {
   readonly #scenario: Scenario | undefined;
   readonly #options: ProtocolOptions;
   readonly #memory: MemoryLog | undefined;
-  #performing: Promise<Performed | undefined> = Promise.resolve(undefined);
-  readonly #performer: Performer;
-  #commandsUnderWay = 0;
+  #performing: Promise<StepsOutcome | undefined> = Promise.resolve(undefined);
+  readonly #performer: CommandExecutor;
+  #commandsInFlight = 0;
   #hz = 0;
 
   private constructor(
@@ -93,16 +93,16 @@ export class LiveRun {
     this.title = plan.header.title;
     this.folder = plan.folder;
     this.forkedFrom = plan.fork?.from;
-    this.traceFile = traceFileOf(plan.folder);
+    this.traceFile = traceFilePath(plan.folder);
     this.#cluster = cluster;
     this.#live = live;
     this.#watchers = watchers;
     this.#scenario = plan.scenario;
     this.exercise = plan.exercise;
     this.#options = plan.options;
-    this.toldBug = plan.exercise === undefined ? plan.bug : undefined;
+    this.visibleBug = plan.exercise === undefined ? plan.bug : undefined;
     if (plan.scenario !== undefined) this.#memory = new MemoryLog(() => cluster.processes);
-    this.#performer = new Performer(cluster, live);
+    this.#performer = new CommandExecutor(cluster, live);
   }
 
   /** Starts the cluster. On failure, rejects with the reason and leaves nothing behind. */
@@ -115,10 +115,10 @@ export class LiveRun {
         header: plan.header,
         options: plan.options,
         folder: plan.folder,
-        traceFile: traceFileOf(plan.folder),
+        traceFile: traceFilePath(plan.folder),
         operationTimeoutMs: operationTimeoutMs(plan.options, plan.scenario),
         checked: true,
-        patientClients: plan.scenario === undefined,
+        freezeClientsWhileStepping: plan.scenario === undefined,
         ...(plan.fork === undefined ? {} : { fork: plan.fork }),
         ...(plan.bug === undefined ? {} : { bug: plan.bug }),
         ...(plan.limits === undefined ? {} : { limits: plan.limits }),
@@ -129,10 +129,10 @@ export class LiveRun {
           for (const watch of watchers) watch(snapshot);
         },
         changed: () => events.changed(),
-        stoppedAt: ({ rule }, standsStill) => {
+        stoppedAt: ({ rule }, freezing) => {
           frozen.abort();
-          void standsStill.then((refused) => {
-            if (refused !== undefined && run.#isAdrift)
+          void freezing.then((refused) => {
+            if (refused !== undefined && run.#isAbandoned)
               events.scenarioEnded(`Could not freeze the cluster at a violation of ${rule}: ${refused}`);
           });
         },
@@ -151,19 +151,19 @@ export class LiveRun {
     const signal = AbortSignal.any([this.#aborted.signal, this.#frozen]);
     const ended = (error?: string): void => {
       // An open-ended scenario leaves the cluster running for the user.
-      if (error === undefined && areLeftOpen(scenario.steps)) return;
+      if (error === undefined && isOpenEnded(scenario.steps)) return;
       if (!this.#frozen.aborted) events.scenarioEnded(error);
     };
-    const performing = perform({ scenario, options, seed: header.seed, signal }, this.#cluster, this.#live);
+    const performing = runSteps({ scenario, options, seed: header.seed, signal }, this.#cluster, this.#live);
     this.#performing = performing.catch(() => undefined);
     performing
       .then(
-        ({ failure, met }) => failure ?? complaintOf(met),
+        ({ failure, met }) => failure ?? describeFirstFailure(met),
         (error: Error) => error.message,
       )
-      .then(async (complaint) => {
+      .then(async (problem) => {
         await this.#cluster.checked();
-        ended(complaint);
+        ended(problem);
       })
       .catch((error: Error) => ended(error.message));
   }
@@ -204,17 +204,17 @@ export class LiveRun {
    */
   execute(command: Command, origin: string): Promise<CommandResult> {
     const asker = { origin, msMax: COMMAND_MS_MAX, signal: this.#aborted.signal };
-    return this.#watched(() => this.#performer.ask(command, asker));
+    return this.#watched(() => this.#performer.execute(command, asker));
   }
 
   /** Runs `work` with snapshots enabled, because waiting for a condition needs them. */
   async #watched<T>(work: () => Promise<T>): Promise<T> {
-    this.#commandsUnderWay++;
+    this.#commandsInFlight++;
     this.#adjustWatch();
     try {
       return await work();
     } finally {
-      this.#commandsUnderWay--;
+      this.#commandsInFlight--;
       this.#adjustWatch();
     }
   }
@@ -223,13 +223,13 @@ export class LiveRun {
   async perform(scenario: Scenario): Promise<void> {
     const play = { scenario, options: this.#options, seed: this.header.seed, signal: this.#aborted.signal };
     const { failure } = await this.#watched(() =>
-      perform({ ...play, isUnderWay: true }, this.#cluster, this.#live),
+      runSteps({ ...play, isAlreadyRunning: true }, this.#cluster, this.#live),
     );
     if (failure !== null) throw new Error(failure);
   }
 
   /** Records an annotation, which does not affect the cluster. */
-  note(note: Note, origin: string): void {
+  note(note: RunAnnotation, origin: string): void {
     this.#cluster.recordOperator(note, origin);
   }
 
@@ -258,7 +258,7 @@ export class LiveRun {
    */
   async stop(reason: string): Promise<(() => Promise<ScenarioResult>) | undefined> {
     this.#aborted.abort();
-    const isLeft = this.#scenario !== undefined && areLeftOpen(this.#scenario.steps);
+    const isLeft = this.#scenario !== undefined && isOpenEnded(this.#scenario.steps);
     // Mark the end, so that the shutdown is not attributed to the user.
     if (isLeft) this.note({ kind: 'end' }, 'lab');
     // Give the scenario time to record its own end in the trace.
@@ -270,18 +270,18 @@ export class LiveRun {
     const { traceFile, folder } = this;
     const [scenario, memory] = [this.#scenario, this.#memory];
     if (scenario === undefined || memory === undefined || isLeft) return undefined;
-    const met = leftUnjudged(scenario, new Set(), this.#cluster.protocol);
+    const met = listUnevaluated(scenario, new Set(), this.#cluster.protocol);
     const seen = performed ?? { failure: null, interrupted: true, met, faults: {} };
-    return () => judgeRun({ scenario, traceFile, folder }, seen, verdict, memory);
+    return () => evaluateProcessRun({ scenario, traceFile, folder }, seen, verdict, memory);
   }
 
   /** True if the run's scenario has been aborted, but the cluster is neither frozen nor being stopped. */
-  get #isAdrift(): boolean {
+  get #isAbandoned(): boolean {
     return this.#scenario !== undefined && !this.#cluster.stepping && !this.#aborted.signal.aborted;
   }
 
   #adjustWatch(): void {
-    const waits = this.#scenario !== undefined || this.#commandsUnderWay > 0;
+    const waits = this.#scenario !== undefined || this.#commandsInFlight > 0;
     const hz = this.#watchers.size > 0 ? SNAPSHOTS_PER_SECOND : waits ? SNAPSHOTS_PER_SECOND_UNWATCHED : 0;
     if (hz === this.#hz) return;
     this.#hz = hz;
@@ -293,7 +293,7 @@ export class LiveRun {
  * Describes the first expectation that failed during the run. The final contents of the disks are not checked
  * here.
  */
-function complaintOf(expectations: readonly MetExpectation[]): string | undefined {
+function describeFirstFailure(expectations: readonly ExpectationResult[]): string | undefined {
   const unmet = expectations.find(({ met }) => !met);
   return unmet && `An expectation of the scenario failed: ${unmet.text}; ${unmet.measured}.`;
 }

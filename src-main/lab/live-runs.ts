@@ -1,9 +1,9 @@
 /** Manages live runs from their start until their traces are closed. At most one can be live at a time. */
 import type { RunId, RunSummary } from '../api/contract.ts';
-import type { WorkloadAsked } from '../trace/model/workload.ts';
+import type { WorkloadRequest } from '../trace/model/workload.ts';
 import { LiveRun, type LiveRunPlan } from './live-run.ts';
-import { traceFileOf } from './run-folder.ts';
-import { keepVerdict } from './scenario-verdict.ts';
+import { traceFilePath } from './run-folder.ts';
+import { saveScenarioVerdict } from './scenario-verdict.ts';
 import type { SavedRuns } from './saved-runs.ts';
 
 export interface LiveRunsEvents {
@@ -17,7 +17,7 @@ export interface LiveRunsEvents {
 
 export class LiveRuns {
   readonly #saved: SavedRuns;
-  readonly #told: LiveRunsEvents;
+  readonly #events: LiveRunsEvents;
   readonly #runs = new Map<RunId, LiveRun>();
   readonly #stopping = new Map<RunId, Promise<RunSummary>>();
   readonly #ends = new Map<RunId, Set<(reason: string) => void>>();
@@ -27,9 +27,9 @@ export class LiveRuns {
   readonly #recorded = new Map<RunId, () => void>();
   #closed = false;
 
-  constructor(saved: SavedRuns, told: LiveRunsEvents) {
+  constructor(saved: SavedRuns, events: LiveRunsEvents) {
     this.#saved = saved;
-    this.#told = told;
+    this.#events = events;
   }
 
   get(runId: RunId): LiveRun | undefined {
@@ -51,18 +51,18 @@ export class LiveRuns {
   }
 
   /** Starts a run. Rejects if another run is live. */
-  async start(plan: LiveRunPlan, workload: WorkloadAsked): Promise<{ runId: RunId }> {
-    this.demandNoOther();
+  async start(plan: LiveRunPlan, workload: WorkloadRequest): Promise<{ runId: RunId }> {
+    this.assertNoLiveRun();
     const { runId } = plan.header;
-    const starting = this.#bringUp(plan, workload).finally(() => this.#starting.delete(runId));
+    const starting = this.#launch(plan, workload).finally(() => this.#starting.delete(runId));
     this.#starting.set(runId, starting);
     return starting;
   }
 
   /** Throws a user-facing error if a run is live or starting. */
-  demandNoOther(): void {
+  assertNoLiveRun(): void {
     if (this.#closed) throw new Error('Quorum Lab is closing.');
-    const obstacle = this.#told.obstacle();
+    const obstacle = this.#events.obstacle();
     if (obstacle !== undefined) throw new Error(obstacle);
     if (this.#runs.size + this.#starting.size > 0) {
       const running = [...this.#runs.values()][0];
@@ -124,25 +124,25 @@ export class LiveRuns {
     };
   }
 
-  async #bringUp(plan: LiveRunPlan, workload: WorkloadAsked): Promise<{ runId: RunId }> {
+  async #launch(plan: LiveRunPlan, workload: WorkloadRequest): Promise<{ runId: RunId }> {
     const { runId } = plan.header;
     const recorded = this.#saved.recordings.begin({
       runId,
-      traceFile: traceFileOf(plan.folder),
+      traceFile: traceFilePath(plan.folder),
       folder: plan.folder,
       temporary: false,
     });
     const run = await LiveRun.start(plan, {
-      changed: () => this.#told.changed(),
+      changed: () => this.#events.changed(),
       scenarioEnded: (error) => {
-        if (error) this.#told.failed(error);
+        if (error) this.#events.failed(error);
         void this.stop(runId, error ?? 'the scenario finished').catch((failure: Error) =>
-          this.#told.failed(failure.message),
+          this.#events.failed(failure.message),
         );
       },
       recordingFailed: (error) => {
-        this.#told.failed(error);
-        void this.stop(runId, error).catch((failure: Error) => this.#told.failed(failure.message));
+        this.#events.failed(error);
+        void this.stop(runId, error).catch((failure: Error) => this.#events.failed(failure.message));
       },
     }).catch((error: unknown) => {
       recorded();
@@ -156,7 +156,7 @@ export class LiveRuns {
       throw new Error('Quorum Lab is closing.');
     }
     if (workload.clients > 0) await run.execute({ kind: 'workload', ...workload }, 'window');
-    this.#told.changed();
+    this.#events.changed();
     return { runId };
   }
 
@@ -172,15 +172,15 @@ export class LiveRuns {
       this.#saved.forget(runId);
       for (const end of this.#ends.get(runId) ?? []) end(reason);
       this.#ends.delete(runId);
-      this.#told.changed();
+      this.#events.changed();
     }
     // Skip the evaluation if the lab is shutting down.
     if (judge !== undefined && !this.#closed) {
       await judge().then(
-        (result) => keepVerdict(live.folder, result, live.toldBug),
-        (error: Error) => this.#told.failed(error.message),
+        (result) => saveScenarioVerdict(live.folder, result, live.visibleBug),
+        (error: Error) => this.#events.failed(error.message),
       );
-      this.#told.changed();
+      this.#events.changed();
     }
     return this.#saved.summary(runId);
   }

@@ -6,18 +6,18 @@ import { randomInt } from 'node:crypto';
 import { existsSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import type { RunId } from '../api/contract.ts';
-import type { Graded } from '../exercises/model/graded.ts';
+import type { AttemptGrade } from '../exercises/model/graded.ts';
 import type { Student } from '../exercises/model/results.ts';
-import { readResults, resultsText } from '../exercises/results-file.ts';
+import { readResults, serializeResults } from '../exercises/results-file.ts';
 import { labVersion } from '../runtime/version.ts';
-import { writeWhole } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/whole-file.ts';
 import { readText } from '../scenarios/text-file.ts';
 
 /** The characters for seat codes, chosen so that they are not confused when read aloud. */
 const SEAT_LETTERS = 'ACDEFHJKMNPRTWXY34679';
 const SEAT_LENGTH = 4;
 
-export class OwnResults {
+export class StudentResultsStore {
   readonly #file: string;
   readonly #trash: string;
   #student: Student | undefined;
@@ -45,14 +45,14 @@ export class OwnResults {
    * Returns the variant number for an exercise. It depends on the seat, and increases each time the exercise
    * is solved.
    */
-  turnOf(exercise: string): number {
+  variantFor(exercise: string): number {
     const { seat, attempts } = this.student;
     const solved = attempts.filter((one) => one.exercise === exercise && one.solved && one.played === null);
     const ofSeat = [...seat].reduce((sum, letter) => sum + SEAT_LETTERS.indexOf(letter), 0);
     return ofSeat + solved.length;
   }
 
-  take(runId: RunId, graded: Graded): void {
+  take(runId: RunId, graded: AttemptGrade): void {
     const before = this.student.attempts.find((attempt) => attempt.runId === runId);
     if (before !== undefined && gist(before) === gist(graded)) return;
     const others = this.student.attempts.filter((attempt) => attempt !== before);
@@ -64,7 +64,7 @@ export class OwnResults {
   }
 
   /** Moves the results to the trash, so that the next student starts from scratch. */
-  beginAnew(): void {
+  reset(): void {
     if (existsSync(this.#file))
       renameSync(this.#file, path.join(this.#trash, `results-${this.student.seat}.json`));
     this.#student = undefined;
@@ -88,12 +88,12 @@ export class OwnResults {
 
   #write(student: Student): void {
     this.#student = student;
-    writeWhole(this.#file, resultsText(student));
+    writeFileAtomically(this.#file, serializeResults(student));
   }
 }
 
 /** Returns the parts of a grade that are worth saving. The rest changes with every heartbeat. */
-function gist({ solved, objectives, bonus, questions, help }: Graded): string {
+function gist({ solved, objectives, bonus, questions, help }: AttemptGrade): string {
   const verdicts = [...objectives, ...bonus].map(({ verdict }) => verdict);
   return JSON.stringify([solved, verdicts, questions, help.hints, help.isStuck]);
 }

@@ -22,14 +22,14 @@ const TYPES: Record<string, string> = {
   '.json': 'application/json',
 };
 
-export interface PageFile {
+export interface UiFileResponse {
   status: 200 | 404;
   headers: Record<string, string>;
   body: Uint8Array;
 }
 
 /** Returns the absolute path of the built UI. Throws with instructions if it has not been built. */
-export function pageFolder(): string {
+export function getUiFolder(): string {
   const folder = path.join(resourceFolder(), '..', 'out', 'renderer');
   if (!existsSync(path.join(folder, 'index.html'))) {
     throw new Error(
@@ -62,13 +62,13 @@ function contentSecurityPolicy(nonce: string): string {
 /**
  * Returns the file for a URL path such as `/` or `/assets/index.js`. Paths outside the UI folder return 404.
  */
-export async function readPageFile(urlPath: string): Promise<PageFile> {
-  const folder = pageFolder();
+export async function readUiFile(urlPath: string): Promise<UiFileResponse> {
+  const folder = getUiFolder();
   const headers: Record<string, string> = {
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',
   };
-  const notFound: PageFile = {
+  const notFound: UiFileResponse = {
     status: 404,
     headers: { ...headers, 'content-type': 'text/plain' },
     body: Buffer.from('not found'),

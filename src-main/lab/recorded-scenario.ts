@@ -1,14 +1,14 @@
 /** Converts the commands of a recorded run to a scenario. */
 import { isProtocol, type ProtocolId } from '../consensus/protocols.ts';
-import { sortedOut, withoutDefaults } from '../scenarios/options.ts';
+import { partitionOptions, withoutDefaults } from '../scenarios/options.ts';
 import { profileNames, readProfile } from '../scenarios/profile.ts';
-import { RECORDED_KINDS, scenarioOfRun } from '../scenarios/scenario-of-run.ts';
+import { RECORDED_KINDS, generateScenarioFromRun } from '../scenarios/scenario-of-run.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 import { eventId } from '../trace/model/events.ts';
-import type { QueryAnswer, QueryName, QueryParams } from '../trace/model/queries.ts';
+import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 
 /** Runs a query on one trace. */
-export type Ask = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryAnswer<Q>>;
+export type RunQuery = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryResult<Q>>;
 
 const EVENTS_AT_ONCE = 5_000;
 
@@ -17,7 +17,7 @@ const EVENTS_AT_ONCE = 5_000;
  *
  * @param by The protocol to use instead of the run's own.
  */
-export async function recordedScenario(ask: Ask, title?: string, by?: ProtocolId): Promise<string> {
+export async function scenarioFromRecording(ask: RunQuery, title?: string, by?: ProtocolId): Promise<string> {
   const info = await ask('info', {});
   if (!profileNames().includes(info.profile))
     throw new Error(
@@ -25,8 +25,8 @@ export async function recordedScenario(ask: Ask, title?: string, by?: ProtocolId
     );
   const { bug } = info.options as { readonly bug?: string };
   const profile = readProfile(info.profile, by ?? (isProtocol(info.protocol) ? info.protocol : undefined));
-  const options = by === undefined ? info.options : sortedOut(info.options, by).known;
-  return scenarioOfRun({
+  const options = by === undefined ? info.options : partitionOptions(info.options, by).known;
+  return generateScenarioFromRun({
     ...(bug === undefined ? {} : { bug }),
     info: title === undefined ? info : { ...info, title },
     options: withoutDefaults(options, profile.options),
@@ -45,7 +45,7 @@ export function scenarioFileName(title: string | undefined): string {
   return `${name || 'run'}.yaml`;
 }
 
-async function eventsOf(ask: Ask): Promise<TraceEvent[]> {
+async function eventsOf(ask: RunQuery): Promise<TraceEvent[]> {
   const found = new Map<string, TraceEvent>();
   for (let fromNs = 0; ;) {
     const { events } = await ask('events', {

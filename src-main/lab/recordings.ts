@@ -8,11 +8,11 @@ import { hostname } from 'node:os';
 import path from 'node:path';
 import { z } from 'zod';
 import type { RunId } from '../api/contract.ts';
-import { foldCutOffTrace, type FoldProgress } from '../cluster/fold.ts';
+import { recoverInterruptedTrace, type RecoveryProgress } from '../cluster/fold.ts';
 import type { Reaper } from '../cluster/reaper.ts';
-import { mayLive, ownName, recorderAlive, recorderToken } from '../runtime/liveness.ts';
+import { mayBeRunning, uniqueProcessName, isRecorderAlive, recorderToken } from '../runtime/liveness.ts';
 import { removeTrace } from '../trace/side-files.ts';
-import { putBack } from './replaced-trace.ts';
+import { restoreTraceBackup } from './replaced-trace.ts';
 
 const noteSchema = z.object({
   format: z.literal('quorum-lab/recording'),
@@ -35,14 +35,14 @@ const noteSchema = z.object({
   /** Why the lab could not close the trace. */
   reason: z.string().optional(),
 });
-type Note = z.infer<typeof noteSchema>;
+type RecordingMarker = z.infer<typeof noteSchema>;
 
-interface Noted {
+interface MarkerFile {
   readonly file: string;
-  readonly note: Note;
+  readonly note: RecordingMarker;
 }
 
-export class Recordings {
+export class RecordingRegistry {
   readonly #folder: string;
 
   constructor(folder: string) {
@@ -57,7 +57,7 @@ export class Recordings {
     temporary: boolean;
     older?: string;
   }): () => void {
-    const note: Note = {
+    const note: RecordingMarker = {
       format: 'quorum-lab/recording',
       version: 1,
       ...run,
@@ -66,7 +66,7 @@ export class Recordings {
       pid: process.pid,
       token: recorderToken(),
       host: hostname(),
-      owner: ownName(),
+      owner: uniqueProcessName(),
     };
     mkdirSync(this.#folder, { recursive: true });
     const file = this.#fileOf(run.runId);
@@ -103,7 +103,7 @@ export class Recordings {
    * Recovers a trace from its spools if its lab is gone, then removes the spools. If the trace is still being
    * recorded or recovery fails, it is left unchanged and can still be opened.
    */
-  async finish(traceFile: string, reaper: Reaper, progress?: FoldProgress): Promise<void> {
+  async finish(traceFile: string, reaper: Reaper, progress?: RecoveryProgress): Promise<void> {
     const absolute = path.resolve(traceFile);
     for (const dead of this.#dead())
       if (dead.note.traceFile === absolute) await this.#finish(dead, reaper, progress);
@@ -115,38 +115,43 @@ export class Recordings {
    * when they are opened.
    *
    * @param runs The folder that contains those runs.
-   * @param tell Receives messages for the user.
+   * @param notify Receives messages for the user.
    */
-  async settle(runs: string, reaper: Reaper, tell: (text: string) => void): Promise<void> {
+  async settle(runs: string, reaper: Reaper, notify: (text: string) => void): Promise<void> {
     this.#takeBack();
     for (const dead of this.#dead()) {
       if (mayLiveElsewhere(dead.note)) continue;
       // Claim the marker by renaming it. Otherwise two labs that start together could both restore the older
       // trace.
-      const file = `${dead.file}.${ownName()}`;
+      const file = `${dead.file}.${uniqueProcessName()}`;
       if (!isRenamed(dead.file, file)) continue;
       try {
-        await this.#settleOne({ file, note: dead.note }, runs, reaper, tell);
+        await this.#settleOne({ file, note: dead.note }, runs, reaper, notify);
       } finally {
         isRenamed(file, dead.file);
       }
     }
   }
 
-  async #settleOne(dead: Noted, runs: string, reaper: Reaper, tell: (text: string) => void): Promise<void> {
+  async #settleOne(
+    dead: MarkerFile,
+    runs: string,
+    reaper: Reaper,
+    notify: (text: string) => void,
+  ): Promise<void> {
     const { file, note } = dead;
     if (note.older !== undefined) {
-      await settleOlder(note, tell);
+      await settleOlder(note, notify);
       // Forget the path, because a different trace may be moved there later.
       const { older: _older, started: _started, ...settled } = note;
       writeNote(file, settled);
     }
     if (await hasTrace(note)) {
       if (!note.temporary) return;
-      tell(`${note.traceFile}: the run was interrupted; recovering its remaining events.`);
+      notify(`${note.traceFile}: the run was interrupted; recovering its remaining events.`);
       await this.#finish(dead, reaper);
       if (existsSync(note.folder))
-        tell(`Recovery is not possible yet. The remaining events are kept in ${note.folder}.`);
+        notify(`Recovery is not possible yet. The remaining events are kept in ${note.folder}.`);
     } else if (existsSync(path.dirname(note.traceFile))) {
       // Spools are useless without their trace.
       if (note.temporary || path.dirname(note.folder) === path.resolve(runs))
@@ -159,30 +164,31 @@ export class Recordings {
   #takeBack(): void {
     for (const name of existsSync(this.#folder) ? readdirSync(this.#folder) : []) {
       const [, note, owner] = /^(.+\.json)\.([\d.]+)$/.exec(name) ?? [];
-      if (note !== undefined && owner !== undefined && !mayLive(owner))
+      if (note !== undefined && owner !== undefined && !mayBeRunning(owner))
         isRenamed(path.join(this.#folder, name), path.join(this.#folder, note));
     }
   }
 
-  async #finish({ file, note }: Noted, reaper: Reaper, progress?: FoldProgress): Promise<void> {
+  async #finish({ file, note }: MarkerFile, reaper: Reaper, progress?: RecoveryProgress): Promise<void> {
     const spools = path.join(note.folder, 'spool');
-    if (await hasTrace(note)) await foldCutOffTrace(note.traceFile, spools, reaper, progress, note.reason);
+    if (await hasTrace(note))
+      await recoverInterruptedTrace(note.traceFile, spools, reaper, progress, note.reason);
     if (existsSync(spools)) return;
     if (note.temporary) rmSync(note.folder, { recursive: true, force: true });
     rmSync(file, { force: true });
   }
 
-  #change(runId: RunId, change: Partial<Note>): void {
+  #change(runId: RunId, change: Partial<RecordingMarker>): void {
     const file = this.#fileOf(runId);
     const note = this.#read(file);
     if (note !== undefined) writeNote(file, { ...note, ...change });
   }
 
-  #dead(): Noted[] {
+  #dead(): MarkerFile[] {
     return this.#notes().filter(({ note }) => !isAlive(note));
   }
 
-  #notes(): Noted[] {
+  #notes(): MarkerFile[] {
     return this.#names().flatMap((name) => {
       const file = path.join(this.#folder, name);
       const note = this.#read(file);
@@ -198,7 +204,7 @@ export class Recordings {
     return existsSync(this.#folder) ? readdirSync(this.#folder).filter((name) => name.endsWith('.json')) : [];
   }
 
-  #read(file: string): Note | undefined {
+  #read(file: string): RecordingMarker | undefined {
     try {
       return noteSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
     } catch {
@@ -221,22 +227,22 @@ function isRenamed(from: string, to: string): boolean {
   }
 }
 
-function isAlive({ pid, token }: Note): boolean {
-  return recorderAlive(pid, token);
+function isAlive({ pid, token }: RecordingMarker): boolean {
+  return isRecorderAlive(pid, token);
 }
 
-function mayLiveElsewhere({ host = hostname(), owner }: Note): boolean {
-  return host !== hostname() || (owner !== undefined && mayLive(owner));
+function mayLiveElsewhere({ host = hostname(), owner }: RecordingMarker): boolean {
+  return host !== hostname() || (owner !== undefined && mayBeRunning(owner));
 }
 
 /**
  * True if the run's trace exists. SQLite is imported lazily, because starting a recording does not need it.
  */
-async function hasTrace({ traceFile, runId }: Note): Promise<boolean> {
-  return (await import('./run-in-file.ts')).isOfRun(traceFile, runId);
+async function hasTrace({ traceFile, runId }: RecordingMarker): Promise<boolean> {
+  return (await import('./run-in-file.ts')).isTraceOfRun(traceFile, runId);
 }
 
-async function settleOlder(note: Note, tell: (text: string) => void): Promise<void> {
+async function settleOlder(note: RecordingMarker, notify: (text: string) => void): Promise<void> {
   const { older, started, traceFile } = note;
   if (older === undefined) return;
   if (started === true) {
@@ -245,18 +251,18 @@ async function settleOlder(note: Note, tell: (text: string) => void): Promise<vo
   }
   const wasMoved = existsSync(older);
   if (wasMoved && existsSync(traceFile) && !(await hasTrace(note))) {
-    tell(`The previous ${traceFile} is now at ${older}, because the run that was replacing it was killed.`);
+    notify(`The previous ${traceFile} is now at ${older}, because the run that was replacing it was killed.`);
     return;
   }
-  putBack(traceFile, older);
+  restoreTraceBackup(traceFile, older);
   if (wasMoved)
-    tell(
+    notify(
       `Restored the previous ${traceFile}, because the run that was replacing it was killed before it started.`,
     );
 }
 
 /** Writes a marker atomically. */
-function writeNote(file: string, note: Note): void {
+function writeNote(file: string, note: RecordingMarker): void {
   writeFileSync(`${file}.new`, JSON.stringify(note));
   renameSync(`${file}.new`, file);
 }

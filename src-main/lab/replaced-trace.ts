@@ -6,7 +6,7 @@ import { existsSync, renameSync } from 'node:fs';
 import { removeTrace, SIDE_SUFFIXES } from '../trace/side-files.ts';
 
 /** Returns an unused backup path for an existing trace, or undefined if there is no trace. */
-export function waitingPlace(traceFile: string): string | undefined {
+export function findBackupPath(traceFile: string): string | undefined {
   if (!existsSync(traceFile)) return undefined;
   for (let number = 1; ; number++) {
     const place = `${traceFile}.older${number === 1 ? '' : number}`;
@@ -18,13 +18,13 @@ export function waitingPlace(traceFile: string): string | undefined {
  * Moves a trace to its backup path. The main file moves last, so until then the name still refers to the
  * older trace.
  */
-export function setAside(traceFile: string, older: string): void {
+export function moveTraceToBackup(traceFile: string, older: string): void {
   for (const side of [...SIDE_SUFFIXES, ''])
     if (existsSync(traceFile + side)) renameSync(traceFile + side, older + side);
 }
 
 /** Restores a trace from its backup path, replacing whatever the new run has written. */
-export function putBack(traceFile: string, older: string): void {
+export function restoreTraceBackup(traceFile: string, older: string): void {
   if (existsSync(older)) {
     removeTrace(traceFile);
     renameSync(older, traceFile);

@@ -2,25 +2,25 @@
  * Prepares to repeat a recorded run with a different protocol, profile or seed. Everything else stays the
  * same.
  */
-import type { AgainPlan, AgainAsked } from '../api/contract.ts';
-import { isProtocol, protocolNamed, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
+import type { RerunPlan, RerunRequest } from '../api/contract.ts';
+import { isProtocol, getProtocol, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import { plantedBugsOf } from '../node/planted-bugs.ts';
-import { assertRunsHere, beginningOf, leftOutWords } from '../scenarios/beginning.ts';
-import { replayOf, type Replay } from '../scenarios/fork.ts';
-import { runHeader } from '../scenarios/header.ts';
-import { flawOfProtocol } from '../scenarios/language/protocol-flaws.ts';
-import { carriedOver, flawOfOptions, sortedOut } from '../scenarios/options.ts';
+import { assertRunsHere, resolveClusterSetup, describeIgnoredOptions } from '../scenarios/beginning.ts';
+import { readReplaySource, type ReplaySource } from '../scenarios/fork.ts';
+import { createRunHeader } from '../scenarios/header.ts';
+import { findUnsupportedByProtocol } from '../scenarios/language/protocol-flaws.ts';
+import { convertOptions, findOptionsProblem, partitionOptions } from '../scenarios/options.ts';
 import { readProfile } from '../scenarios/profile.ts';
-import { readKeptScenario, type Scenario } from '../scenarios/scenario.ts';
-import type { Action, Schedule } from '../simulation/schedule/schedule.ts';
+import { readStoredScenario, type Scenario } from '../scenarios/scenario.ts';
+import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.ts';
 import { PROTOCOL_IDS, protocolName } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
-import { recordedScenario, type Ask } from './recorded-scenario.ts';
+import { scenarioFromRecording, type RunQuery } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
 
 /** A rerun that is ready to start, with the preview to show first. */
-export interface PreparedAgain extends AgainPlan {
+export interface PreparedRerun extends RerunPlan {
   readonly run:
     | { readonly kind: 'processes'; readonly plan: RunPlan }
     | {
@@ -34,7 +34,7 @@ export interface PreparedAgain extends AgainPlan {
 const BY_HAND = 'by-hand';
 
 /** The settings that replace those of the original run. */
-interface Other {
+interface RerunSettings {
   readonly protocol: ProtocolId;
   readonly profile: string;
   readonly seed: number;
@@ -44,7 +44,11 @@ interface Other {
  * Prepares a rerun. Rejects with a user-facing message if, for example, the new protocol does not support one
  * of the run's commands.
  */
-export async function prepareAgain(ask: Ask, asked: AgainAsked, title?: string): Promise<PreparedAgain> {
+export async function prepareRerun(
+  ask: RunQuery,
+  asked: RerunRequest,
+  title?: string,
+): Promise<PreparedRerun> {
   const recorded = await ask('info', {});
   const info = title === undefined ? recorded : { ...recorded, title };
   const from = info.protocol;
@@ -53,9 +57,9 @@ export async function prepareAgain(ask: Ask, asked: AgainAsked, title?: string):
     throw new Error(
       `This run is a fork of “${info.forkedFrom.title}” and cannot be run again by itself. Run the original again instead.`,
     );
-  const replay = replayOf(info);
+  const replay = readReplaySource(info);
   const { seed } = replay?.kind === 'schedule' ? replay.schedule : info;
-  const other: Other = {
+  const other: RerunSettings = {
     protocol: asked.protocol ?? from,
     profile: asked.profile ?? info.profile,
     seed: asked.seed ?? seed,
@@ -65,35 +69,35 @@ export async function prepareAgain(ask: Ask, asked: AgainAsked, title?: string):
 }
 
 async function ofScenario(
-  ask: Ask,
+  ask: RunQuery,
   info: TraceInfo,
-  replay: Extract<Replay, { kind: 'scenario' }> | undefined,
+  replay: Extract<ReplaySource, { kind: 'scenario' }> | undefined,
   from: ProtocolId,
-  other: Other,
-): Promise<PreparedAgain> {
+  other: RerunSettings,
+): Promise<PreparedRerun> {
   const { protocol, profile, seed } = other;
   const isByHand = info.scenario === null;
-  const text = info.scenario ?? (await recordedScenario(ask, info.title, protocol));
-  const scenario = isByHand ? doneByHand(info, text, protocol) : readKeptScenario(info.title, text);
+  const text = info.scenario ?? (await scenarioFromRecording(ask, info.title, protocol));
+  const scenario = isByHand ? doneByHand(info, text, protocol) : readStoredScenario(info.title, text);
   const { bug, options: given } = optionsIn(info);
   const planted = plantedBugsOf(protocol).find((known) => known === bug);
   if (bug !== undefined && planted === undefined)
     throw new Error(`“${info.title}” cannot be run with ${protocolName(protocol)}: ${lacksBug(bug)}.`);
-  const beginning = beginningOf(scenario, { protocol, profile });
+  const beginning = resolveClusterSetup(scenario, { protocol, profile });
   const { options, leftOut } =
     profile === info.profile ? takenOver(given, from, protocol, profile) : beginning;
-  const flaw = flawOfOptions(protocol, options, info.nodes.length);
+  const flaw = findOptionsProblem(protocol, options, info.nodes.length);
   if (flaw !== undefined)
     throw new Error(`This run cannot be repeated with ${protocolName(protocol)}: ${flaw.text}.`);
-  const header = runHeader({
+  const header = createRunHeader({
     ...{ title: againTitle(info, protocol), protocol, profile, options, seed, scenario: text },
     nodes: scenario.cluster.nodes,
     ...(planted === undefined ? {} : { bug: planted }),
   });
-  const said = leftOutWords({ protocol, leftOut });
+  const ignoredOptions = describeIgnoredOptions({ protocol, leftOut });
   const notes = [
     ...(isByHand ? ['The commands that were entered by hand are repeated at the same times.'] : []),
-    ...(said === undefined ? [] : [`${said}.`]),
+    ...(ignoredOptions === undefined ? [] : [`${ignoredOptions}.`]),
   ];
   const plan = { ...other, nodes: header.nodes.length, notes };
   if (replay !== undefined) {
@@ -115,7 +119,7 @@ async function ofScenario(
  */
 function doneByHand({ title }: TraceInfo, text: string, protocol: ProtocolId): Scenario {
   try {
-    return readKeptScenario(BY_HAND, text);
+    return readStoredScenario(BY_HAND, text);
   } catch (error) {
     const why = (error as Error).message.replace(/^by-hand(?::\d+)*: /, '');
     throw new Error(`“${title}” cannot be run with ${protocolName(protocol)}: ${why}`, { cause: error });
@@ -133,40 +137,44 @@ function takenOver(
   profile: string,
 ): { options: ProtocolOptions; leftOut: readonly string[] } {
   if (from === to) return { options: given, leftOut: [] };
-  const { leftOut } = carriedOver(given, from, to);
-  const { resolve } = protocolNamed(to).options;
+  const { leftOut } = convertOptions(given, from, to);
+  const { resolve } = getProtocol(to).options;
   return {
-    options: resolve({ ...readProfile(profile, to).options, ...sortedOut(given, to).known }),
+    options: resolve({ ...readProfile(profile, to).options, ...partitionOptions(given, to).known }),
     leftOut,
   };
 }
 
 function optionsIn({ options, protocol }: TraceInfo): { bug?: string; options: ProtocolOptions } {
   const { bug, ...given } = options as ProtocolOptions & { readonly bug?: string };
-  const resolved = protocolNamed(protocol).options.resolve(given);
+  const resolved = getProtocol(protocol).options.resolve(given);
   return bug === undefined ? { options: resolved } : { bug, options: resolved };
 }
 
 /** Prepares the rerun of a random schedule, which defines its own options. */
-function ofSchedule(info: TraceInfo, schedule: Schedule, { protocol, profile, seed }: Other): PreparedAgain {
+function ofSchedule(
+  info: TraceInfo,
+  schedule: Schedule,
+  { protocol, profile, seed }: RerunSettings,
+): PreparedRerun {
   if (profile !== info.profile)
     throw new Error(`“${info.title}” is a random schedule. It has its own options and cannot use a profile.`);
   const name = protocolName(protocol);
   const flaw = flawOfSchedule(schedule, protocol);
   if (flaw !== undefined) throw new Error(`“${info.title}” cannot be run with ${name}: ${flaw}.`);
-  const { options, leftOut } = carriedOver(schedule.options, schedule.protocol, protocol);
+  const { options, leftOut } = convertOptions(schedule.options, schedule.protocol, protocol);
   const { voters } = schedule;
   const header: RunHeader = {
-    ...runHeader({
+    ...createRunHeader({
       ...{ title: againTitle(info, protocol), protocol, profile, options, seed },
       nodes: voters.length,
     }),
     nodes: [...voters],
   };
-  const said = leftOutWords({ protocol, leftOut });
+  const ignoredOptions = describeIgnoredOptions({ protocol, leftOut });
   return {
     ...{ protocol, profile, seed, nodes: voters.length, simulated: true },
-    notes: said === undefined ? [] : [`${said}.`],
+    notes: ignoredOptions === undefined ? [] : [`${ignoredOptions}.`],
     run: { kind: 'simulation', header, schedule: { ...schedule, protocol, options, seed } },
   };
 }
@@ -185,15 +193,16 @@ function flawOfSchedule({ bug, actions }: Schedule, protocol: ProtocolId): strin
   return undefined;
 }
 
-function flawOfAction(action: Action, protocol: ProtocolId): string | undefined {
-  const { refuses } = protocolNamed(protocol);
+function flawOfAction(action: ScheduleAction, protocol: ProtocolId): string | undefined {
+  const { refuses } = getProtocol(protocol);
   if (action.kind === 'join') return refuses?.['change-membership'];
   if (action.kind === 'operator') return refuses?.[action.command.kind];
   const step =
     action.kind === 'fault' ? { fault: action.fault } : action.kind === 'options' ? action : undefined;
   return step === undefined
     ? undefined
-    : flawOfProtocol(protocol, { steps: [step as Scenario['steps'][number]], expect: [] })?.message;
+    : findUnsupportedByProtocol(protocol, { steps: [step as Scenario['steps'][number]], expect: [] })
+        ?.message;
 }
 
 const SUFFIX = new RegExp(`, (?:again|with (?:${PROTOCOL_IDS.map(protocolName).join('|')}))$`);

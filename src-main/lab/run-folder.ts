@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { RunId } from '../api/contract.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 
-export function traceFileOf(folder: string): string {
+export function traceFilePath(folder: string): string {
   return path.join(folder, 'run.qlab');
 }
 
@@ -12,7 +12,7 @@ export function traceFileOf(folder: string): string {
  * Calls `work` with a function that creates a new run's folder and returns its trace path. If `work` fails,
  * the folder is removed.
  */
-export async function inRunFolder<T>(
+export async function withRunFolder<T>(
   folderOf: (runId: RunId) => string,
   work: (place: (header: Pick<RunHeader, 'runId'>) => string) => Promise<T>,
 ): Promise<T> {
@@ -21,7 +21,7 @@ export async function inRunFolder<T>(
     return await work(({ runId }) => {
       folder = folderOf(runId);
       mkdirSync(folder, { recursive: true });
-      return traceFileOf(folder);
+      return traceFilePath(folder);
     });
   } catch (error) {
     if (folder !== undefined) rmSync(folder, { recursive: true, force: true });

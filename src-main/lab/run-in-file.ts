@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { openDatabase } from '../trace/sqlite.ts';
 
 /** True if the file is the trace of the given run, or is still empty. */
-export function isOfRun(traceFile: string, runId: string): boolean {
+export function isTraceOfRun(traceFile: string, runId: string): boolean {
   const { size } = statSync(traceFile, { throwIfNoEntry: false }) ?? {};
   if (size === undefined || size === 0) return size === 0;
   try {

@@ -1,11 +1,16 @@
 /** Turns a request from the UI into a run plan with a profile, options, title and seed. */
 import { commandText } from '../runtime/started-as.ts';
-import type { NewRun, RecordingAsked } from '../api/contract.ts';
+import type { NewRun, RecordingRequest } from '../api/contract.ts';
 import type { Exercise } from '../exercises/exercise.ts';
-import { playOf, preparationOf } from '../exercises/exercise-scenario.ts';
-import { SOLUTION } from '../exercises/play.ts';
-import { assertRunsHere, beginningOf, leftOutWords, type Beginning } from '../scenarios/beginning.ts';
-import { drawSeed, runHeader } from '../scenarios/header.ts';
+import { buildAttemptScenario, buildSetupScenario } from '../exercises/exercise-scenario.ts';
+import { SOLUTION_SCRIPT } from '../exercises/play.ts';
+import {
+  assertRunsHere,
+  resolveClusterSetup,
+  describeIgnoredOptions,
+  type ClusterSetup,
+} from '../scenarios/beginning.ts';
+import { randomSeed, createRunHeader } from '../scenarios/header.ts';
 import { readProfile, resolveOptions } from '../scenarios/profile.ts';
 import { readScenarioText, shippedScenario, type Scenario } from '../scenarios/scenario.ts';
 import { protocolName } from '../trace/model/protocols.ts';
@@ -20,12 +25,12 @@ export type RunPlan = Omit<LiveRunPlan, 'folder'> & {
 };
 
 /** Converts a requested trace size limit to the plan's `limits` field. */
-export function limitsOf({ traceBytesMax }: RecordingAsked): Pick<RunPlan, 'limits'> {
+export function toTraceLimits({ traceBytesMax }: RecordingRequest): Pick<RunPlan, 'limits'> {
   return traceBytesMax === undefined ? {} : { limits: { traceBytesMax } };
 }
 
-function toldOf(beginning: Omit<Beginning, 'options'>): Pick<RunPlan, 'leftOut'> {
-  const words = leftOutWords(beginning);
+function ignoredOptionsNote(beginning: Omit<ClusterSetup, 'options'>): Pick<RunPlan, 'leftOut'> {
+  const words = describeIgnoredOptions(beginning);
   return words === undefined ? {} : { leftOut: `${words}.` };
 }
 
@@ -36,15 +41,15 @@ export function planRun(wanted: NewRun): RunPlan {
   const { protocol } = profile;
   const options = resolveOptions(profile, wanted.options);
   const kind = protocol === 'raft' ? '' : `${protocolName(protocol)} `;
-  const header = runHeader({
+  const header = createRunHeader({
     title: wanted.title ?? `${nodes} ${kind}node${nodes === 1 ? '' : 's'}, ${profile.title.toLowerCase()}`,
     protocol,
     profile: profile.name,
     options,
     nodes,
-    seed: wanted.seed ?? drawSeed(),
+    seed: wanted.seed ?? randomSeed(),
   });
-  return { header, options, ...toldOf(profile), ...limitsOf(wanted) };
+  return { header, options, ...ignoredOptionsNote(profile), ...toTraceLimits(wanted) };
 }
 
 /** Plans a bundled scenario. Throws if it does not exist. */
@@ -68,27 +73,27 @@ export function planOwnScenario(file: string, given: string): RunPlan {
 /** Plans an exercise. If `shown` is true, the lab also performs the solution. */
 export function planExercise(exercise: Exercise, shown: boolean): RunPlan {
   // The solution includes the setup. An exercise whose solution cannot run here cannot be solved by hand either.
-  const solved = playOf(exercise, SOLUTION, exercise.solution);
+  const solved = buildAttemptScenario(exercise, SOLUTION_SCRIPT, exercise.solution);
   assertRunsHere(solved);
-  if (!shown) return { ...planOf(preparationOf(exercise)), exercise };
+  if (!shown) return { ...planOf(buildSetupScenario(exercise)), exercise };
   const { header, ...plan } = planOf(solved);
   return { ...plan, header: { ...header, title: `${exercise.title} (demonstration)` }, exercise };
 }
 
 /** @param text The scenario's source, stored in the trace so that the run can be repeated. */
 function planOf(scenario: Scenario, text?: string): RunPlan {
-  const beginning = beginningOf(scenario);
+  const beginning = resolveClusterSetup(scenario);
   const { protocol, options } = beginning;
   const bug = scenario.bug === undefined ? {} : { bug: scenario.bug };
-  const header = runHeader({
+  const header = createRunHeader({
     title: scenario.title,
     protocol,
     profile: scenario.cluster.profile,
     options,
     nodes: scenario.cluster.nodes,
-    seed: drawSeed(),
+    seed: randomSeed(),
     ...(text === undefined ? {} : { scenario: text }),
     ...bug,
   });
-  return { header, options, scenario, ...toldOf(beginning), ...bug };
+  return { header, options, scenario, ...ignoredOptionsNote(beginning), ...bug };
 }

@@ -2,7 +2,7 @@
 import type { RunId, RunSummary } from '../api/contract.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 
-export function summarize(info: TraceInfo): RunSummary {
+export function summarizeRun(info: TraceInfo): RunSummary {
   return {
     runId: info.runId,
     title: info.title,
@@ -23,7 +23,7 @@ export function summarize(info: TraceInfo): RunSummary {
 }
 
 /** Returns a placeholder summary for a trace that cannot be opened. */
-export function refusedSummary(runId: RunId, error: string): RunSummary {
+export function unreadableRunSummary(runId: RunId, error: string): RunSummary {
   return {
     runId,
     title: runId,

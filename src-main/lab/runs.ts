@@ -1,29 +1,29 @@
 /** Provides access to all runs, so that callers do not need to know whether a run is live or saved. */
 import type { RunId, RunSummary, StreamSnapshot } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
-import type { QueryAnswer, QueryName, QueryParams, TraceInfo } from '../trace/model/queries.ts';
+import type { QueryResult, QueryName, QueryParams, TraceInfo } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { DataRoot } from './data-root.ts';
 import { LiveRuns, type LiveRunsEvents } from './live-runs.ts';
-import type { Ask } from './recorded-scenario.ts';
+import type { RunQuery } from './recorded-scenario.ts';
 import type { RunPlan } from './run-plans.ts';
 import { SavedRuns } from './saved-runs.ts';
-import type { Checkable } from './trace-checks.ts';
+import type { CheckableTrace } from './trace-checks.ts';
 
 type RunList = StreamSnapshot<'runs'>;
 
-export class Runs {
+export class RunManager {
   readonly live: LiveRuns;
   readonly saved: SavedRuns;
-  readonly #told: Omit<LiveRunsEvents, 'changed'>;
+  readonly #events: Omit<LiveRunsEvents, 'changed'>;
   readonly #watchers = new Set<(list: RunList) => void>();
   #listing: Promise<void> | undefined;
   #listAgain = false;
 
-  constructor(root: DataRoot, reaper: Reaper, told: Omit<LiveRunsEvents, 'changed'>) {
-    this.#told = told;
+  constructor(root: DataRoot, reaper: Reaper, events: Omit<LiveRunsEvents, 'changed'>) {
+    this.#events = events;
     this.saved = new SavedRuns(root, reaper, () => this.changed());
-    this.live = new LiveRuns(this.saved, { ...told, changed: () => this.changed() });
+    this.live = new LiveRuns(this.saved, { ...events, changed: () => this.changed() });
   }
 
   async list(): Promise<RunList> {
@@ -59,7 +59,7 @@ export class Runs {
         (list) => {
           for (const watcher of this.#watchers) watcher(list);
         },
-        (error: Error) => this.#told.failed(error.message),
+        (error: Error) => this.#events.failed(error.message),
       )
       .finally(() => {
         this.#listing = undefined;
@@ -75,7 +75,7 @@ export class Runs {
   }
 
   /** Returns a function that queries the run's trace. */
-  askerOf(runId: RunId): Ask {
+  queryFunctionFor(runId: RunId): RunQuery {
     const live = this.live.get(runId);
     return (query, params) =>
       live
@@ -89,10 +89,10 @@ export class Runs {
     return this.saved.queryText(runId, this.live.get(runId)?.traceFile, query, params);
   }
 
-  /** Runs a query like {@link askerOf}, but `info` has the title that the user gave the run. */
-  async query<Q extends QueryName>(runId: RunId, query: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>> {
-    const answer = await this.askerOf(runId)(query, params);
-    return query === 'info' ? (this.#titled(answer as TraceInfo) as QueryAnswer<Q>) : answer;
+  /** Runs a query like {@link queryFunctionFor}, but `info` has the title that the user gave the run. */
+  async query<Q extends QueryName>(runId: RunId, query: Q, params: QueryParams<Q>): Promise<QueryResult<Q>> {
+    const answer = await this.queryFunctionFor(runId)(query, params);
+    return query === 'info' ? (this.#titled(answer as TraceInfo) as QueryResult<Q>) : answer;
   }
 
   /** Returns a run's current title, or undefined for a saved run that was never renamed. */
@@ -115,7 +115,7 @@ export class Runs {
   }
 
   /** Returns the run's trace file for checking. */
-  checkable(runId: RunId): Promise<Checkable> {
+  checkable(runId: RunId): Promise<CheckableTrace> {
     const live = this.live.get(runId);
     if (live === undefined) return this.saved.checkable(runId);
     return Promise.resolve({ file: live.traceFile, name: `the trace of "${live.title}"`, foreign: false });

@@ -40,7 +40,7 @@ export function packSample(trace: Uint8Array): Buffer {
   });
 }
 
-export class Sample {
+export class SampleRun {
   readonly #saved: SavedRuns;
   readonly #folder: string;
   #opening: Promise<RunId> | undefined;

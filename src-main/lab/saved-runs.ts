@@ -6,21 +6,21 @@ import { migrateTrace } from '../cluster/migration.ts';
 import { writeBookmark } from '../cluster/trace-writer.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
 import type { Reaper } from '../cluster/reaper.ts';
-import { foldCutOffTrace } from '../cluster/fold.ts';
-import type { QueryAnswer, QueryName, QueryParams } from '../trace/model/queries.ts';
+import { recoverInterruptedTrace } from '../cluster/fold.ts';
+import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
-import { isOfEarlierVersion } from '../trace/reader/refusal.ts';
-import { Catalogue, fingerprint } from './catalogue.ts';
-import { CopiesUnderWay, counted } from './copies-under-way.ts';
+import { fileNeedsMigration } from '../trace/reader/refusal.ts';
+import { RunCatalogue, fileFingerprint } from './catalogue.ts';
+import { CopyTracker, withCopyProgress } from './copies-under-way.ts';
 import type { DataRoot } from './data-root.ts';
-import { ForeignTraces, type Incoming } from './foreign-traces.ts';
-import { Recordings } from './recordings.ts';
-import { refusedSummary, summarize } from './run-summary.ts';
-import type { Checkable } from './trace-checks.ts';
-import { TraceReaders, type Opening } from './trace-readers.ts';
-import { verdictIn } from './scenario-verdict.ts';
-import { Verifications } from './verifications.ts';
-import { traceFileOf } from './run-folder.ts';
+import { ExternalTraceStore, type StagedTrace } from './foreign-traces.ts';
+import { RecordingRegistry } from './recordings.ts';
+import { unreadableRunSummary, summarizeRun } from './run-summary.ts';
+import type { CheckableTrace } from './trace-checks.ts';
+import { TraceReaderPool, type TraceOpenMode } from './trace-readers.ts';
+import { readScenarioVerdict } from './scenario-verdict.ts';
+import { VerificationQueue } from './verifications.ts';
+import { traceFilePath } from './run-folder.ts';
 
 const EXCESSES_MAX = 2;
 const STILL_RECORDED =
@@ -29,23 +29,23 @@ const STILL_RECORDED =
 export class SavedRuns {
   readonly #root: DataRoot;
   readonly #reaper: Reaper;
-  readonly #readers: TraceReaders;
-  readonly #catalogue: Catalogue;
-  readonly #foreign: ForeignTraces;
-  readonly #verifications: Verifications;
-  readonly #copies: CopiesUnderWay;
-  readonly recordings: Recordings;
+  readonly #readers: TraceReaderPool;
+  readonly #catalogue: RunCatalogue;
+  readonly #foreign: ExternalTraceStore;
+  readonly #verifications: VerificationQueue;
+  readonly #copies: CopyTracker;
+  readonly recordings: RecordingRegistry;
 
   /** @param changed Called when the list of runs changes, or a copy or verification advances. */
   constructor(root: DataRoot, reaper: Reaper, changed: () => void = () => undefined) {
     this.#root = root;
     this.#reaper = reaper;
-    this.#copies = new CopiesUnderWay(changed);
-    this.#readers = new TraceReaders((runId, file, how) => this.#openReader(runId, file, how));
-    this.#catalogue = new Catalogue(root.catalogueFile);
-    this.#foreign = new ForeignTraces(root.foreign);
-    this.recordings = new Recordings(root.recordings);
-    this.#verifications = new Verifications(
+    this.#copies = new CopyTracker(changed);
+    this.#readers = new TraceReaderPool((runId, file, how) => this.#openReader(runId, file, how));
+    this.#catalogue = new RunCatalogue(root.catalogueFile);
+    this.#foreign = new ExternalTraceStore(root.foreign);
+    this.recordings = new RecordingRegistry(root.recordings);
+    this.#verifications = new VerificationQueue(
       reaper,
       (runId, problems) => {
         if (this.#foreign.has(runId)) this.#catalogue.setVerified(runId, problems);
@@ -64,11 +64,11 @@ export class SavedRuns {
   }
 
   has(runId: RunId): boolean {
-    return existsSync(traceFileOf(this.folderOf(runId))) || this.#foreign.has(runId);
+    return existsSync(traceFilePath(this.folderOf(runId))) || this.#foreign.has(runId);
   }
 
   fileOf(runId: RunId): string {
-    const own = traceFileOf(this.folderOf(runId));
+    const own = traceFilePath(this.folderOf(runId));
     if (existsSync(own)) return own;
     if (this.#foreign.has(runId)) return this.#foreign.fileOf(runId);
     throw new Error(`The run ${runId} was not found. It may have been deleted; open its trace file again.`);
@@ -91,7 +91,7 @@ export class SavedRuns {
    * Returns a run's trace file for a process that reads all of it. Rejects if the run does not exist or
    * cannot be opened.
    */
-  async checkable(runId: RunId): Promise<Checkable> {
+  async checkable(runId: RunId): Promise<CheckableTrace> {
     // Any query first recovers an interrupted trace from its spools.
     await this.query(runId, 'info', {});
     return { file: this.fileOf(runId), name: this.#nameOf(runId), foreign: this.#isForeign(runId) };
@@ -102,7 +102,9 @@ export class SavedRuns {
    * is listed with its error.
    */
   async list(except: ReadonlySet<RunId>): Promise<RunSummary[]> {
-    const own = readdirSync(this.#root.runs).filter((runId) => existsSync(traceFileOf(this.folderOf(runId))));
+    const own = readdirSync(this.#root.runs).filter((runId) =>
+      existsSync(traceFilePath(this.folderOf(runId))),
+    );
     const runs = [...new Set([...own, ...this.#foreign.runs()])].filter((runId) => !except.has(runId));
     const summaries: RunSummary[] = [];
     // Load them one at a time, because each uncached summary needs a reader process.
@@ -113,13 +115,13 @@ export class SavedRuns {
   async summary(runId: RunId): Promise<RunSummary> {
     const file = this.fileOf(runId);
     const known = this.#catalogue.summary(runId, file);
-    if (known) return this.#withWhatIsKnown(known);
+    if (known) return this.#withStatus(known);
     try {
-      const summary = summarize(await this.query(runId, 'info', {}));
+      const summary = summarizeRun(await this.query(runId, 'info', {}));
       if (summary.status !== 'recording') this.#catalogue.remember(summary, file);
-      return this.#withWhatIsKnown(this.#catalogue.titled(summary));
+      return this.#withStatus(this.#catalogue.titled(summary));
     } catch (error) {
-      return refusedSummary(runId, (error as Error).message);
+      return unreadableRunSummary(runId, (error as Error).message);
     }
   }
 
@@ -131,7 +133,7 @@ export class SavedRuns {
     return this.#catalogue.title(runId);
   }
 
-  async query<Q extends QueryName>(runId: RunId, query: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>> {
+  async query<Q extends QueryName>(runId: RunId, query: Q, params: QueryParams<Q>): Promise<QueryResult<Q>> {
     return this.#readers.ask(runId, this.fileOf(runId), 'fold', (reader) => reader.query(query, params));
   }
 
@@ -157,7 +159,7 @@ export class SavedRuns {
     file: string,
     query: Q,
     params: QueryParams<Q>,
-  ): Promise<QueryAnswer<Q>> {
+  ): Promise<QueryResult<Q>> {
     return this.#readers.ask(runId, file, 'as it is', (reader) => reader.query(query, params));
   }
 
@@ -170,9 +172,9 @@ export class SavedRuns {
     if (this.#isOurs(absolute)) return this.summary(path.basename(path.dirname(absolute)));
     await this.recordings.finish(absolute, this.#reaper);
     const known = this.#catalogue.runFrom(absolute);
-    if (known !== undefined) this.#readers.forgive(known);
+    if (known !== undefined) this.#readers.resetLimitViolations(known);
     if (known !== undefined && this.#foreign.has(known)) return this.summary(known);
-    const original = fingerprint(absolute);
+    const original = fileFingerprint(absolute);
     const incoming = await this.#copies.show(path.basename(absolute), (progress) =>
       this.#foreign.take(absolute, progress),
     );
@@ -199,7 +201,7 @@ export class SavedRuns {
     ofBytes = 0,
   ): Promise<RunSummary> {
     const incoming = await this.#copies.show(name, (progress) =>
-      this.#foreign.receive(counted(chunks, ofBytes, progress), bytesMax).catch((error: Error) => {
+      this.#foreign.receive(withCopyProgress(chunks, ofBytes, progress), bytesMax).catch((error: Error) => {
         // Show the user's own file name instead of the temporary path.
         error.message = error.message.replaceAll(
           new RegExp(`${escaped(this.#root.foreign)}\\S*run\\.qlab`, 'g'),
@@ -247,33 +249,33 @@ export class SavedRuns {
    * Opens a reader. An interrupted local trace is recovered first, and an external one is verified in the
    * background.
    */
-  async #openReader(runId: RunId, file: string, how: Opening): Promise<ReaderProcess> {
+  async #openReader(runId: RunId, file: string, how: TraceOpenMode): Promise<ReaderProcess> {
     if (file === this.#foreign.fileOf(runId)) return this.#openForeign(runId, file);
     const spoolFolder = path.join(this.folderOf(runId), 'spool');
     // Do not recover a trace whose lab is still running, because that lab restarts its own recorder.
     if (how === 'fold' && existsSync(spoolFolder) && !this.recordings.isRecorded(runId)) {
-      await foldCutOffTrace(file, spoolFolder, this.#reaper);
+      await recoverInterruptedTrace(file, spoolFolder, this.#reaper);
     }
     return ReaderProcess.open(file, this.#reaper);
   }
 
   async #openForeign(runId: RunId, file: string): Promise<ReaderProcess> {
     const name = this.#nameOf(runId);
-    if (this.#readers.excessesOf(runId) >= EXCESSES_MAX)
+    if (this.#readers.limitViolations(runId) >= EXCESSES_MAX)
       throw new Error(
         `${name} is damaged or malicious: reading it exceeded the time or memory limit ${EXCESSES_MAX} times. Open it again to retry.`,
       );
     if (this.#foreign.isLinked(runId) && !this.#catalogue.isUnchanged(runId, file))
       throw new Error(`${name} has changed since you opened it. Open it again.`);
-    await this.#bringToThisVersion(file, name);
+    await this.#migrateIfNeeded(file, name);
     const reader = await ReaderProcess.open(file, this.#reaper, { foreign: true, name });
-    if (this.#catalogue.verified(runId) === undefined) this.#verifications.want(runId, file);
+    if (this.#catalogue.verified(runId) === undefined) this.#verifications.enqueue(runId, file);
     return reader;
   }
 
   /** Migrates a private copy from an earlier version, unlinking it from its original first. */
-  async #bringToThisVersion(file: string, name: string): Promise<void> {
-    if (isOfEarlierVersion(file)) await migrateTrace(await this.#foreign.unshared(file), name, this.#reaper);
+  async #migrateIfNeeded(file: string, name: string): Promise<void> {
+    if (fileNeedsMigration(file)) await migrateTrace(await this.#foreign.unshared(file), name, this.#reaper);
   }
 
   /**
@@ -281,40 +283,40 @@ export class SavedRuns {
    * removed.
    */
   async #settle(
-    incoming: Incoming,
+    incoming: StagedTrace,
     name: string,
     file: string | undefined,
-    original: ReturnType<typeof fingerprint>,
+    original: ReturnType<typeof fileFingerprint>,
   ): Promise<RunSummary> {
     try {
-      await this.#bringToThisVersion(incoming.file, name);
+      await this.#migrateIfNeeded(incoming.file, name);
       const reader = await ReaderProcess.open(incoming.file, this.#reaper, { foreign: true, name });
       let summary: RunSummary;
       try {
-        summary = summarize(await reader.query('info', {}));
+        summary = summarizeRun(await reader.query('info', {}));
       } finally {
         await reader.close();
       }
       const { runId } = summary;
       // This is a copy of a local run, so use the local one, which has more information.
-      if (existsSync(traceFileOf(this.folderOf(runId)))) return await this.summary(runId);
+      if (existsSync(traceFilePath(this.folderOf(runId)))) return await this.summary(runId);
       return await this.#whileClosed(runId, () => {
-        this.#readers.forgive(runId);
+        this.#readers.resetLimitViolations(runId);
         const settled = this.#foreign.settle(incoming, runId, this.#root.trash);
-        this.#catalogue.addElsewhere(runId, file, original);
+        this.#catalogue.addExternal(runId, file, original);
         if (summary.status !== 'recording') this.#catalogue.remember(summary, settled);
-        this.#verifications.want(runId, settled);
-        return this.#withWhatIsKnown(this.#catalogue.titled(summary));
+        this.#verifications.enqueue(runId, settled);
+        return this.#withStatus(this.#catalogue.titled(summary));
       });
     } finally {
       this.#foreign.discard(incoming);
     }
   }
 
-  #withWhatIsKnown(summary: RunSummary): RunSummary {
+  #withStatus(summary: RunSummary): RunSummary {
     const { runId } = summary;
     if (!this.#isForeign(runId)) {
-      const verdict = verdictIn(this.folderOf(runId));
+      const verdict = readScenarioVerdict(this.folderOf(runId));
       return verdict === undefined ? summary : { ...summary, verdict };
     }
     const noted = summary.status === 'recording' ? { ...summary, error: STILL_RECORDED } : summary;
@@ -333,16 +335,16 @@ export class SavedRuns {
 
   /** Returns the name to use for a trace in messages. */
   #nameOf(runId: RunId): string {
-    return this.#catalogue.elsewhere(runId) ?? `the trace ${this.#catalogue.title(runId) ?? runId}`;
+    return this.#catalogue.originalPath(runId) ?? `the trace ${this.#catalogue.title(runId) ?? runId}`;
   }
 
   #isForeign(runId: RunId): boolean {
-    return !existsSync(traceFileOf(this.folderOf(runId))) && this.#foreign.has(runId);
+    return !existsSync(traceFilePath(this.folderOf(runId))) && this.#foreign.has(runId);
   }
 
   #isOurs(file: string): boolean {
     const folder = path.dirname(file);
-    return file === traceFileOf(folder) && path.dirname(folder) === path.resolve(this.#root.runs);
+    return file === traceFilePath(folder) && path.dirname(folder) === path.resolve(this.#root.runs);
   }
 }
 

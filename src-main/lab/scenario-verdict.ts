@@ -18,13 +18,13 @@ function noteIn(folder: string): string {
   return path.join(folder, 'verdict.json');
 }
 
-export function keepVerdict(folder: string, result: ScenarioResult, bug?: PlantedBug): void {
+export function saveScenarioVerdict(folder: string, result: ScenarioResult, bug?: PlantedBug): void {
   const planted = bug && BUG_NOTES[bug].mistake;
-  writeFileSync(noteIn(folder), JSON.stringify({ ...verdictOf(result), planted }));
+  writeFileSync(noteIn(folder), JSON.stringify({ ...toScenarioVerdict(result), planted }));
 }
 
 /** Reads a run's verdict. Returns undefined if there is none or it cannot be read. */
-export function verdictIn(folder: string): ScenarioVerdict | undefined {
+export function readScenarioVerdict(folder: string): ScenarioVerdict | undefined {
   const file = noteIn(folder);
   if (!existsSync(file)) return undefined;
   try {
@@ -34,7 +34,7 @@ export function verdictIn(folder: string): ScenarioVerdict | undefined {
   }
 }
 
-export function verdictOf({
+export function toScenarioVerdict({
   ok,
   interrupted,
   failure,

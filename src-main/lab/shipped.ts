@@ -2,8 +2,8 @@
 import type { ProfileSummary, ScenarioSummary } from '../api/contract.ts';
 import type { PublishedCurves } from '../experiments/model/results.ts';
 import { listProfiles } from '../scenarios/profile.ts';
-import { shippedHeads, type ScenarioHead } from '../scenarios/scenario.ts';
-import { publication, publications } from '../experiments/trials/published.ts';
+import { listScenarioMetadata, type ScenarioMetadata } from '../scenarios/scenario.ts';
+import { readPublication, listPublications } from '../experiments/trials/published.ts';
 import { PROTOCOL_IDS } from '../trace/model/protocols.ts';
 
 export function profileSummaries(): ProfileSummary[] {
@@ -25,8 +25,8 @@ let scenarios: ScenarioSummary[] | undefined;
  */
 export function scenarioSummaries(): ScenarioSummary[] {
   scenarios ??= [
-    ...shippedHeads(''),
-    ...shippedHeads('bugs/').sort((a, b) => protocolRank(a) - protocolRank(b)),
+    ...listScenarioMetadata(''),
+    ...listScenarioMetadata('bugs/').sort((a, b) => protocolRank(a) - protocolRank(b)),
   ].map(({ name, group, title, description, cluster: { nodes, profile } }) => ({
     name,
     group,
@@ -38,14 +38,14 @@ export function scenarioSummaries(): ScenarioSummary[] {
   return scenarios;
 }
 
-function protocolRank({ cluster }: ScenarioHead): number {
+function protocolRank({ cluster }: ScenarioMetadata): number {
   return PROTOCOL_IDS.indexOf(cluster.protocol ?? 'raft');
 }
 
 /** Lists the curves that others have published. */
 export function publishedCurves(): PublishedCurves[] {
-  return publications().map((name) => {
-    const { curves, ...about } = publication(name);
+  return listPublications().map((name) => {
+    const { curves, ...about } = readPublication(name);
     return { name, ...about, curves: [...curves].map(([curve, known]) => ({ name: curve, ...known })) };
   });
 }

@@ -1,18 +1,18 @@
 /** Implements the API's streams, which push changes to the UI. */
 import type { StreamName, StreamSnapshot } from '../api/contract.ts';
 import type { ParsedSubscription } from '../api/schemas.ts';
-import type { Experiments } from './experiments.ts';
-import type { Runs } from './runs.ts';
-import { livePaceMs } from './live-pace.ts';
-import { SnapshotStream, type Pace } from './stream.ts';
+import type { ExperimentService } from './experiments.ts';
+import type { RunManager } from './runs.ts';
+import { liveSnapshotIntervalMs } from './live-pace.ts';
+import { SnapshotStream, type SnapshotInterval } from './stream.ts';
 import type { TraceChecks } from './trace-checks.ts';
-import type { Transfers } from './transfers.ts';
+import type { TransferManager } from './transfers.ts';
 
 export interface StreamSources {
-  readonly runs: Runs;
+  readonly runs: RunManager;
   readonly checks: TraceChecks;
-  readonly transfers: Transfers;
-  readonly experiments: Experiments;
+  readonly transfers: TransferManager;
+  readonly experiments: ExperimentService;
 }
 
 /** A window that has subscribed to a stream. */
@@ -31,15 +31,15 @@ export function subscribe(
 ): () => void {
   switch (subscription.stream) {
     case 'runs':
-      return follow<'runs'>(subscriber, (tell) => runs.watch(tell));
+      return follow<'runs'>(subscriber, (emit) => runs.watch(emit));
     case 'transfers':
-      return follow<'transfers'>(subscriber, (tell) => transfers.watch((list) => tell({ transfers: list })));
+      return follow<'transfers'>(subscriber, (emit) => transfers.watch((list) => emit({ transfers: list })));
     case 'experiments':
-      return follow<'experiments'>(subscriber, (tell) => experiments.watch(tell));
+      return follow<'experiments'>(subscriber, (emit) => experiments.watch(emit));
     case 'checkRun': {
       const { runId, initial } = subscription.params;
-      return follow<'checkRun'>(subscriber, (tell, failed) =>
-        checks.watch(runId, () => runs.checkable(runId), { tell, failed }, initial),
+      return follow<'checkRun'>(subscriber, (emit, failed) =>
+        checks.watch(runId, () => runs.checkable(runId), { update: emit, failed }, initial),
       );
     }
     case 'live': {
@@ -49,8 +49,8 @@ export function subscribe(
         subscriber.ended('This run is not live.');
         return () => undefined;
       }
-      const watch: Watch<'live'> = (tell, ended) => {
-        const unwatch = run.watch(tell);
+      const watch: Watch<'live'> = (emit, ended) => {
+        const unwatch = run.watch(emit);
         const unlisten = runs.live.whenEnded(runId, (reason) => {
           unwatch();
           ended(reason);
@@ -60,21 +60,21 @@ export function subscribe(
           unwatch();
         };
       };
-      return follow<'live'>(subscriber, watch, livePaceMs);
+      return follow<'live'>(subscriber, watch, liveSnapshotIntervalMs);
     }
   }
 }
 
 /** Emits snapshots until the returned function is called, or until it calls `end` with a reason. */
 type Watch<S extends StreamName> = (
-  tell: (snapshot: StreamSnapshot<S>) => void,
+  emit: (snapshot: StreamSnapshot<S>) => void,
   end: (reason: string) => void,
 ) => () => void;
 
 function follow<S extends StreamName>(
   { push, ended }: Subscriber,
   watch: Watch<S>,
-  pace?: Pace<StreamSnapshot<S>>,
+  pace?: SnapshotInterval<StreamSnapshot<S>>,
 ): () => void {
   const snapshots = new SnapshotStream<StreamSnapshot<S>>(push, pace);
   const unwatch = watch(

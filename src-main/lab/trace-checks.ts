@@ -5,12 +5,12 @@
 import type { CheckSnapshot, RunId } from '../api/contract.ts';
 import { parseValue } from '../checks/histories/values.ts';
 import type { TraceCheck } from '../checks/model/verdict.ts';
-import { checkTraceFile, type CheckingOptions } from '../cluster/checking.ts';
+import { checkTraceFile, type CheckTraceOptions } from '../cluster/checking.ts';
 import type { Reaper } from '../cluster/reaper.ts';
-import { fingerprint } from './catalogue.ts';
+import { fileFingerprint } from './catalogue.ts';
 
 /** A trace to check. */
-export interface Checkable {
+export interface CheckableTrace {
   readonly file: string;
   /** The name to use in messages. */
   readonly name: string;
@@ -19,7 +19,7 @@ export interface Checkable {
 }
 
 export interface CheckWatcher {
-  tell(snapshot: CheckSnapshot): void;
+  update(snapshot: CheckSnapshot): void;
   /** Called with the reason if the check fails. */
   failed(reason: string): void;
 }
@@ -58,12 +58,17 @@ export class TraceChecks {
    * @param find Returns the trace, or rejects with a user-facing message.
    * @param initial The initial value of an imported history.
    */
-  watch(runId: RunId, find: () => Promise<Checkable>, watcher: CheckWatcher, initial?: string): () => void {
+  watch(
+    runId: RunId,
+    find: () => Promise<CheckableTrace>,
+    watcher: CheckWatcher,
+    initial?: string,
+  ): () => void {
     const checking =
       [...this.#running].find((one) => one.runId === runId && one.initial === initial) ??
       this.#begin(runId, initial, find);
     checking.watchers.add(watcher);
-    watcher.tell(checking.latest);
+    watcher.update(checking.latest);
     return () => {
       checking.watchers.delete(watcher);
       if (checking.watchers.size === 0) this.#end(checking);
@@ -83,7 +88,7 @@ export class TraceChecks {
     await Promise.all(runs.map((runId) => this.drop(runId)));
   }
 
-  #begin(runId: RunId, initial: string | undefined, find: () => Promise<Checkable>): Checking {
+  #begin(runId: RunId, initial: string | undefined, find: () => Promise<CheckableTrace>): Checking {
     const checking: Checking = {
       runId,
       initial,
@@ -96,17 +101,17 @@ export class TraceChecks {
       (check) => {
         // Later subscribers start a new check, because the trace may have grown.
         this.#running.delete(checking);
-        this.#tell(checking, { phase: 'orders', share: 1, check });
+        this.#publish(checking, { phase: 'orders', share: 1, check });
       },
       (error: Error) => this.#fail(checking, error.message),
     );
     return checking;
   }
 
-  async #check(find: () => Promise<Checkable>, checking: Checking): Promise<TraceCheck> {
+  async #check(find: () => Promise<CheckableTrace>, checking: Checking): Promise<TraceCheck> {
     const { runId, initial } = checking;
     const { file, name, foreign } = await find();
-    const print = `${printOf(file)} ${initial ?? ''}`;
+    const print = `${traceFingerprint(file)} ${initial ?? ''}`;
     const known = this.#known.get(runId);
     this.#known.delete(runId);
     const check =
@@ -117,7 +122,7 @@ export class TraceChecks {
             bounded: true,
             asked: initial === undefined ? {} : { initial: parseValue(initial) },
             signal: checking.aborted.signal,
-            tell: ({ phase, share }) => this.#tell(checking, { phase, share, check: null }),
+            onProgress: ({ phase, share }) => this.#publish(checking, { phase, share, check: null }),
           }).catch((error: Error) => {
             throw new Error(error.message.replaceAll(file, name));
           });
@@ -125,15 +130,15 @@ export class TraceChecks {
     return check;
   }
 
-  #checkFile(runId: RunId, file: string, options: CheckingOptions): Promise<TraceCheck> {
+  #checkFile(runId: RunId, file: string, options: CheckTraceOptions): Promise<TraceCheck> {
     const check = checkTraceFile(file, this.#reaper, options);
     this.#processes.set(check, runId);
     return check.finally(() => this.#processes.delete(check));
   }
 
-  #tell(checking: Checking, snapshot: CheckSnapshot): void {
+  #publish(checking: Checking, snapshot: CheckSnapshot): void {
     checking.latest = snapshot;
-    for (const watcher of checking.watchers) watcher.tell(snapshot);
+    for (const watcher of checking.watchers) watcher.update(snapshot);
   }
 
   #fail(checking: Checking, reason: string): void {
@@ -158,6 +163,6 @@ export class TraceChecks {
 /**
  * Returns a fingerprint that changes with any write to the trace, including writes to its write-ahead log.
  */
-function printOf(file: string): string {
-  return JSON.stringify([fingerprint(file), fingerprint(`${file}-wal`)]);
+function traceFingerprint(file: string): string {
+  return JSON.stringify([fileFingerprint(file), fileFingerprint(`${file}-wal`)]);
 }

@@ -6,7 +6,7 @@ const READER_IDLE_MS = 60_000;
 const READERS_MAX = 4;
 
 /** How to open a trace. `fold` first recovers an interrupted trace from its spools. */
-export type Opening = 'fold' | 'as it is';
+export type TraceOpenMode = 'fold' | 'as it is';
 
 interface OpenReader {
   readonly runId: RunId;
@@ -26,8 +26,8 @@ interface OpenReader {
   exceeded: boolean;
 }
 
-export class TraceReaders {
-  readonly #open: (runId: RunId, file: string, how: Opening) => Promise<ReaderProcess>;
+export class TraceReaderPool {
+  readonly #open: (runId: RunId, file: string, how: TraceOpenMode) => Promise<ReaderProcess>;
   /** The open readers, least recently used first. */
   readonly #readers = new Map<RunId, OpenReader>();
   /** Every reader whose process has not exited yet, including forgotten ones. */
@@ -38,7 +38,7 @@ export class TraceReaders {
   readonly #excesses = new Map<RunId, number>();
 
   /** @param open Starts a reader for a file, or rejects with a user-facing message. */
-  constructor(open: (runId: RunId, file: string, how: Opening) => Promise<ReaderProcess>) {
+  constructor(open: (runId: RunId, file: string, how: TraceOpenMode) => Promise<ReaderProcess>) {
     this.#open = open;
   }
 
@@ -46,7 +46,7 @@ export class TraceReaders {
   async ask<T>(
     runId: RunId,
     file: string,
-    how: Opening,
+    how: TraceOpenMode,
     question: (reader: ReaderProcess) => Promise<T>,
   ): Promise<T> {
     while (this.#locks.has(runId)) await this.#locks.get(runId);
@@ -56,9 +56,9 @@ export class TraceReaders {
       const reader = await open.reader;
       if (reader.running) {
         return await question(reader).catch((error: unknown) => {
-          if (reader.tookTooMuch && !open.exceeded) {
+          if (reader.exceededLimits && !open.exceeded) {
             open.exceeded = true;
-            this.#excesses.set(runId, this.excessesOf(runId) + 1);
+            this.#excesses.set(runId, this.limitViolations(runId) + 1);
           }
           throw error;
         });
@@ -73,12 +73,12 @@ export class TraceReaders {
   }
 
   /** Returns how many times the run's readers were killed for using too much time or memory. */
-  excessesOf(runId: RunId): number {
+  limitViolations(runId: RunId): number {
     return this.#excesses.get(runId) ?? 0;
   }
 
   /** Resets that count when the user opens the run again. */
-  forgive(runId: RunId): void {
+  resetLimitViolations(runId: RunId): void {
     this.#excesses.delete(runId);
   }
 
@@ -119,7 +119,7 @@ export class TraceReaders {
     await exitOf([...this.#alive].filter(({ ready }) => ready));
   }
 
-  #openFor(runId: RunId, file: string, how: Opening): OpenReader {
+  #openFor(runId: RunId, file: string, how: TraceOpenMode): OpenReader {
     let open = this.#readers.get(runId);
     if (open) this.#readers.delete(runId);
     else {

@@ -3,17 +3,17 @@ import { randomBytes } from 'node:crypto';
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { v7 as uuid } from 'uuid';
-import { makeScratch, type Scratch } from '../runtime/scratch.ts';
+import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
 import { labVersion } from '../runtime/version.ts';
-import type { ExportAnswer, MethodParams, Transfer } from '../api/contract.ts';
+import type { ExportResponse, MethodParams, FileTransfer } from '../api/contract.ts';
 import { EXPORT_LIMITS, startExport, startImport } from '../cluster/exchange-process.ts';
-import type { Errand } from '../cluster/exchange-process.ts';
+import type { ExchangeTask } from '../cluster/exchange-process.ts';
 import type { Reaper } from '../cluster/reaper.ts';
-import type { ImportOutcome, Progress } from '../trace/exchange/exchange-messages.ts';
-import { exportName } from '../trace/model/exchange-formats.ts';
+import type { ImportOutcome, ExchangeProgress } from '../trace/exchange/exchange-messages.ts';
+import { exportFileName } from '../trace/model/exchange-formats.ts';
 import type { DataRoot } from './data-root.ts';
 import type { LabHost } from './host.ts';
-import type { Checkable } from './trace-checks.ts';
+import type { CheckableTrace } from './trace-checks.ts';
 
 /** More concurrent transfers would only slow each other down. */
 const TRANSFERS_MAX = 4;
@@ -26,7 +26,7 @@ export interface NamedFile {
 }
 
 interface Download {
-  readonly scratch: Scratch;
+  readonly scratch: ScratchFolder;
   readonly name: string;
 }
 
@@ -34,7 +34,7 @@ interface Download {
  * True if a path must be imported instead of opened: it is a folder from a test tool, or neither its name nor
  * its header marks it as a trace. Returns false for an unreadable file, so that opening it reports the error.
  */
-export function isForeign(file: string, name = file): boolean {
+export function needsImport(file: string, name = file): boolean {
   const head = Buffer.alloc(SQLITE_MAGIC.length);
   try {
     const stats = statSync(file);
@@ -43,7 +43,7 @@ export function isForeign(file: string, name = file): boolean {
     if (!stats.isFile()) return false;
     const fd = openSync(file, 'r');
     try {
-      return isForeignHead(head.subarray(0, readSync(fd, head)), name);
+      return headNeedsImport(head.subarray(0, readSync(fd, head)), name);
     } finally {
       closeSync(fd);
     }
@@ -52,16 +52,16 @@ export function isForeign(file: string, name = file): boolean {
   }
 }
 
-/** Like {@link isForeign}, given the file's first bytes. */
-export function isForeignHead(head: Buffer, name: string): boolean {
+/** Like {@link needsImport}, given the file's first bytes. */
+export function headNeedsImport(head: Buffer, name: string): boolean {
   return !/\.qlab$/i.test(name) && head.length > 0 && head.toString('latin1') !== SQLITE_MAGIC;
 }
 
-export class Transfers {
+export class TransferManager {
   readonly #root: DataRoot;
   readonly #reaper: Reaper;
-  readonly #running = new Map<number, { transfer: Transfer; errand: Errand<unknown> }>();
-  readonly #watchers = new Set<(transfers: Transfer[]) => void>();
+  readonly #running = new Map<number, { transfer: FileTransfer; errand: ExchangeTask<unknown> }>();
+  readonly #watchers = new Set<(transfers: FileTransfer[]) => void>();
   readonly #downloads = new Map<string, Download>();
   /** The paths of exported files, keyed by the handles given to the UI. */
   readonly #placed = new Map<string, string>();
@@ -78,11 +78,11 @@ export class Transfers {
    */
   async export(
     { format, table, redact }: MethodParams<'exportTrace'>,
-    { file: traceFile, foreign }: Pick<Checkable, 'file' | 'foreign'>,
+    { file: traceFile, foreign }: Pick<CheckableTrace, 'file' | 'foreign'>,
     title: string,
     { saveDialog, showInFolder }: Pick<LabHost, 'saveDialog' | 'showInFolder'>,
-  ): Promise<ExportAnswer | null> {
-    const name = exportName(redact ? 'redacted trace' : title, format, table);
+  ): Promise<ExportResponse | null> {
+    const name = exportFileName(redact ? 'redacted trace' : title, format, table);
     const asked = {
       traceFile,
       foreign,
@@ -93,9 +93,14 @@ export class Transfers {
       ...(table === undefined ? {} : { table }),
     };
     const begin = (out: string) =>
-      this.#run('export', path.basename(out), (tell) =>
+      this.#run('export', path.basename(out), (onProgress) =>
         // The save dialog has already confirmed any overwrite.
-        startExport({ ...asked, out, force: true }, this.#reaper, tell, foreign ? EXPORT_LIMITS : undefined),
+        startExport(
+          { ...asked, out, force: true },
+          this.#reaper,
+          onProgress,
+          foreign ? EXPORT_LIMITS : undefined,
+        ),
       );
     if (saveDialog !== undefined) {
       const out = await saveDialog(name);
@@ -105,7 +110,7 @@ export class Transfers {
       if (shownAs !== null) this.#placed.set(shownAs, out);
       return { name: path.basename(out), ...outcome, download: null, shownAs };
     }
-    const scratch = makeScratch('export', this.#root.folder);
+    const scratch = createScratchFolder('export', this.#root.folder);
     try {
       const outcome = await begin(path.join(scratch.folder, name));
       const ticket = randomBytes(16).toString('hex');
@@ -132,13 +137,13 @@ export class Transfers {
   /**
    * Imports a file as a trace.
    *
-   * @param more The logs of other servers in the same cluster. Rejects with `NotOneRun` if they are not.
+   * @param more The logs of other servers in the same cluster. Rejects with `UnrelatedFilesError` if they are not.
    */
   import({ file, name }: NamedFile, out: string, more: readonly NamedFile[] = []): Promise<ImportOutcome> {
     const now = new Date().toISOString();
     const asked = { file, name, more, format: 'auto', out, force: false, freshId: uuid(), now } as const;
-    return this.#run('import', name, (tell) =>
-      startImport({ ...asked, labVersion: labVersion() }, this.#reaper, tell),
+    return this.#run('import', name, (onProgress) =>
+      startImport({ ...asked, labVersion: labVersion() }, this.#reaper, onProgress),
     );
   }
 
@@ -156,7 +161,7 @@ export class Transfers {
   }
 
   /** Calls `watcher` now and after every change. Returns a function that unsubscribes. */
-  watch(watcher: (transfers: Transfer[]) => void): () => void {
+  watch(watcher: (transfers: FileTransfer[]) => void): () => void {
     this.#watchers.add(watcher);
     watcher(this.#list());
     return () => this.#watchers.delete(watcher);
@@ -172,36 +177,42 @@ export class Transfers {
   }
 
   async #run<T>(
-    kind: Transfer['kind'],
+    kind: FileTransfer['kind'],
     name: string,
-    begin: (tell: (at: Progress) => void) => Errand<T>,
+    begin: (onProgress: (at: ExchangeProgress) => void) => ExchangeTask<T>,
   ): Promise<T> {
     if (this.#running.size >= TRANSFERS_MAX)
       throw new Error(
         `${TRANSFERS_MAX} exports and imports are already in progress. Wait for one to finish, or cancel one.`,
       );
     const id = ++this.#count;
-    const transfer: Transfer = { id, kind, name, phase: kind === 'export' ? 'writing' : 'reading', share: 0 };
+    const transfer: FileTransfer = {
+      id,
+      kind,
+      name,
+      phase: kind === 'export' ? 'writing' : 'reading',
+      share: 0,
+    };
     const errand = begin(({ phase, done, total }) => {
       transfer.phase = phase;
       transfer.share = total === 0 ? 1 : Math.min(1, done / total);
-      this.#tell();
+      this.#publish();
     });
     this.#running.set(id, { transfer, errand });
-    this.#tell();
+    this.#publish();
     try {
       return await errand.outcome;
     } finally {
       this.#running.delete(id);
-      this.#tell();
+      this.#publish();
     }
   }
 
-  #list(): Transfer[] {
+  #list(): FileTransfer[] {
     return [...this.#running.values()].map(({ transfer }) => ({ ...transfer }));
   }
 
-  #tell(): void {
+  #publish(): void {
     const list = this.#list();
     for (const watcher of this.#watchers) watcher(list);
   }

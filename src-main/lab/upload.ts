@@ -5,15 +5,15 @@ import { open } from 'node:fs/promises';
 const HEAD_BYTES = 16;
 
 /** Thrown when an upload exceeds its size limit. */
-export class TooLarge extends Error {}
+export class UploadTooLargeError extends Error {}
 
-export interface Peeked {
+export interface PeekedUpload {
   readonly head: Buffer;
   /** The whole upload, including `head`. */
   readonly chunks: AsyncIterable<Uint8Array>;
 }
 
-export async function peek(chunks: AsyncIterable<Uint8Array>): Promise<Peeked> {
+export async function peekUpload(chunks: AsyncIterable<Uint8Array>): Promise<PeekedUpload> {
   const rest = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
   let bytes = 0;
@@ -39,7 +39,7 @@ async function* whole(
  *
  * @throws TooLarge if it exceeds `bytesMax`.
  */
-export async function keepUpload(
+export async function saveUpload(
   file: string,
   chunks: AsyncIterable<Uint8Array>,
   bytesMax: number,
@@ -51,7 +51,9 @@ export async function keepUpload(
     for await (const chunk of chunks) {
       bytes += chunk.length;
       if (bytes > bytesMax)
-        throw new TooLarge(`Cannot upload a ${what} larger than ${Math.round(bytesMax / 2 ** 20)} MiB.`);
+        throw new UploadTooLargeError(
+          `Cannot upload a ${what} larger than ${Math.round(bytesMax / 2 ** 20)} MiB.`,
+        );
       await handle.write(chunk);
     }
   } finally {
@@ -60,7 +62,7 @@ export async function keepUpload(
 }
 
 /** The name and size of an uploaded file. */
-export interface SentFile {
+export interface UploadedFile {
   readonly name: string;
   readonly bytes: number;
 }
@@ -70,7 +72,7 @@ export interface SentFile {
  *
  * @throws TooLarge if their total size exceeds `bytesMax`.
  */
-export async function keepUploads(
+export async function saveUploads(
   files: readonly { readonly file: string; readonly bytes: number }[],
   chunks: AsyncIterable<Uint8Array>,
   bytesMax: number,
@@ -78,7 +80,7 @@ export async function keepUploads(
   const parts = new Parts(chunks);
   let leftBytes = bytesMax;
   for (const { file, bytes } of files) {
-    await keepUpload(file, parts.take(bytes), leftBytes, 'file');
+    await saveUpload(file, parts.take(bytes), leftBytes, 'file');
     leftBytes -= bytes;
   }
 }

@@ -1,7 +1,7 @@
 /** Verifies external traces in the background, one at a time, and reports the results. */
 import type { RunId, Verification as VerificationState } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
-import { Verification } from '../cluster/verification.ts';
+import { TraceVerifier } from '../cluster/verification.ts';
 
 /** The delay before verification starts, so that the UI's first queries are served first. */
 const BEGIN_MS = 400;
@@ -11,13 +11,13 @@ interface Wanted {
   file: string;
 }
 
-export class Verifications {
+export class VerificationQueue {
   readonly #reaper: Reaper;
   readonly #ended: (runId: RunId, problems: readonly string[]) => void;
   readonly #changed: () => void;
   readonly #waiting: Wanted[] = [];
   #begin: NodeJS.Timeout | undefined;
-  #current: { runId: RunId; verification: Verification; state: VerificationState } | undefined;
+  #current: { runId: RunId; verification: TraceVerifier; state: VerificationState } | undefined;
 
   constructor(
     reaper: Reaper,
@@ -35,7 +35,7 @@ export class Verifications {
     return this.#waiting.some((wanted) => wanted.runId === runId) ? { state: 'waiting' } : undefined;
   }
 
-  want(runId: RunId, file: string): void {
+  enqueue(runId: RunId, file: string): void {
     if (this.state(runId) !== undefined) return;
     this.#waiting.push({ runId, file });
     this.#begin ??= setTimeout(() => {
@@ -62,7 +62,7 @@ export class Verifications {
     const wanted = this.#waiting.shift();
     if (!wanted) return;
     const { runId, file } = wanted;
-    const verification = new Verification(file, this.#reaper, (progress) => {
+    const verification = new TraceVerifier(file, this.#reaper, (progress) => {
       if (this.#current?.verification !== verification) return;
       this.#current.state = { state: 'verifying', ...progress };
       this.#changed();

@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../consensus/replica.ts';
-import type { ActingFault } from '../trace/model/faults/fault.ts';
+import type { InjectedFault } from '../trace/model/faults/fault.ts';
 import { FaultyTime } from './faults/faulty-time.ts';
 import type { Clock } from './host/ports.ts';
 
@@ -33,7 +33,7 @@ export class ProcessClock implements Clock {
   }
 
   /** Replaces the active clock faults. Other kinds of faults are ignored. */
-  set(faults: readonly ActingFault[]): void {
+  set(faults: readonly InjectedFault[]): void {
     if (!this.#time.set(faults)) return;
     clearTimeout(this.#timer);
     this.#timer = undefined;

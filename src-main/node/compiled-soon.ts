@@ -1,17 +1,17 @@
 import { setFlagsFromString } from 'node:v8';
 
-const LOOK_MS = 100;
+const SAMPLE_INTERVAL_MS = 100;
 /** Operations per sampling interval that count as busy, which is 300 per second. */
 const BUSY_OPERATIONS = 30;
 /** The number of consecutive busy samples required. A node that is only catching up is busy for just one. */
-const BUSY_LOOKS = 2;
+const BUSY_SAMPLES = 2;
 
 /**
  * Lowers V8's optimization thresholds. By default, V8 optimizes a function after a few thousand calls, which
  * takes half a minute with one client and slows every operation until then. V8 ignores flags that it no
  * longer supports.
  */
-export function compileSoon(): void {
+export function enableEarlyOptimization(): void {
   setFlagsFromString('--invocation-count-for-maglev=20');
   setFlagsFromString('--invocation-count-for-turbofan=150');
   setFlagsFromString('--minimum-invocations-after-ic-update=30');
@@ -25,13 +25,13 @@ export function compileSoon(): void {
  */
 export function whenBusy(operations: () => number, act: () => void): void {
   let before = operations();
-  let busyLooks = 0;
-  const looking = setInterval(() => {
+  let busySamples = 0;
+  const sampler = setInterval(() => {
     const now = operations();
-    busyLooks = now - before >= BUSY_OPERATIONS ? busyLooks + 1 : 0;
+    busySamples = now - before >= BUSY_OPERATIONS ? busySamples + 1 : 0;
     before = now;
-    if (busyLooks < BUSY_LOOKS) return;
-    clearInterval(looking);
+    if (busySamples < BUSY_SAMPLES) return;
+    clearInterval(sampler);
     act();
-  }, LOOK_MS).unref();
+  }, SAMPLE_INTERVAL_MS).unref();
 }

@@ -1,12 +1,15 @@
 import { chainHash } from '../consensus/chain-hash.ts';
 import type { ChainHash, LogIndex } from '../consensus/replica.ts';
-import type { WatchedReplica } from '../consensus/status.ts';
+import type { InspectableReplica } from '../consensus/status.ts';
 
 /**
  * Returns the chain hash of the log up to `index`, even if those entries are not known to be committed.
  * Returns undefined if the log does not include `index` or has a gap before it.
  */
-export function hashAt({ log, status }: WatchedReplica, index: LogIndex | undefined): ChainHash | undefined {
+export function computeLogHashAt(
+  { log, status }: InspectableReplica,
+  index: LogIndex | undefined,
+): ChainHash | undefined {
   if (index === undefined || index < log.start.index || index > log.lastIndex) return undefined;
   const { commitIndex: settledTo } = status;
   if (index <= settledTo) return log.hashAt(index);

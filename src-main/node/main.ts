@@ -1,36 +1,36 @@
 /**
- * The entry point of a node process. It is forked with `serialization: 'advanced'` and exchanges `ToNode` and
- * `FromNode` messages over IPC.
+ * The entry point of a node process. It is forked with `serialization: 'advanced'` and exchanges `MessageToNode` and
+ * `MessageFromNode` messages over IPC.
  */
-import { LOAD_PROTOCOL } from '../consensus/load-protocol.ts';
+import { PROTOCOL_LOADERS } from '../consensus/load-protocol.ts';
 import { connectToParent } from './child.ts';
-import { compileSoon, whenBusy } from './compiled-soon.ts';
+import { enableEarlyOptimization, whenBusy } from './compiled-soon.ts';
 import { NodeProcess } from './node-process.ts';
-import type { FromNode, ToNode } from './node-messages.ts';
+import type { MessageFromNode, MessageToNode } from './node-messages.ts';
 
 let node: NodeProcess | undefined;
 /**
  * Resolves when the last message has been handled. Messages are handled in sequence, because the first is
  * asynchronous and others can arrive in the meantime.
  */
-let obeyed = Promise.resolve();
+let handled = Promise.resolve();
 
-const { say, fail } = connectToParent<FromNode>({
+const { say, fail } = connectToParent<MessageFromNode>({
   end: (reason) => node?.stop(reason),
   rescue: () => node?.rescue(),
 });
 
-process.on('message', (message: ToNode) => {
-  obeyed = obeyed.then(() => obey(message));
+process.on('message', (message: MessageToNode) => {
+  handled = handled.then(() => handleMessage(message));
 });
 
-async function obey(message: ToNode): Promise<void> {
+async function handleMessage(message: MessageToNode): Promise<void> {
   switch (message.kind) {
     case 'start': {
       if (node !== undefined) throw new Error('this node process has already been started');
-      const running = await LOAD_PROTOCOL[message.protocol]();
+      const running = await PROTOCOL_LOADERS[message.protocol]();
       node = new NodeProcess(message, running);
-      whenBusy(() => node?.applied ?? 0, compileSoon);
+      whenBusy(() => node?.applied ?? 0, enableEarlyOptimization);
       node.run().then((hash) => say({ kind: 'ready', ...(hash === undefined ? {} : { hash }) }), fail);
       return;
     }

@@ -10,11 +10,11 @@ import type {
 } from '../consensus/replica.ts';
 import type { ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { EventId, MessageId, Nanoseconds } from '../trace/model/events.ts';
-import type { ActingFault } from '../trace/model/faults/fault.ts';
+import type { InjectedFault } from '../trace/model/faults/fault.ts';
 import type { PlantedBug } from './planted-bugs.ts';
 
 /** The name under which the load process connects to the nodes. */
-export const loadName = 'load';
+export const LOAD_PROCESS_NAME = 'load';
 
 export interface PeerAddress {
   id: NodeId;
@@ -23,7 +23,7 @@ export interface PeerAddress {
 }
 
 /** The first message sent to a node process. */
-export interface NodeStart {
+export interface NodeStartMessage {
   kind: 'start';
   runId: string;
   id: NodeId;
@@ -73,26 +73,26 @@ export interface NodeStart {
    */
   hashAt?: LogIndex;
   /** The faults that affect this node or its inbound links. */
-  faults?: readonly ActingFault[];
+  faults?: readonly InjectedFault[];
 }
 /** Selects held messages: by id, the oldest one, or all of them. */
-export type WhichHeld = readonly MessageId[] | 'next' | 'all';
+export type HeldMessageSelector = readonly MessageId[] | 'next' | 'all';
 /** What to do with a held message. `twice` delivers it and keeps a copy on hold. */
-export type ReleaseHow = 'deliver' | 'drop' | 'twice';
+export type ReleaseAction = 'deliver' | 'drop' | 'twice';
 
-export type ToNode =
-  | NodeStart
+export type MessageToNode =
+  | NodeStartMessage
   /** Replaces the node's active faults. The node replies with `faults-set` once they are in effect. */
-  | { kind: 'faults'; version: number; faults: readonly ActingFault[] }
+  | { kind: 'faults'; version: number; faults: readonly InjectedFault[] }
   /** Releases held messages. The node replies with `released`. */
-  | { kind: 'release'; request: number; which: WhichHeld; how: ReleaseHow; cause: EventId }
+  | { kind: 'release'; request: number; which: HeldMessageSelector; how: ReleaseAction; cause: EventId }
   /** Asks when the oldest held message arrived. The node replies with `oldest-held`. */
   | { kind: 'oldest-held'; request: number }
   | { kind: 'stop' }
   | { kind: 'operator'; command: OperatorInput; cause: string }
   /** Replaces the list of node addresses. */
   | { kind: 'members'; members: PeerAddress[] };
-export type FromNode =
+export type MessageFromNode =
   /** The node is listening and running. */
   | { kind: 'ready'; hash?: ChainHash }
   | { kind: 'faults-set'; version: number }
@@ -120,7 +120,7 @@ type KeyCall =
   | { call: 'cas'; key: string; expected?: string; value: string };
 
 /** The first message sent to the load process, which hosts all clients of a run. */
-export interface LoadStart {
+export interface LoadStartMessage {
   kind: 'start';
   runId: string;
   incarnation: number;
@@ -145,8 +145,8 @@ export interface LoadStart {
    */
   retries: boolean;
 }
-export type ToLoad =
-  | LoadStart
+export type MessageToLoad =
+  | LoadStartMessage
   /**
    * Sets the workload. Clients access `keys` keys, with `readRatio` (0..1) as the fraction of reads. They
    * issue `perSecond` operations per second, or run in a closed loop if that is absent. 0 clients stops the
@@ -183,7 +183,7 @@ export interface CallResult {
   error: string | null;
 }
 /** Metrics for the workload operations that completed within a time window. */
-export interface Measured {
+export interface WorkloadMetrics {
   /** The actual length of the window. */
   ms: number;
   acknowledged: number;
@@ -196,8 +196,8 @@ export interface Measured {
   p50Ms: number | null;
   p99Ms: number | null;
 }
-export type FromLoad =
+export type MessageFromLoad =
   | { kind: 'ready' }
   | { kind: 'result'; id: number; result: CallResult }
-  | { kind: 'measured'; id: number; measured: Measured }
+  | { kind: 'measured'; id: number; measured: WorkloadMetrics }
   | { kind: 'failed'; error: string };

@@ -1,31 +1,31 @@
-import { bugOfProtocol } from '../consensus/protocol-record.ts';
+import { findProtocolBug } from '../consensus/protocol-record.ts';
 import type { ChainHash, OperatorInput } from '../consensus/replica.ts';
 import type { AnyProtocol } from '../consensus/protocols.ts';
 import type { EventId, Nanoseconds } from '../trace/model/events.ts';
-import type { ActingFault } from '../trace/model/faults/fault.ts';
+import type { InjectedFault } from '../trace/model/faults/fault.ts';
 import { openSpool } from '../trace/spool/unrecorded.ts';
 import type { Spool } from '../trace/spool/unrecorded.ts';
 import { ProcessClock } from './clock.ts';
 import { InjectedDiskFaults } from './disk/disk-faults.ts';
 import { KeyValueMachine } from './disk/key-value-machine.ts';
 import { LogStore } from './disk/log-store.ts';
-import { ArmedPoints } from './faults/armed-points.ts';
-import { DEATH_PLACES } from './faults/death-places.ts';
-import { Doors } from './faults/doors.ts';
-import { DueTimes } from './faults/due-times.ts';
-import { FaultRecords } from './faults/fault-records.ts';
+import { ArmedCrashPoints } from './faults/armed-points.ts';
+import { CRASH_POINT_MATCHERS } from './faults/death-places.ts';
+import { InboundFilters } from './faults/doors.ts';
+import { TaskScheduler } from './faults/due-times.ts';
+import { FaultChangeTracker } from './faults/fault-records.ts';
 import { SlowDisk } from './faults/slow-disk.ts';
-import { Stalls } from './faults/stalls.ts';
+import { CpuStalls } from './faults/stalls.ts';
 import { WireFaults } from './faults/wire-faults.ts';
 import { Host } from './host/host.ts';
-import { hashAt } from './hash-at.ts';
-import { nodeStarted } from './node-started.ts';
-import { loadName } from './node-messages.ts';
-import type { NodeStart, PeerAddress, ReleaseHow, WhichHeld } from './node-messages.ts';
+import { computeLogHashAt } from './hash-at.ts';
+import { createNodeStartedEvent } from './node-started.ts';
+import { LOAD_PROCESS_NAME } from './node-messages.ts';
+import type { NodeStartMessage, PeerAddress, ReleaseAction, HeldMessageSelector } from './node-messages.ts';
 import { randomStream } from './random.ts';
-import { streamSeed } from './stream-seed.ts';
+import { deriveStreamSeed } from './stream-seed.ts';
 import { TcpNetwork } from './transport/tcp-network.ts';
-import type { TcpParcel } from './transport/wire.ts';
+import type { TcpPackedMessage } from './transport/wire.ts';
 
 /** Runs one node with a real clock, disk and network. */
 export class NodeProcess {
@@ -34,16 +34,16 @@ export class NodeProcess {
   readonly #machine: KeyValueMachine;
   readonly #network: TcpNetwork;
   readonly #clock: ProcessClock;
-  readonly #host: Host<TcpParcel>;
+  readonly #host: Host<TcpPackedMessage>;
   readonly #port: number;
-  readonly #points: ArmedPoints;
+  readonly #points: ArmedCrashPoints;
   readonly #diskFaults = new InjectedDiskFaults();
   readonly #disk: SlowDisk;
-  readonly #dueTimes: DueTimes;
-  readonly #doors: Doors;
+  readonly #dueTimes: TaskScheduler;
+  readonly #doors: InboundFilters;
   readonly #wireFaults: WireFaults;
-  readonly #faultRecords = new FaultRecords();
-  readonly #stalls = new Stalls();
+  readonly #faultRecords = new FaultChangeTracker();
+  readonly #stalls = new CpuStalls();
   readonly #hash: ChainHash | undefined;
 
   /**
@@ -52,7 +52,7 @@ export class NodeProcess {
    * @param running The protocol named in `start`.
    * @throws Error that names the file, the location and the remedy if the disk cannot be used.
    */
-  constructor(start: NodeStart, running: AnyProtocol) {
+  constructor(start: NodeStartMessage, running: AnyProtocol) {
     const {
       runId,
       id,
@@ -76,13 +76,13 @@ export class NodeProcess {
       untraced,
     );
     const mayBeEmpty = incarnation === 1 || start.emptyDisk === true;
-    this.#points = new ArmedPoints(id, DEATH_PLACES[protocol]);
+    this.#points = new ArmedCrashPoints(id, CRASH_POINT_MATCHERS[protocol]);
     const failpoints = this.#points;
     const anyDisk = bug === 'wiped-node-rejoins';
     const disk = { folder, storageId: start.storageId, protocol, node: id, mayBeEmpty, anyDisk };
     const witness = start.witness === undefined || anyDisk ? undefined : { witness: start.witness };
     this.#log = new LogStore({ ...disk, ...witness, failpoints, faults: this.#diskFaults });
-    this.#disk = new SlowDisk(this.#log, randomStream(streamSeed(seed, 'slow disk', incarnation)));
+    this.#disk = new SlowDisk(this.#log, randomStream(deriveStreamSeed(seed, 'slow disk', incarnation)));
     this.#machine = new KeyValueMachine({
       folder,
       sessions: options.clientSessions && bug !== 'retry-applies-twice',
@@ -91,13 +91,13 @@ export class NodeProcess {
       failpoints,
     });
     this.#clock = new ProcessClock(() => this.#host.turn());
-    this.#dueTimes = new DueTimes(() => this.#recorder.now());
+    this.#dueTimes = new TaskScheduler(() => this.#recorder.now());
     const world = {
       nowNs: () => this.#recorder.now(),
       at: (atNs: number, task: () => void) => this.#dueTimes.at(atNs, task),
-      random: (purpose: string) => randomStream(streamSeed(seed, purpose, incarnation)),
+      random: (purpose: string) => randomStream(deriveStreamSeed(seed, purpose, incarnation)),
     };
-    this.#doors = new Doors(id, {
+    this.#doors = new InboundFilters(id, {
       ...world,
       record: (payload, cause) => {
         this.#recorder.record(payload, 0, cause);
@@ -106,12 +106,12 @@ export class NodeProcess {
       },
     });
     const self = { runId, secret, id, incarnation };
-    this.#network = new TcpNetwork({ self, members, clients: [loadName], recorder: this.#recorder });
+    this.#network = new TcpNetwork({ self, members, clients: [LOAD_PROCESS_NAME], recorder: this.#recorder });
     this.#wireFaults = new WireFaults(id, this.#network, world);
     this.#applyFaults(start.faults ?? []);
     const { applied } = this.#machine;
     const { storageId } = this.#log;
-    const protocolBug = bugOfProtocol(running, bug);
+    const protocolBug = findProtocolBug(running, bug);
     const replica = running.create({
       id,
       configuration,
@@ -133,8 +133,11 @@ export class NodeProcess {
       failpoints,
       door: this.#doors,
     });
-    this.#hash = hashAt(replica, start.hashAt);
-    this.#recorder.record(nodeStarted(process.pid, replica, this.#log.durable(), applied, storageId), 0);
+    this.#hash = computeLogHashAt(replica, start.hashAt);
+    this.#recorder.record(
+      createNodeStartedEvent(process.pid, replica, this.#log.durable(), applied, storageId),
+      0,
+    );
     this.#recordFaults(start.faults ?? []);
   }
 
@@ -161,18 +164,18 @@ export class NodeProcess {
   }
 
   /** Replaces the faults on this node and its inbound links. They are in effect when this returns. */
-  setFaults(faults: readonly ActingFault[]): void {
+  setFaults(faults: readonly InjectedFault[]): void {
     // Record the change first, because lifting a fault delivers the messages that it held.
     this.#recordFaults(faults);
     this.#applyFaults(faults);
     this.#recorder.flush();
   }
 
-  #recordFaults(faults: readonly ActingFault[]): void {
+  #recordFaults(faults: readonly InjectedFault[]): void {
     for (const payload of this.#faultRecords.changeTo(faults)) this.#recorder.record(payload, 0);
   }
 
-  #applyFaults(faults: readonly ActingFault[]): void {
+  #applyFaults(faults: readonly InjectedFault[]): void {
     this.#points.set(faults);
     this.#diskFaults.set(faults);
     this.#disk.set(faults);
@@ -181,13 +184,13 @@ export class NodeProcess {
     this.#wireFaults.set(faults);
     this.#stalls.set(faults);
     const busy = faults.some(({ fault }) => fault.type === 'slow-apply');
-    const goesOn = this.#machine.busy && !busy;
+    const resumes = this.#machine.busy && !busy;
     this.#machine.busy = busy;
-    if (goesOn) this.#clock.soon();
+    if (resumes) this.#clock.soon();
   }
 
   /** Releases held messages and returns how many were released. */
-  release(which: WhichHeld, how: ReleaseHow, cause: EventId): number {
+  release(which: HeldMessageSelector, how: ReleaseAction, cause: EventId): number {
     return this.#doors.release(which, how, cause);
   }
 
@@ -203,7 +206,7 @@ export class NodeProcess {
 
   /** Shuts down gracefully: flushes all events and closes the disks. */
   stop(reason: string): void {
-    this.#standStill();
+    this.#stopTimers();
     this.#network.end(reason);
     this.#recorder.record({ kind: 'node-stopped', reason }, 0);
     this.#recorder.flush();
@@ -214,11 +217,11 @@ export class NodeProcess {
 
   /** Saves the recorded events after a fatal error, regardless of the state of other components. */
   rescue(): void {
-    this.#standStill();
+    this.#stopTimers();
     this.#recorder.close();
   }
 
-  #standStill(): void {
+  #stopTimers(): void {
     this.#clock.stop();
     this.#dueTimes.stop();
     this.#disk.stop();
@@ -226,7 +229,7 @@ export class NodeProcess {
   }
 }
 
-function portOf({ id, members }: NodeStart): number {
+function portOf({ id, members }: NodeStartMessage): number {
   const own = members.find((member) => member.id === id);
   if (own === undefined)
     throw new Error(`${id} is not one of the members (${members.map((member) => member.id).join(', ')})`);

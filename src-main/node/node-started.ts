@@ -1,12 +1,12 @@
 import type { LogIndex, StorageId } from '../consensus/replica.ts';
-import type { WatchedReplica } from '../consensus/status.ts';
+import type { InspectableReplica } from '../consensus/status.ts';
 import type { EventPayload } from '../trace/model/events.ts';
 import type { DurableFacts } from './host/ports.ts';
 
 /** Builds the `node-started` event, which describes what an incarnation found on its disk. */
-export function nodeStarted(
+export function createNodeStartedEvent(
   pid: number,
-  { log, status }: WatchedReplica,
+  { log, status }: InspectableReplica,
   { term, votedFor, lastIndex }: DurableFacts,
   applied: LogIndex,
   storageId: StorageId,

@@ -1,14 +1,14 @@
 /** The minimum number of deletions before the remaining entries are copied to a new map. */
-const LEFT_MIN = 512;
+const DELETIONS_MIN = 512;
 
 /**
  * An insertion-ordered map for thousands of short-lived entries. Once a plain Map is in V8's old generation,
  * its discarded hash tables and their contents survive until a full garbage collection, which cost the
  * clients a fifth of their time. This class avoids that by periodically moving to a new Map.
  */
-export class Passing<K, V> {
+export class HighChurnMap<K, V> {
   #entries = new Map<K, V>();
-  #left = 0;
+  #deletions = 0;
 
   get size(): number {
     return this.#entries.size;
@@ -19,15 +19,15 @@ export class Passing<K, V> {
   }
 
   set(key: K, value: V): void {
-    if (this.#left > LEFT_MIN + 4 * this.#entries.size) {
+    if (this.#deletions > DELETIONS_MIN + 4 * this.#entries.size) {
       this.#entries = new Map(this.#entries);
-      this.#left = 0;
+      this.#deletions = 0;
     }
     this.#entries.set(key, value);
   }
 
   delete(key: K): void {
-    if (this.#entries.delete(key)) this.#left++;
+    if (this.#entries.delete(key)) this.#deletions++;
   }
 
   clear(): void {

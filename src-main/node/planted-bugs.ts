@@ -4,7 +4,7 @@
  */
 import { PROTOCOLS, type ProtocolBug, type ProtocolId } from '../consensus/protocols.ts';
 
-const BUGS_OF_THE_MACHINE = [
+const STATE_MACHINE_BUGS = [
   /** The state machine keeps no sessions, so a retried operation is applied again (Jepsen, jetcd 0.8.2). */
   'retry-applies-twice',
   /**
@@ -13,11 +13,11 @@ const BUGS_OF_THE_MACHINE = [
   'applied-not-atomic',
 ] as const;
 
-export type PlantedBug = ProtocolBug | (typeof BUGS_OF_THE_MACHINE)[number];
+export type PlantedBug = ProtocolBug | (typeof STATE_MACHINE_BUGS)[number];
 
 /** Returns the planted bugs available for a protocol. Some bug names apply to several protocols. */
 export function plantedBugsOf(protocol: ProtocolId): readonly PlantedBug[] {
-  return [...PROTOCOLS[protocol].bugs, ...BUGS_OF_THE_MACHINE];
+  return [...PROTOCOLS[protocol].bugs, ...STATE_MACHINE_BUGS];
 }
 
 export const PLANTED_BUGS: readonly PlantedBug[] = [

@@ -2,9 +2,9 @@
  * Support for processes that the lab forks. Such a process sends messages to the lab and never outlives it.
  */
 import module from 'node:module';
-import { reasonOf } from './reason.ts';
+import { getErrorMessage } from './reason.ts';
 
-export interface ToLab<Message> {
+export interface LabChannel<Message> {
   /**
    * Sends a message, or silently does nothing if the lab has exited. `then` runs once the message is sent.
    */
@@ -19,13 +19,13 @@ export interface ToLab<Message> {
  *
  * @param gone Called before the process exits. It must finish quickly.
  */
-export function forkedByLab<Message extends { readonly kind: string }>(
+export function connectToLab<Message extends { readonly kind: string }>(
   gone: () => void = () => undefined,
-): ToLab<Message> {
+): LabChannel<Message> {
   // Node.js saves its compile cache only on exit, and reader processes are always killed. Electron 33 has no
   // such cache.
   module.flushCompileCache?.();
-  const say: ToLab<Message>['say'] = (message, then) => {
+  const say: LabChannel<Message>['say'] = (message, then) => {
     if (process.connected && process.send !== undefined) process.send(message, () => then?.());
     else then?.();
   };
@@ -42,15 +42,15 @@ export function forkedByLab<Message extends { readonly kind: string }>(
  * Handles one request, sends the response and exits. If `answer` throws, `failed` converts the error to a
  * response.
  */
-export function answerOnce<Request, Message extends { readonly kind: string }>(
-  answer: (request: Request, lab: ToLab<Message>) => Message | Promise<Message>,
+export function handleSingleRequest<Request, Message extends { readonly kind: string }>(
+  answer: (request: Request, lab: LabChannel<Message>) => Message | Promise<Message>,
   failed: (reason: string, error: unknown) => Message,
 ): void {
-  const lab = forkedByLab<Message>();
+  const lab = connectToLab<Message>();
   process.once('message', (request: Request) => {
     void (async () => answer(request, lab))().then(
       (message) => lab.leave(message),
-      (error: unknown) => lab.leave(failed(reasonOf(error), error), 1),
+      (error: unknown) => lab.leave(failed(getErrorMessage(error), error), 1),
     );
   });
 }

@@ -11,9 +11,9 @@ export function recorderToken(): string {
 }
 
 /** True if the process with this pid is alive and is the one that wrote the token. */
-export function recorderAlive(pid: number | null, token: string | null): boolean {
+export function isRecorderAlive(pid: number | null, token: string | null): boolean {
   if (pid === null || token === null) return false;
-  if (token.startsWith('host ')) return token === `host ${hostname()}` && answersSignals(pid);
+  if (token.startsWith('host ')) return token === `host ${hostname()}` && processExists(pid);
   return tokenOf(pid) === token;
 }
 
@@ -21,22 +21,22 @@ export function recorderAlive(pid: number | null, token: string | null): boolean
  * Returns an id of digits and dots that distinguishes this process from all others that ever shared a folder
  * with it.
  */
-export function ownName(): string {
-  return [process.pid, pidSpace(), startOf(process.pid)].filter((part) => part !== undefined).join('.');
+export function uniqueProcessName(): string {
+  return [process.pid, pidNamespace(), startOf(process.pid)].filter((part) => part !== undefined).join('.');
 }
 
 /**
  * True if the process with this id may still be running. A process in another container is assumed to be
  * alive.
  */
-export function mayLive(name: string): boolean {
+export function mayBeRunning(name: string): boolean {
   const [pid = '', space, start] = name.split('.');
-  if (space === undefined || start === undefined) return answersSignals(Number(pid));
-  return space !== pidSpace() || start === startOf(Number(pid));
+  if (space === undefined || start === undefined) return processExists(Number(pid));
+  return space !== pidNamespace() || start === startOf(Number(pid));
 }
 
 /** Returns the id of the pid namespace. The host's own namespace has the same id after every boot. */
-function pidSpace(): string | undefined {
+function pidNamespace(): string | undefined {
   try {
     return /\d+/.exec(readlinkSync('/proc/self/ns/pid'))?.[0];
   } catch {
@@ -74,7 +74,7 @@ function startOf(pid: number): string | undefined {
 }
 
 /** True if any process has this pid. */
-export function answersSignals(pid: number): boolean {
+export function processExists(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;

@@ -4,9 +4,9 @@
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { answersSignals } from './liveness.ts';
+import { processExists } from './liveness.ts';
 
-const LOOK_MS = 500;
+const POLL_MS = 500;
 
 /**
  * Makes this process exit when npm does.
@@ -14,24 +14,24 @@ const LOOK_MS = 500;
  * @param script The `package.json` script that this process implements. Processes started by other scripts
  *   are not affected.
  */
-export function endWithNpm(script: string): void {
+export function exitWhenNpmExits(script: string): void {
   if (process.env['npm_lifecycle_event'] !== script) return;
   const parent = process.ppid;
   let npm = parent;
   const timer = setInterval(() => {
-    if (process.ppid === parent && answersSignals(npm)) return;
+    if (process.ppid === parent && processExists(npm)) return;
     clearInterval(timer);
     process.kill(process.pid, 'SIGTERM');
-  }, LOOK_MS).unref();
+  }, POLL_MS).unref();
   // Delay the lookup, because most commands finish before then.
-  setTimeout(() => void npmBehind(parent).then((pid) => (npm = pid)), LOOK_MS / 2).unref();
+  setTimeout(() => void findNpmPid(parent).then((pid) => (npm = pid)), POLL_MS / 2).unref();
 }
 
 /**
  * Finds the pid of npm, which is either the parent or the parent of the shell that runs the script. Falls
  * back to the parent.
  */
-async function npmBehind(parent: number): Promise<number> {
+async function findNpmPid(parent: number): Promise<number> {
   try {
     const { stdout } = await promisify(execFile)('ps', ['-o', 'ppid=,args=', '-p', String(parent)]);
     const [, shellParent] = /^\s*(\d+)\s+\S*sh -c /.exec(stdout) ?? [];

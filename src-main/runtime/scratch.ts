@@ -15,9 +15,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { mayLive, ownName } from './liveness.ts';
+import { mayBeRunning, uniqueProcessName } from './liveness.ts';
 
-export interface Scratch {
+export interface ScratchFolder {
   readonly folder: string;
   remove(): void;
 }
@@ -30,9 +30,9 @@ const CLAIM = 'claim.json';
  * Creates a scratch folder. Pass `parent` to use a location with more space or speed than the system's
  * temporary folder.
  */
-export function makeScratch(what: string, parent = tmpdir()): Scratch {
+export function createScratchFolder(what: string, parent = tmpdir()): ScratchFolder {
   if (parent === tmpdir()) {
-    const folder = mkdtempSync(path.join(parent, `quorum-lab-${what}-${ownName()}-`));
+    const folder = mkdtempSync(path.join(parent, `quorum-lab-${what}-${uniqueProcessName()}-`));
     return { folder, remove: () => rmSync(folder, { recursive: true, force: true }) };
   }
   const folder = path.join(parent, `.quorum-lab-${what}-${randomBytes(6).toString('hex')}`);
@@ -60,10 +60,10 @@ export function makeScratch(what: string, parent = tmpdir()): Scratch {
  * @param whole The finished file, if it has the same prefix. Once it exists, nothing is removed.
  */
 export function claimFiles(beginning: string, whole?: string): { release(): void } {
-  let scratch: Scratch | undefined;
-  if (goesAnyway(beginning)) return { release: () => undefined };
+  let scratch: ScratchFolder | undefined;
+  if (isInScratchFolder(beginning)) return { release: () => undefined };
   try {
-    scratch = makeScratch('claim');
+    scratch = createScratchFolder('claim');
     writeFileSync(
       path.join(scratch.folder, CLAIM),
       JSON.stringify([beginning, ...(whole === undefined ? [] : [whole])].map((file) => path.resolve(file))),
@@ -78,7 +78,7 @@ export function claimFiles(beginning: string, whole?: string): { release(): void
 /**
  * True if the file is inside a scratch folder in the system's temporary folder, which is cleaned up anyway.
  */
-function goesAnyway(file: string): boolean {
+function isInScratchFolder(file: string): boolean {
   const [outermost = ''] = path.relative(tmpdir(), path.resolve(file)).split(path.sep);
   return NAME.test(outermost);
 }
@@ -87,11 +87,11 @@ function goesAnyway(file: string): boolean {
  * Removes the scratch files of processes that have exited. Files of possibly running processes and of other
  * users are kept.
  */
-export function removeAbandoned(): void {
+export function removeAbandonedScratch(): void {
   const folder = tmpdir();
   for (const name of readdirSync(folder)) {
     const owner = NAME.exec(name)?.[1];
-    if (owner === undefined || mayLive(owner)) continue;
+    if (owner === undefined || mayBeRunning(owner)) continue;
     const left = path.join(folder, name);
     try {
       if (!isOurs(left)) continue;

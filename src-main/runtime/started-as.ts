@@ -21,6 +21,6 @@ export function commandText(command: string): string {
 const COMMAND_IN_MANUAL = /(^ *|`)quorum-lab (?=[a-z-]+\b)/gm;
 
 /** Rewrites the commands in a manual page, so that they work as shown for this copy. */
-export function asTypedHere(text: string): string {
+export function rewriteCommandsForThisCopy(text: string): string {
   return isCheckout() ? text.replace(COMMAND_IN_MANUAL, `$1${IN_CHECKOUT} `) : text;
 }

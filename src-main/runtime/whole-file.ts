@@ -5,7 +5,7 @@ import path from 'node:path';
  * Atomically replaces a small file, so that readers see either the old or the new text. If the write fails,
  * it throws and leaves no temporary file.
  */
-export function writeWhole(file: string, text: string): void {
+export function writeFileAtomically(file: string, text: string): void {
   const fresh = `${file}.${process.pid}`;
   mkdirSync(path.dirname(file), { recursive: true });
   try {

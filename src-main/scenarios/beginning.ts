@@ -1,16 +1,16 @@
 /** Resolves the protocol and options that a scenario's cluster starts with. */
 import { PROTOCOLS, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
 import { plantedBugsOf } from '../node/planted-bugs.ts';
-import { nobodyLeads, protocolName } from '../trace/model/protocols.ts';
-import { flawOfPlatform, flawOfProtocol } from './language/protocol-flaws.ts';
-import { everyStep } from './language/step.ts';
-import { sortedOut } from './options.ts';
+import { isLeaderlessProtocol, protocolName } from '../trace/model/protocols.ts';
+import { findUnsupportedByPlatform, findUnsupportedByProtocol } from './language/protocol-flaws.ts';
+import { flattenSteps } from './language/step.ts';
+import { partitionOptions } from './options.ts';
 import { readProfile, resolveOptions } from './profile.ts';
-import { noSuchBug, type Scenario } from './scenario.ts';
+import { unsupportedBugMessage, type Scenario } from './scenario.ts';
 import { FileError } from './text-file.ts';
-import { placeOfField } from './yaml-file.ts';
+import { locateField } from './yaml-file.ts';
 
-export interface Beginning {
+export interface ClusterSetup {
   readonly protocol: ProtocolId;
   readonly options: ProtocolOptions;
   /** Options from the profile or the scenario that were dropped because this protocol does not have them. */
@@ -18,7 +18,7 @@ export interface Beginning {
 }
 
 /** A protocol or profile to use instead of the one in the scenario. */
-export interface Instead {
+export interface SetupOverrides {
   readonly protocol?: ProtocolId | undefined;
   readonly profile?: string | undefined;
 }
@@ -27,23 +27,26 @@ export interface Instead {
  * Returns the protocol and options to start the cluster with. Throws {@link FileError} if the scenario uses a
  * feature that the requested protocol lacks.
  */
-export function beginningOf(scenario: Scenario, instead: Instead = {}): Beginning {
+export function resolveClusterSetup(scenario: Scenario, overrides: SetupOverrides = {}): ClusterSetup {
   const { cluster, bug } = scenario;
-  const name = instead.profile ?? cluster.profile;
-  const profile = readProfile(name, instead.protocol ?? cluster.protocol);
+  const name = overrides.profile ?? cluster.profile;
+  const profile = readProfile(name, overrides.protocol ?? cluster.protocol);
   const { protocol } = profile;
   const isAsWritten = protocol === (cluster.protocol ?? readProfile(cluster.profile).protocol);
   // The bug may have been requested separately from the scenario file, so the schema has not validated it.
-  const flawOfBug =
-    bug === undefined || plantedBugsOf(protocol).includes(bug) ? undefined : noSuchBug(protocol, bug);
-  const why = flawOfBug ?? (isAsWritten ? undefined : flawOfProtocol(protocol, scenario)?.message);
+  const bugProblem =
+    bug === undefined || plantedBugsOf(protocol).includes(bug)
+      ? undefined
+      : unsupportedBugMessage(protocol, bug);
+  const why =
+    bugProblem ?? (isAsWritten ? undefined : findUnsupportedByProtocol(protocol, scenario)?.message);
   if (why !== undefined)
     throw new FileError(`"${scenario.title}" cannot be run with ${protocolName(protocol)}: ${why}.`);
   if (isAsWritten) {
     const options = resolveOptions(profile, cluster.options);
     return { protocol, options, leftOut: profile.leftOut };
   }
-  const { known, foreign } = sortedOut(cluster.options, protocol);
+  const { known, foreign } = partitionOptions(cluster.options, protocol);
   const leftOut = new Set([...profile.leftOut, ...Object.keys(foreign)]);
   return { protocol, options: resolveOptions(profile, known), leftOut: [...leftOut] };
 }
@@ -57,9 +60,9 @@ export function assertRunsHere(
   { title, steps, engines }: Scenario,
   source?: { readonly file: string; readonly text: string },
 ): void {
-  const flaw = flawOfPlatform(steps, process.platform);
+  const flaw = findUnsupportedByPlatform(steps, process.platform);
   if (flaw === undefined) return;
-  const place = source === undefined ? '' : `${placeOfField(source.file, source.text, flaw.path)}: `;
+  const place = source === undefined ? '' : `${locateField(source.file, source.text, flaw.path)}: `;
   const simulate = engines.includes('simulation') ? 'in the simulation (--engine simulation), or ' : '';
   throw new FileError(
     `${place}"${title}" cannot run on real processes on this system: ${flaw.message}. Run it ${simulate}on Linux or macOS.`,
@@ -71,22 +74,26 @@ export function assertRunsHere(
  * the bug and the steps. Otherwise they are the protocols named in `under` clauses or, if there are none, the
  * scenario's own protocol.
  */
-export function protocolsOf({ cluster, steps, expect, bug }: Scenario): ProtocolId[] {
+export function applicableProtocols({ cluster, steps, expect, bug }: Scenario): ProtocolId[] {
   const { protocol: own } = cluster;
   // Steps written for leaderless Paxos would wait for a leader under any other protocol.
-  if (bug !== undefined && own !== undefined && nobodyLeads(own)) return [own];
+  if (bug !== undefined && own !== undefined && isLeaderlessProtocol(own)) return [own];
   if (bug !== undefined)
     return (Object.keys(PROTOCOLS) as ProtocolId[]).filter(
       (protocol) =>
-        plantedBugsOf(protocol).includes(bug) && flawOfProtocol(protocol, { steps, expect }) === undefined,
+        plantedBugsOf(protocol).includes(bug) &&
+        findUnsupportedByProtocol(protocol, { steps, expect }) === undefined,
     );
-  const expected = [...expect, ...everyStep(steps).flatMap((step) => step.expect ?? [])];
+  const expected = [...expect, ...flattenSteps(steps).flatMap((step) => step.expect ?? [])];
   const named = new Set(expected.flatMap(({ under }) => under ?? []));
   return named.size > 0 ? [...named] : [readProfile(cluster.profile, cluster.protocol).protocol];
 }
 
 /** Returns a note that lists the dropped options, or undefined if none were dropped. */
-export function leftOutWords({ protocol, leftOut }: Omit<Beginning, 'options'>): string | undefined {
+export function describeIgnoredOptions({
+  protocol,
+  leftOut,
+}: Omit<ClusterSetup, 'options'>): string | undefined {
   if (leftOut.length === 0) return undefined;
   return `Options ignored because ${protocolName(protocol)} does not have them: ${leftOut.join(', ')}`;
 }

@@ -1,17 +1,17 @@
 /** Evaluates a scenario's whole-run expectations against the trace and the disks after the run has ended. */
 import { isMember } from '../consensus/members.ts';
-import type { Audited } from '../cluster/audit.ts';
+import type { AuditReport } from '../cluster/audit.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import type { BallotCount } from '../trace/model/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
-import { shortSizeText } from '../trace/model/amounts.ts';
+import { formatShortSize } from '../trace/model/amounts.ts';
 import type { ElectionRow, FaultRow, LeaderlessRow } from '../trace/model/rows.ts';
 import { formatMilliseconds } from '../trace/model/time-format.ts';
-import { expectedWrites, type ExpectedWrites } from './expected-writes.ts';
-import type { Bounds, Expectation } from './language/expectation.ts';
-import type { MetExpectation } from './performing/met.ts';
+import { parseWriteExpectation, type WriteExpectation } from './expected-writes.ts';
+import type { CountBounds, Expectation } from './language/expectation.ts';
+import type { ExpectationResult } from './performing/met.ts';
 
-export interface Outcome {
+export interface RunOutcome {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
   /** Ballot counts per node in basic Paxos. Empty for protocols with a leader. */
@@ -20,7 +20,7 @@ export interface Outcome {
   /** Fault ids, keyed by the name that a step gave the fault. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   /** The contents of the nodes' disks at the end of the run. */
-  readonly audit: Audited;
+  readonly audit: AuditReport;
   /** The number of acknowledged writes that were lost, or null if it cannot be determined. */
   readonly lost: number | null;
   readonly findings: readonly { readonly rule: string; readonly text: string }[];
@@ -32,23 +32,23 @@ export interface Outcome {
   readonly durationNs: Nanoseconds;
 }
 
-interface Stretch {
+interface TimeRange {
   readonly fromNs: Nanoseconds;
   readonly toNs: Nanoseconds;
 }
 
 /** True if evaluating the expectation requires the times at which writes were acknowledged. */
-export function looksAtTimes(expectation: Expectation): boolean {
-  return expectedWrites(expectation)?.during !== undefined;
+export function needsAckTimes(expectation: Expectation): boolean {
+  return parseWriteExpectation(expectation)?.during !== undefined;
 }
 
-export function meet(expectation: Expectation, outcome: Outcome): MetExpectation {
+export function evaluateExpectation(expectation: Expectation, outcome: RunOutcome): ExpectationResult {
   const { newLeaderWithin, logCompacted, finding, noFinding, gaps, memoryUnder } = expectation;
   const { leaderChanges, termsWithoutLeader, ballotsOutbid } = expectation;
   const { noLeaderChange } = expectation;
   const { audit, findings, doubts } = outcome;
-  if (newLeaderWithin !== undefined) return meetNewLeader(newLeaderWithin, outcome.elections);
-  if (logCompacted !== undefined) return meetCompacted(audit);
+  if (newLeaderWithin !== undefined) return checkNewLeader(newLeaderWithin, outcome.elections);
+  if (logCompacted !== undefined) return checkCompacted(audit);
   if (finding !== undefined) {
     const found = findings.find(({ rule }) => finding.some((wanted) => wanted === rule));
     const others = findings.map(({ rule }) => rule).join(', ') || 'nothing';
@@ -64,23 +64,23 @@ export function meet(expectation: Expectation, outcome: Outcome): MetExpectation
   }
   if (gaps !== undefined)
     return { text: 'no gaps in the trace', met: outcome.gaps === 0, measured: `${outcome.gaps}` };
-  if (memoryUnder !== undefined) return meetMemory(memoryUnder, outcome.memory);
-  if (leaderChanges !== undefined) return meetLeaderChanges(leaderChanges, outcome);
-  if (termsWithoutLeader !== undefined) return meetTerms(termsWithoutLeader, outcome);
+  if (memoryUnder !== undefined) return checkMemory(memoryUnder, outcome.memory);
+  if (leaderChanges !== undefined) return checkLeaderChanges(leaderChanges, outcome);
+  if (termsWithoutLeader !== undefined) return checkLeaderlessTerms(termsWithoutLeader, outcome);
   if (ballotsOutbid !== undefined) {
     const count = outcome.ballots.reduce((sum, { outbid }) => sum + outbid, 0);
-    return within('preempted ballots', count, ballotsOutbid);
+    return checkBounds('preempted ballots', count, ballotsOutbid);
   }
-  const writes = expectedWrites(expectation);
-  if (writes?.during !== undefined) return meetWrites(writes, writes.during, outcome);
+  const writes = parseWriteExpectation(expectation);
+  if (writes?.during !== undefined) return checkWrites(writes, writes.during, outcome);
   if (noLeaderChange?.during !== undefined)
-    return meetLeaderChanges({ atMost: 0, during: noLeaderChange.during }, outcome);
+    return checkLeaderChanges({ atMost: 0, during: noLeaderChange.during }, outcome);
   const { lost } = outcome;
   const measured = lost === null ? 'unknown' : `${lost} lost`;
   return { text: 'no acknowledged writes lost', met: lost === 0, measured };
 }
 
-function meetNewLeader(withinMs: number, elections: readonly ElectionRow[]): MetExpectation {
+function checkNewLeader(withinMs: number, elections: readonly ElectionRow[]): ExpectationResult {
   const text = `a new leader within ${withinMs} ms of losing the old one`;
   const replacements = elections.flatMap((election) =>
     election.lostNs === null ? [] : [(election.electedNs - election.lostNs) / 1e6],
@@ -90,7 +90,7 @@ function meetNewLeader(withinMs: number, elections: readonly ElectionRow[]): Met
   return { text, met: slowest <= withinMs, measured: formatMilliseconds(slowest) };
 }
 
-function meetCompacted({ configuration, disks }: Audited): MetExpectation {
+function checkCompacted({ configuration, disks }: AuditReport): ExpectationResult {
   const members = disks.filter(({ node }) => isMember(configuration, node));
   const whole = members.filter(({ snapshot, compacted }) => snapshot === null || compacted === 0);
   const text = 'every member took a snapshot and compacted its log';
@@ -101,34 +101,34 @@ function meetCompacted({ configuration, disks }: Audited): MetExpectation {
   return { text, met: members.length > 0, measured: `logs contain entries ${first}` };
 }
 
-function meetMemory(bytesMax: number, memory: readonly ProcessMemory[]): MetExpectation {
-  const text = `every process uses less than ${shortSizeText(bytesMax)} of memory`;
+function checkMemory(bytesMax: number, memory: readonly ProcessMemory[]): ExpectationResult {
+  const text = `every process uses less than ${formatShortSize(bytesMax)} of memory`;
   const [most] = memory.toSorted((a, b) => b.maxBytes - a.maxBytes);
   if (most === undefined) return { text, met: true, measured: 'memory was not measured' };
-  const measured = `${most.process} used ${shortSizeText(most.maxBytes)}`;
+  const measured = `${most.process} used ${formatShortSize(most.maxBytes)}`;
   return { text, met: most.maxBytes < bytesMax, measured };
 }
 
 /** Every election after the first counts as a leader change. */
-function meetLeaderChanges(bounds: Bounds, outcome: Outcome): MetExpectation {
-  const stretches = bounds.during === undefined ? undefined : stretchesOf(bounds.during, outcome);
+function checkLeaderChanges(bounds: CountBounds, outcome: RunOutcome): ExpectationResult {
+  const ranges = bounds.during === undefined ? undefined : faultTimeRanges(bounds.during, outcome);
   const changes = outcome.elections
     .slice(1)
-    .filter(({ electedNs }) => stretches === undefined || isIn(stretches, electedNs));
-  return within('leader changes', changes.length, bounds);
+    .filter(({ electedNs }) => ranges === undefined || isIn(ranges, electedNs));
+  return checkBounds('leader changes', changes.length, bounds);
 }
 
-function meetTerms(bounds: Bounds, { audit, elections }: Outcome): MetExpectation {
+function checkLeaderlessTerms(bounds: CountBounds, { audit, elections }: RunOutcome): ExpectationResult {
   const won = new Set(elections.map(({ term }) => term));
-  return within(
+  return checkBounds(
     'terms without a leader',
     audit.contestedTerms.filter((term) => !won.has(term)).length,
     bounds,
   );
 }
 
-function meetWrites(writes: ExpectedWrites, during: string, outcome: Outcome): MetExpectation {
-  const counted = stretchesOf(during, outcome).map(({ fromNs, toNs }) => ({
+function checkWrites(writes: WriteExpectation, during: string, outcome: RunOutcome): ExpectationResult {
+  const counted = faultTimeRanges(during, outcome).map(({ fromNs, toNs }) => ({
     fromNs: fromNs + writes.graceMs * 1e6,
     toNs,
   }));
@@ -137,11 +137,11 @@ function meetWrites(writes: ExpectedWrites, during: string, outcome: Outcome): M
   return writes.meet(outcome.audit.acknowledgedNs.filter((atNs) => isIn(counted, atNs)).length);
 }
 
-function within(
+function checkBounds(
   what: string,
   count: number,
-  { atLeast = 0, atMost = Infinity, during }: Bounds,
-): MetExpectation {
+  { atLeast = 0, atMost = Infinity, during }: CountBounds,
+): ExpectationResult {
   const bounds = [
     ...(atLeast > 0 ? [`at least ${atLeast}`] : []),
     ...(atMost < Infinity ? [`at most ${atMost}`] : []),
@@ -151,7 +151,7 @@ function within(
 }
 
 /** Returns the time ranges in which the faults with this name were active. */
-function stretchesOf(name: string, { faults, named, durationNs }: Outcome): Stretch[] {
+function faultTimeRanges(name: string, { faults, named, durationNs }: RunOutcome): TimeRange[] {
   const ids = named[name] ?? [];
   return faults
     .filter(({ id }) => ids.includes(id))
@@ -161,6 +161,6 @@ function stretchesOf(name: string, { faults, named, durationNs }: Outcome): Stre
     }));
 }
 
-function isIn(stretches: readonly Stretch[], atNs: Nanoseconds): boolean {
-  return stretches.some(({ fromNs, toNs }) => atNs >= fromNs && atNs <= toNs);
+function isIn(ranges: readonly TimeRange[], atNs: Nanoseconds): boolean {
+  return ranges.some(({ fromNs, toNs }) => atNs >= fromNs && atNs <= toNs);
 }

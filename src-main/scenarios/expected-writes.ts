@@ -3,12 +3,12 @@
  * and compare-and-set count as writes.
  */
 import type { Expectation } from './language/expectation.ts';
-import type { MetExpectation } from './performing/met.ts';
+import type { ExpectationResult } from './performing/met.ts';
 
 /** The default grace period for operations that are still in flight when writes are expected to stop. */
 export const IN_FLIGHT_MS = 500;
 
-export interface ExpectedWrites {
+export interface WriteExpectation {
   readonly mustStop: boolean;
   /** The length of the interval, which starts when the step runs. Undefined if `during` is used. */
   readonly forMs: number | undefined;
@@ -18,11 +18,11 @@ export interface ExpectedWrites {
   readonly graceMs: number;
   readonly text: string;
   /** Evaluates the expectation, given the number of writes acknowledged in the interval. */
-  meet(writes: number): MetExpectation;
+  meet(writes: number): ExpectationResult;
 }
 
 /** Parses a `writesStop` or `writesGoOn` expectation. Returns undefined for any other expectation. */
-export function expectedWrites({ writesStop, writesGoOn }: Expectation): ExpectedWrites | undefined {
+export function parseWriteExpectation({ writesStop, writesGoOn }: Expectation): WriteExpectation | undefined {
   const given = writesStop ?? writesGoOn;
   if (given === undefined) return undefined;
   const { for: forMs, during } = given;

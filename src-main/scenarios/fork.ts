@@ -5,48 +5,48 @@
  */
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { Child } from '../cluster/child.ts';
+import { LabChildProcess } from '../cluster/child.ts';
 import type { Reaper } from '../cluster/reaper.ts';
 import { restoreDisks, type ForkedStart } from '../cluster/restore-disks.ts';
-import { isProtocol, protocolIdOf, protocolNamed, type ProtocolOptions } from '../consensus/protocols.ts';
-import { makeScratch } from '../runtime/scratch.ts';
+import { isProtocol, parseProtocolId, getProtocol, type ProtocolOptions } from '../consensus/protocols.ts';
+import { createScratchFolder } from '../runtime/scratch.ts';
 import { commandText } from '../runtime/started-as.ts';
 import { plantedBugsOf, type PlantedBug } from '../node/planted-bugs.ts';
-import { forkSchedule, type Continuation } from '../simulation/fork/fork-schedule.ts';
-import type { ForkedSimulation } from '../simulation/fork/fork-request.ts';
-import { ReplayMismatch } from '../simulation/fork/same-prefix.ts';
+import { forkSchedule, type ForkContinuation } from '../simulation/fork/fork-schedule.ts';
+import type { SimulationForkResult } from '../simulation/fork/fork-request.ts';
+import { ReplayMismatchError } from '../simulation/fork/same-prefix.ts';
 import { readSchedule } from '../simulation/schedule/read.ts';
 import type { Schedule } from '../simulation/schedule/schedule.ts';
-import { capital } from '../trace/model/protocol-words.ts';
-import { wordsOf } from '../trace/model/protocols.ts';
+import { capitalize } from '../trace/model/protocol-words.ts';
+import { getVocabulary } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
-import type { WorkloadAsked } from '../trace/model/workload.ts';
+import type { WorkloadRequest } from '../trace/model/workload.ts';
 import { removeSideFiles } from '../trace/side-files.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
-import type { ForkedScenario, FromForker, ToForker } from './forking/fork-messages.ts';
-import type { SimulateAnew } from './forking/simulate-anew.ts';
-import { runHeader } from './header.ts';
+import type { ForkedScenario, ForkerReply, ForkerRequest } from './forking/fork-messages.ts';
+import type { SimulateRequest } from './forking/simulate-anew.ts';
+import { createRunHeader } from './header.ts';
 import type { ScenarioResult } from './judge.ts';
-import { flawOfOptions, withOverrides } from './options.ts';
+import { findOptionsProblem, withOverrides } from './options.ts';
 import type { OptionOverrides } from './options-schema.ts';
-import { readKeptScenario, type Scenario } from './scenario.ts';
-import type { StagedFork } from './staged-run.ts';
+import { readStoredScenario, type Scenario } from './scenario.ts';
+import type { VirtualFork } from './staged-run.ts';
 
 /** The point in a recorded run at which a fork starts. */
-export interface Moment {
+export interface ForkPoint {
   readonly traceFile: string;
   readonly info: TraceInfo;
   readonly atNs: number;
 }
 
 /** The requested fork is invalid or impossible. The message explains why. */
-export class ForkRefused extends Error {}
+export class ForkRejectedError extends Error {}
 
 const SIMULATION_MS_MAX = 300_000;
 
 /** The input from which a simulated run is replayed. */
-export type Replay =
+export type ReplaySource =
   | { readonly kind: 'schedule'; readonly schedule: Schedule }
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly forMs?: number };
 
@@ -54,14 +54,19 @@ export type Replay =
  * Returns the input needed to replay a simulated run, or undefined for a run on real processes. Throws {@link
  * ForkRefused} if this version cannot replay the run.
  */
-export function replayOf({ title, profile, scenario, simulated }: TraceInfo): Replay | undefined {
+export function readReplaySource({
+  title,
+  profile,
+  scenario,
+  simulated,
+}: TraceInfo): ReplaySource | undefined {
   if (scenario === null || (simulated === undefined && profile !== 'simulation')) return undefined;
   try {
     return simulated === undefined
       ? { kind: 'schedule', schedule: readSchedule(scenario) }
-      : { kind: 'scenario', scenario: readKeptScenario('scenario', scenario), ...simulated };
+      : { kind: 'scenario', scenario: readStoredScenario('scenario', scenario), ...simulated };
   } catch (error) {
-    throw new ForkRefused(
+    throw new ForkRejectedError(
       `The simulated run "${title}" cannot be replayed from its trace (${(error as Error).message.replace(/\.$/, '')}). To start a new cluster from its state, use "${commandText('fork --engine process')}".`,
     );
   }
@@ -79,7 +84,7 @@ export async function replayOrRestore<T>(
   try {
     return await replay();
   } catch (error) {
-    if (!(error instanceof ReplayMismatch)) throw error;
+    if (!(error instanceof ReplayMismatchError)) throw error;
     return restore(
       `${error.message} The fork therefore restores the state of the nodes from the trace and runs on real processes. The remaining steps and faults of the original run are skipped.`,
     );
@@ -87,7 +92,7 @@ export async function replayOrRestore<T>(
 }
 
 /** Returns the default title of a forked run. The suffix of an earlier fork is replaced, not repeated. */
-export function forkTitle({ info, atNs }: Moment): string {
+export function forkTitle({ info, atNs }: ForkPoint): string {
   const first = info.title.replace(/, (?:forked at [\d:]+\.\d{3}(?: s)?|from \d+\.\d{3} s on)$/, '');
   return `${first.slice(0, 90)}, forked at ${formatTimestamp(atNs)}`;
 }
@@ -98,56 +103,56 @@ export function forkTitle({ info, atNs }: Moment): string {
  * the path that `place` returns.
  */
 export async function forkSimulation(
-  moment: Moment,
+  forkPoint: ForkPoint,
   schedule: Schedule,
-  continuation: Continuation,
+  continuation: ForkContinuation,
   place: (header: RunHeader) => string,
   reaper: Reaper,
   signal?: AbortSignal,
-): Promise<ForkedSimulation & { header: RunHeader; file: string }> {
-  const { traceFile, info, atNs } = moment;
-  if (atNs >= info.durationNs) throw afterTheEnd(moment);
+): Promise<SimulationForkResult & { header: RunHeader; file: string }> {
+  const { traceFile, info, atNs } = forkPoint;
+  if (atNs >= info.durationNs) throw pastEndError(forkPoint);
   const from = { runId: info.runId, title: info.title, atNs };
-  const forked = refusing(() => forkSchedule(schedule, from, continuation));
+  const forked = rejectOnRangeError(() => forkSchedule(schedule, from, continuation));
   const { options, voters, seed } = forked;
   const header: RunHeader = {
-    ...runHeader({
-      ...{ title: forkTitle(moment), protocol: forked.protocol, profile: 'simulation', options },
+    ...createRunHeader({
+      ...{ title: forkTitle(forkPoint), protocol: forked.protocol, profile: 'simulation', options },
       ...{ nodes: voters.length, seed },
     }),
     nodes: [...voters],
   };
   const file = place(header);
-  const answer = await askForker(
+  const answer = await requestFromForker(
     { kind: 'fork', traceFile, atNs, schedule: forked, header, file },
     reaper,
     signal,
   );
   if (answer.kind === 'forked') return { ...answer.result, header, file };
-  throw new Error(answer.kind === 'refused' ? answer.error : UNANSWERED);
+  throw new Error(answer.kind === 'refused' ? answer.error : NO_RESULT);
 }
 
 /** The changes to apply when a simulated scenario is forked. Omitted fields keep their original values. */
-export type ScenarioContinuation = Omit<StagedFork, 'kind' | 'from'>;
+export type ScenarioContinuation = Omit<VirtualFork, 'kind' | 'from'>;
 
 /**
  * Forks a simulated scenario by replaying it up to the fork point, as {@link forkSimulation} does for a
- * schedule. Rejects with {@link ForkRefused} if that is not possible.
+ * schedule. Rejects with {@link ForkRejectedError} if that is not possible.
  */
 export async function forkSimulatedScenario(
-  moment: Moment,
-  { scenario, forMs }: Extract<Replay, { kind: 'scenario' }>,
+  forkPoint: ForkPoint,
+  { scenario, forMs }: Extract<ReplaySource, { kind: 'scenario' }>,
   continuation: ScenarioContinuation,
   place: (header: RunHeader) => string,
   reaper: Reaper,
   signal?: AbortSignal,
 ): Promise<ForkedScenario & { header: RunHeader; file: string }> {
-  const { traceFile, info, atNs } = moment;
-  if (atNs >= info.durationNs) throw afterTheEnd(moment);
+  const { traceFile, info, atNs } = forkPoint;
+  if (atNs >= info.durationNs) throw pastEndError(forkPoint);
   const header: RunHeader = {
-    ...runHeader({
-      title: forkTitle(moment),
-      protocol: protocolIdOf(info.protocol),
+    ...createRunHeader({
+      title: forkTitle(forkPoint),
+      protocol: parseProtocolId(info.protocol),
       profile: info.profile,
       options: info.options as ProtocolOptions,
       nodes: scenario.cluster.nodes,
@@ -156,13 +161,13 @@ export async function forkSimulatedScenario(
     scenario: info.scenario,
   };
   const file = place(header);
-  const fork: StagedFork = {
+  const fork: VirtualFork = {
     kind: 'fork',
     from: { runId: info.runId, title: info.title, atNs },
     ...continuation,
   };
   const replayed = forMs === undefined ? {} : { forMs };
-  const answer = await askForker(
+  const answer = await requestFromForker(
     { kind: 'fork-scenario', traceFile, fork, ...replayed, header, file },
     reaper,
     signal,
@@ -171,7 +176,7 @@ export async function forkSimulatedScenario(
     const { result, sameEvents } = answer.result;
     return { sameEvents, result: { ...result, trace: { ...result.trace, file } }, header, file };
   }
-  throw new ForkRefused(answer.kind === 'refused' ? answer.error : UNANSWERED);
+  throw new ForkRejectedError(answer.kind === 'refused' ? answer.error : NO_RESULT);
 }
 
 /**
@@ -180,32 +185,32 @@ export async function forkSimulatedScenario(
  *
  * @returns The result of the scenario, or null if the run has no scenario.
  */
-export async function simulateApart(
-  request: Omit<SimulateAnew, 'kind'>,
+export async function simulateInChildProcess(
+  request: Omit<SimulateRequest, 'kind'>,
   reaper: Reaper,
   signal?: AbortSignal,
 ): Promise<ScenarioResult | null> {
-  const answer = await askForker({ kind: 'simulate', ...request }, reaper, signal, SIMULATION_ENDED);
+  const answer = await requestFromForker({ kind: 'simulate', ...request }, reaper, signal, SIMULATION_ENDED);
   if (answer.kind === 'simulated') return answer.result;
-  throw new ForkRefused(answer.kind === 'refused' ? answer.error : UNANSWERED);
+  throw new ForkRejectedError(answer.kind === 'refused' ? answer.error : NO_RESULT);
 }
 
-const UNANSWERED = 'The process that replays the simulation ended without a result.';
+const NO_RESULT = 'The process that replays the simulation ended without a result.';
 
 /** Error messages for a simulation that was stopped before it produced a trace. */
-interface EndedEarly {
+interface AbortMessages {
   readonly interrupted: string;
   readonly tooLong: string;
 }
 
-const NOT_OVER = `The simulation did not finish within ${SIMULATION_MS_MAX / 60_000} minutes and was stopped. Nothing was saved.`;
-const FORK_ENDED: EndedEarly = {
+const TIMED_OUT = `The simulation did not finish within ${SIMULATION_MS_MAX / 60_000} minutes and was stopped. Nothing was saved.`;
+const FORK_ENDED: AbortMessages = {
   interrupted: 'The fork was interrupted. Nothing was saved.',
-  tooLong: `${NOT_OVER} Fork from an earlier time, or make the new run shorter.`,
+  tooLong: `${TIMED_OUT} Fork from an earlier time, or make the new run shorter.`,
 };
-const SIMULATION_ENDED: EndedEarly = {
+const SIMULATION_ENDED: AbortMessages = {
   interrupted: 'The simulation was cancelled. Nothing was saved.',
-  tooLong: `${NOT_OVER} Try a shorter run or a different seed.`,
+  tooLong: `${TIMED_OUT} Try a shorter run or a different seed.`,
 };
 
 /**
@@ -213,37 +218,41 @@ const SIMULATION_ENDED: EndedEarly = {
  * moved there once complete, because the process may be killed at any time and an existing trace at the
  * destination may be the only copy of its run.
  */
-async function askForker(
-  request: ToForker,
+async function requestFromForker(
+  request: ForkerRequest,
   reaper: Reaper,
   signal?: AbortSignal,
   ended = FORK_ENDED,
-): Promise<FromForker> {
+): Promise<ForkerReply> {
   const { file } = request;
-  const scratch = makeScratch('fork', path.dirname(file));
-  const making = path.join(scratch.folder, path.basename(file));
+  const scratch = createScratchFolder('fork', path.dirname(file));
+  const scratchFile = path.join(scratch.folder, path.basename(file));
   try {
-    const answer = await answerOf({ ...request, file: making }, reaper, ended, signal);
-    if (answer.kind === 'refused' && answer.isMismatch) throw new ReplayMismatch(answer.error);
-    if (answer.kind === 'refused') return { ...answer, error: answer.error.replaceAll(making, file) };
+    const answer = await runForker({ ...request, file: scratchFile }, reaper, ended, signal);
+    if (answer.kind === 'refused' && answer.isMismatch) throw new ReplayMismatchError(answer.error);
+    if (answer.kind === 'refused') return { ...answer, error: answer.error.replaceAll(scratchFile, file) };
     removeSideFiles(file);
-    renameSync(making, file);
+    renameSync(scratchFile, file);
     return answer;
   } finally {
     scratch.remove();
   }
 }
 
-async function answerOf(
-  request: ToForker,
+async function runForker(
+  request: ForkerRequest,
   reaper: Reaper,
-  { interrupted, tooLong }: EndedEarly,
+  { interrupted, tooLong }: AbortMessages,
   signal?: AbortSignal,
-): Promise<FromForker> {
+): Promise<ForkerReply> {
   if (signal?.aborted === true) throw new Error(interrupted);
-  let answer: FromForker | undefined;
+  let answer: ForkerReply | undefined;
   let ended: string | undefined;
-  const child = new Child<FromForker, ToForker>('forker', reaper, (message) => (answer = message));
+  const child = new LabChildProcess<ForkerReply, ForkerRequest>(
+    'forker',
+    reaper,
+    (message) => (answer = message),
+  );
   const end = (why: string): void => {
     ended = why;
     child.signal('SIGKILL');
@@ -256,11 +265,11 @@ async function answerOf(
   clearTimeout(timer);
   signal?.removeEventListener('abort', interrupt);
   if (answer !== undefined) return answer;
-  throw new Error(ended ?? exit.lastWords ?? UNANSWERED);
+  throw new Error(ended ?? exit.lastWords ?? NO_RESULT);
 }
 
 /** Returns the text of a scenario that runs only the client workload for `forMs`. */
-export function idleScenario(title: string, workload: WorkloadAsked, forMs: number): string {
+export function idleScenario(title: string, workload: WorkloadRequest, forMs: number): string {
   return JSON.stringify({
     format: 'quorum-lab/scenario',
     version: 1,
@@ -277,11 +286,11 @@ export function idleScenario(title: string, workload: WorkloadAsked, forMs: numb
  */
 function scheduledBug(info: TraceInfo): string | undefined {
   try {
-    const replay = replayOf(info);
+    const replay = readReplaySource(info);
     return replay?.kind === 'schedule' ? (replay.schedule.bug ?? undefined) : undefined;
   } catch (error) {
     // A run that cannot be replayed can still be restored.
-    if (error instanceof ForkRefused) return undefined;
+    if (error instanceof ForkRejectedError) return undefined;
     throw error;
   }
 }
@@ -308,26 +317,27 @@ export interface ProcessContinuation {
  * disks and rejects with a message that names the node.
  */
 export async function prepareFork(
-  moment: Moment,
+  forkPoint: ForkPoint,
   continuation: ProcessContinuation,
   place: (header: RunHeader) => string,
   reaper: Reaper,
 ): Promise<PreparedFork> {
-  const { traceFile, info, atNs } = moment;
-  if (atNs > info.durationNs) throw afterTheEnd(moment);
+  const { traceFile, info, atNs } = forkPoint;
+  if (atNs > info.durationNs) throw pastEndError(forkPoint);
   const { bug = scheduledBug(info), ...recorded } = info.options as ProtocolOptions & { bug?: string };
   const { protocol } = info;
   if (!isProtocol(protocol))
-    throw new ForkRefused(`The run "${info.title}" uses ${protocol}, which Quorum Lab cannot run.`);
-  const rules = protocolNamed(protocol).options;
+    throw new ForkRejectedError(`The run "${info.title}" uses ${protocol}, which Quorum Lab cannot run.`);
+  const rules = getProtocol(protocol).options;
   const voters = info.nodes.length;
-  const before = refusing(() => rules.resolve(recorded));
+  const before = rejectOnRangeError(() => rules.resolve(recorded));
   const options = withOverrides(before, continuation.options);
-  const flaw = flawOfOptions(protocol, options, voters)?.text ?? rules.flawOnDisks?.(before, options, voters);
-  if (flaw !== undefined) throw new ForkRefused(`Cannot fork with these options: ${flaw}.`);
+  const flaw =
+    findOptionsProblem(protocol, options, voters)?.text ?? rules.validateDiskReuse?.(before, options, voters);
+  if (flaw !== undefined) throw new ForkRejectedError(`Cannot fork with these options: ${flaw}.`);
   const planted = plantedBugsOf(protocol).find((known) => known === bug);
   const plan = {
-    title: forkTitle(moment),
+    title: forkTitle(forkPoint),
     protocol,
     profile: info.profile,
     options,
@@ -336,7 +346,7 @@ export async function prepareFork(
     ...(continuation.scenario === undefined ? {} : { scenario: continuation.scenario }),
     ...(planted === undefined ? {} : { bug: planted }),
   };
-  const header = runHeader(plan);
+  const header = createRunHeader(plan);
   const folder = path.join(place(header), 'nodes');
   mkdirSync(folder, { recursive: true });
   try {
@@ -363,28 +373,30 @@ export function describeCommitted(
   { header, fork }: Pick<PreparedFork, 'header' | 'fork'>,
   same: readonly string[],
 ): string {
-  const words = wordsOf(header.protocol);
+  const words = getVocabulary(header.protocol);
   const { committed } = fork.restoration;
   if (committed === null) return `Nothing had been ${words.committed} at that time.`;
   const { index } = committed;
   const [be, entries] =
-    index === 1 ? ['is', `${capital(words.entry)} 1`] : ['are', `${capital(words.entries)} 1 to ${index}`];
+    index === 1
+      ? ['is', `${capitalize(words.entry)} 1`]
+      : ['are', `${capitalize(words.entries)} 1 to ${index}`];
   if (same.length === 0)
     return `${entries} ${index === 1 ? 'was' : 'were'} ${words.committed}, but none of the nodes that started has a log that long.`;
   return `${entries}, ${words.committed} in the original run, ${be} identical on ${same.join(', ')}.`;
 }
 
-function afterTheEnd({ info, atNs }: Moment): ForkRefused {
-  return new ForkRefused(
+function pastEndError({ info, atNs }: ForkPoint): ForkRejectedError {
+  return new ForkRejectedError(
     `Cannot fork at ${formatTimestamp(atNs)}: the run "${info.title}" ended at ${formatTimestamp(info.durationNs)}. Choose an earlier time.`,
   );
 }
 
-function refusing<T>(decide: () => T): T {
+function rejectOnRangeError<T>(decide: () => T): T {
   try {
     return decide();
   } catch (error) {
-    if (error instanceof RangeError) throw new ForkRefused(error.message);
+    if (error instanceof RangeError) throw new ForkRejectedError(error.message);
     throw error;
   }
 }

@@ -8,7 +8,7 @@ import type { PlantedBug } from '../node/planted-bugs.ts';
 import { FULL_COVERAGE } from '../trace/model/coverage.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 
-export interface HeaderPlan {
+export interface RunHeaderInput {
   title: string;
   /** Defaults to Raft. */
   protocol?: ProtocolId;
@@ -22,7 +22,7 @@ export interface HeaderPlan {
 }
 
 /** Returns the Quorum Lab and runtime versions and a description of this machine. */
-export function whereItRuns(): Pick<RunHeader, 'versions' | 'machine'> {
+export function describeEnvironment(): Pick<RunHeader, 'versions' | 'machine'> {
   const versions: Record<string, string> = { 'quorum-lab': labVersion(), node: process.versions.node };
   if (process.versions['electron']) versions['electron'] = process.versions['electron'];
   const processors = cpus();
@@ -36,28 +36,28 @@ export function whereItRuns(): Pick<RunHeader, 'versions' | 'machine'> {
   };
 }
 
-export function runHeader(plan: HeaderPlan): RunHeader {
+export function createRunHeader(plan: RunHeaderInput): RunHeader {
   return {
     runId: uuid(),
     title: plan.title,
     protocol: plan.protocol ?? 'raft',
     profile: plan.profile,
     options: plan.bug === undefined ? plan.options : { ...plan.options, bug: plan.bug },
-    nodes: firstNodes(plan.nodes),
+    nodes: initialNodeIds(plan.nodes),
     seed: plan.seed,
     startedAt: new Date().toISOString(),
     scenario: plan.scenario ?? null,
-    ...whereItRuns(),
+    ...describeEnvironment(),
     coverage: FULL_COVERAGE,
   };
 }
 
 /** Returns the ids of the initial nodes: `n1`, `n2` and so on. */
-export function firstNodes(count: number): NodeId[] {
+export function initialNodeIds(count: number): NodeId[] {
   return Array.from({ length: count }, (_, position) => `n${position + 1}`);
 }
 
 /** Returns a random seed, for runs that do not specify one. */
-export function drawSeed(): number {
+export function randomSeed(): number {
   return Math.floor(Math.random() * 1_000_000);
 }

@@ -1,7 +1,7 @@
 /** Computes the result of a scenario from its closed trace and the nodes' disks. Used by both engines. */
 import type { CheckProgress } from '../checks/model/verdict.ts';
-import type { Audited } from '../cluster/audit.ts';
-import { checkTraceFile, verdictOf } from '../cluster/checking.ts';
+import type { AuditReport } from '../cluster/audit.ts';
+import { checkTraceFile, toRunVerdict } from '../cluster/checking.ts';
 import type { RunVerdict } from '../cluster/live-checking.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
@@ -9,14 +9,14 @@ import { Reaper } from '../cluster/reaper.ts';
 import { writeFindings } from '../cluster/trace-writer.ts';
 import type { BallotCount } from '../trace/model/ballots.ts';
 import type { FaultId } from '../trace/model/events.ts';
-import { OUTSIDE } from '../trace/model/faults/recorded-fault.ts';
+import { EXTERNAL_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
 import type { TraceInfo, TraceTotals } from '../trace/model/queries.ts';
 import { leaderlessMs } from '../trace/model/leaderless-stretches.ts';
 import type { LeaderlessRow, NewFinding } from '../trace/model/rows.ts';
-import { meet, type Outcome } from './expectations.ts';
-import { isExpectedUnder, isOfTheWhole, type Expectation } from './language/expectation.ts';
-import type { MetExpectation } from './performing/met.ts';
-import { unjudged } from './performing/unjudged.ts';
+import { evaluateExpectation, type RunOutcome } from './expectations.ts';
+import { appliesToProtocol, isWholeRunExpectation, type Expectation } from './language/expectation.ts';
+import type { ExpectationResult } from './performing/met.ts';
+import { unevaluatedResult } from './performing/unjudged.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface ScenarioResult {
@@ -30,7 +30,7 @@ export interface ScenarioResult {
   failure: string | null;
   /** True if the run was stopped before all steps finished. An interrupted run is never `ok`. */
   interrupted: boolean;
-  expectations: MetExpectation[];
+  expectations: ExpectationResult[];
   elections: {
     term: number;
     leader: string;
@@ -84,7 +84,7 @@ export interface PerformedRun {
   readonly failure: string | null;
   readonly interrupted: boolean;
   /** Results of the expectations that were evaluated while the cluster was still running. */
-  readonly met: readonly MetExpectation[];
+  readonly met: readonly ExpectationResult[];
   /** The time at which the steps finished. Failed whole-run expectations are reported at this time. */
   readonly overMs?: number;
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
@@ -104,20 +104,20 @@ export interface PerformedRun {
  *
  * @param audit Compares the nodes' disks with the trace.
  */
-export async function judgeScenario(
-  judged: PerformedRun,
-  audit: (reaper: Reaper) => Audited | Promise<Audited>,
+export async function evaluateScenario(
+  run: PerformedRun,
+  audit: (reaper: Reaper) => AuditReport | Promise<AuditReport>,
 ): Promise<ScenarioResult> {
   const reaper = new Reaper();
   try {
-    const { onChecking: tell = () => undefined } = judged;
+    const { onChecking: onProgress = () => undefined } = run;
     // Start the checker process first, so that it runs in parallel while a simulation audits its disks in
     // this process.
     const [verdict, audited] = await Promise.all([
-      judged.verdict ?? checkTraceFile(judged.traceFile, reaper, { tell }).then(verdictOf),
+      run.verdict ?? checkTraceFile(run.traceFile, reaper, { onProgress }).then(toRunVerdict),
       Promise.resolve(reaper).then(audit),
     ]);
-    const reader = await ReaderProcess.open(judged.traceFile, reaper);
+    const reader = await ReaderProcess.open(run.traceFile, reaper);
     try {
       const [info, totals, { elections }, { leaderless }, { faults }] = await Promise.all([
         reader.query('info', {}),
@@ -133,8 +133,8 @@ export async function judgeScenario(
           : [{ rule: 'state-machine-safety', atNs: durationNs, event: null, text: stateFlaw, events: [] }],
       );
       const findings = [...verdict.findings, ...ofDisks];
-      await writeFindings(judged.traceFile, runId, judged.verdict ? ofDisks : findings, reaper);
-      const { named } = judged;
+      await writeFindings(run.traceFile, runId, run.verdict ? ofDisks : findings, reaper);
+      const { named } = run;
       const doubts = verdict.rules.flatMap(({ rule, verdict, reason }) =>
         verdict === 'unknown'
           ? [`${rule} is unknown: ${reason ?? 'the trace does not record everything that the rule needs'}`]
@@ -153,9 +153,9 @@ export async function judgeScenario(
         doubts,
         gaps,
         durationNs,
-        memory: judged.memory?.() ?? [],
+        memory: run.memory?.() ?? [],
       };
-      return result(judged, info, totals, verdict, outcome);
+      return result(run, info, totals, verdict, outcome);
     } finally {
       await reader.close();
     }
@@ -165,9 +165,9 @@ export async function judgeScenario(
 }
 
 /** True if the expectation has failed in a way that no continuation of the run could reverse. */
-function isBrokenForGood(
+function hasFailedPermanently(
   { noFinding, acknowledgedWritesLost, gaps, memoryUnder }: Expectation,
-  { met }: MetExpectation,
+  { met }: ExpectationResult,
 ): boolean {
   return !met && (noFinding ?? acknowledgedWritesLost ?? gaps ?? memoryUnder) !== undefined;
 }
@@ -176,35 +176,37 @@ function isBrokenForGood(
  * Counts lost writes from the disks. If the audit is incomplete, falls back to the `acknowledged-never-lost`
  * rule, which saw every write.
  */
-function lostWrites({ isWhole, lost }: Audited, { rules }: RunVerdict): number | null {
+function lostWrites({ isWhole, lost }: AuditReport, { rules }: RunVerdict): number | null {
   if (isWhole) return lost.length;
-  const told = rules.find(({ rule }) => rule === 'acknowledged-never-lost');
-  return told?.verdict === 'holds' ? 0 : (told?.lostWrites ?? null);
+  const ruleVerdict = rules.find(({ rule }) => rule === 'acknowledged-never-lost');
+  return ruleVerdict?.verdict === 'holds' ? 0 : (ruleVerdict?.lostWrites ?? null);
 }
 
-function downUnasked(faults: Outcome['faults']): NonNullable<ScenarioResult['downUnasked']> {
+function downUnasked(faults: RunOutcome['faults']): NonNullable<ScenarioResult['downUnasked']> {
   return faults.flatMap(({ type: how, targets, fromNs, parameters }) => {
     const { origin, error = null } = parameters as { origin?: string; error?: string };
-    return origin === OUTSIDE ? targets.map((node) => ({ node, atMs: fromNs / 1e6, how, error })) : [];
+    return origin === EXTERNAL_ORIGIN
+      ? targets.map((node) => ({ node, atMs: fromNs / 1e6, how, error }))
+      : [];
   });
 }
 
 function result(
-  judged: PerformedRun,
+  run: PerformedRun,
   info: TraceInfo,
   totals: TraceTotals,
   verdict: RunVerdict,
-  outcome: Outcome,
+  outcome: RunOutcome,
 ): ScenarioResult {
   const { elections, leaderless, lost, findings, memory } = outcome;
-  const { scenario, failure, engine, interrupted } = judged;
-  const expect = scenario.expect.filter((expectation) => isExpectedUnder(expectation, info.protocol));
+  const { scenario, failure, engine, interrupted } = run;
+  const expect = scenario.expect.filter((expectation) => appliesToProtocol(expectation, info.protocol));
   const expectations = [
-    ...judged.met,
-    ...expect.filter(isOfTheWhole).map((expectation) => {
-      const met = meet(expectation, outcome);
-      if (interrupted && !isBrokenForGood(expectation, met)) return unjudged(met.text);
-      return met.met || judged.overMs === undefined ? met : { ...met, atMs: judged.overMs };
+    ...run.met,
+    ...expect.filter(isWholeRunExpectation).map((expectation) => {
+      const met = evaluateExpectation(expectation, outcome);
+      if (interrupted && !hasFailedPermanently(expectation, met)) return unevaluatedResult(met.text);
+      return met.met || run.overMs === undefined ? met : { ...met, atMs: run.overMs };
     }),
   ];
   const unasked = downUnasked(outcome.faults);
@@ -248,7 +250,7 @@ function result(
     })),
     memory,
     trace: {
-      file: judged.traceFile,
+      file: run.traceFile,
       events: info.events,
       messages: info.messages,
       complete: info.status === 'complete',

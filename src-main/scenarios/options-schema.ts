@@ -1,7 +1,7 @@
 /** The schema for protocol options in files, generated from each protocol's option definitions. */
 import { z } from 'zod';
-import type { NumberForm, OptionForm, WholeForm } from '../consensus/option-form.ts';
-import { PROTOCOLS, type EveryOption } from '../consensus/protocols.ts';
+import type { NumberOptionSchema, OptionSchema, IntegerOptionSchema } from '../consensus/option-form.ts';
+import { PROTOCOLS, type AllProtocolOptions } from '../consensus/protocols.ts';
 
 type Given<Value> = Value extends { readonly min: number } | { readonly prepare: number }
   ? { -readonly [Field in keyof Value]?: Value[Field] | undefined }
@@ -13,16 +13,16 @@ type Given<Value> = Value extends { readonly min: number } | { readonly prepare:
  * A partial set of options. Anything omitted keeps its default, including either bound of the timeout range.
  */
 export type OptionOverrides = {
-  -readonly [Name in keyof EveryOption]?: Given<EveryOption[Name]> | undefined;
+  -readonly [Name in keyof AllProtocolOptions]?: Given<AllProtocolOptions[Name]> | undefined;
 };
 
-const forms: Readonly<Record<string, OptionForm>> = Object.assign(
+const forms: Readonly<Record<string, OptionSchema>> = Object.assign(
   {},
   ...Object.values(PROTOCOLS).map(({ options }) => options.forms),
 );
 
 type Fields = {
-  readonly [Name in keyof EveryOption]: z.ZodOptional<z.ZodType<Given<EveryOption[Name]>>>;
+  readonly [Name in keyof AllProtocolOptions]: z.ZodOptional<z.ZodType<Given<AllProtocolOptions[Name]>>>;
 };
 
 export const optionsSchema = z.strictObject(
@@ -38,7 +38,7 @@ export const OPTION_NAMES: readonly string[] = Object.entries(forms).flatMap(([n
   return kind === 'by-node' ? [`${name}.n1`] : [name];
 });
 
-function fieldOf(form: OptionForm): z.ZodType {
+function fieldOf(form: OptionSchema): z.ZodType {
   switch (form.kind) {
     case 'on-off':
       return z.boolean('expected true or false');
@@ -77,7 +77,7 @@ function fieldOf(form: OptionForm): z.ZodType {
   }
 }
 
-function numberOf({ what, min, max, unit = '', becauseMax }: NumberForm) {
+function numberOf({ what, min, max, unit = '', becauseMax }: NumberOptionSchema) {
   const atMost = `at most ${max}${unit}`;
   return z
     .number(what)
@@ -85,7 +85,7 @@ function numberOf({ what, min, max, unit = '', becauseMax }: NumberForm) {
     .max(max, becauseMax === undefined ? atMost : `${atMost}: ${becauseMax}`);
 }
 
-function wholeOf({ what, min, max }: WholeForm) {
+function wholeOf({ what, min, max }: IntegerOptionSchema) {
   const range = `${what} from ${min} to ${max}`;
   return z.int(range).min(min, range).max(max, range);
 }

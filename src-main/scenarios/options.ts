@@ -1,7 +1,7 @@
 /** Merges and validates protocol options from profiles, scenarios and the command line. */
-import { changedOptions } from '../consensus/protocol-record.ts';
+import { mergeOptionChanges } from '../consensus/protocol-record.ts';
 import {
-  protocolNamed,
+  getProtocol,
   type OptionChanges,
   type ProtocolId,
   type ProtocolOptions,
@@ -9,19 +9,19 @@ import {
 import { protocolName } from '../trace/model/protocols.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
 
-/** Applies overrides in order, so later ones win. Use {@link flawOfOptions} to validate the result. */
+/** Applies overrides in order, so later ones win. Use {@link findOptionsProblem} to validate the result. */
 export function withOverrides(
   base: ProtocolOptions,
   ...overrides: readonly (OptionOverrides | undefined)[]
 ): ProtocolOptions {
   return overrides.reduce<ProtocolOptions>(
-    (options, each) => (each === undefined ? options : changedOptions(options, changesOf(each))),
+    (options, each) => (each === undefined ? options : mergeOptionChanges(options, toOptionChanges(each))),
     base,
   );
 }
 
 /** The result of converting options from one protocol to another. */
-export interface CarriedOver {
+export interface ConvertedOptions {
   readonly options: ProtocolOptions;
   /** Options that the target protocol lacks and that differed from the source protocol's defaults. */
   readonly leftOut: readonly string[];
@@ -31,11 +31,11 @@ export interface CarriedOver {
  * Converts options to another protocol. Shared options keep their values, and the rest use the defaults from
  * the target protocol's paper.
  */
-export function carriedOver(options: ProtocolOptions, from: ProtocolId, to: ProtocolId): CarriedOver {
+export function convertOptions(options: ProtocolOptions, from: ProtocolId, to: ProtocolId): ConvertedOptions {
   if (from === to) return { options, leftOut: [] };
-  const { resolve } = protocolNamed(to).options;
-  const usual = protocolNamed(from).options.defaults as unknown as Readonly<Record<string, unknown>>;
-  const { known, foreign } = sortedOut(options, to);
+  const { resolve } = getProtocol(to).options;
+  const usual = getProtocol(from).options.defaults as unknown as Readonly<Record<string, unknown>>;
+  const { known, foreign } = partitionOptions(options, to);
   const leftOut = Object.entries(foreign).filter(
     ([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name]),
   );
@@ -43,11 +43,11 @@ export function carriedOver(options: ProtocolOptions, from: ProtocolId, to: Prot
 }
 
 /** Splits options into those that the protocol has (`known`) and those that it does not (`foreign`). */
-export function sortedOut<Options extends object>(
+export function partitionOptions<Options extends object>(
   options: Options,
   protocol: ProtocolId,
 ): { readonly known: Options; readonly foreign: object } {
-  const { forms } = protocolNamed(protocol).options;
+  const { forms } = getProtocol(protocol).options;
   const fields = Object.entries(options);
   const has = ([name]: [string, unknown]): boolean => Object.hasOwn(forms, name);
   return {
@@ -60,12 +60,12 @@ export function sortedOut<Options extends object>(
  * Converts overrides into option changes for running replicas. Nested options come last, because a replay
  * must record exactly the same text as the original run.
  */
-export function changesOf(overrides: OptionOverrides): OptionChanges {
-  const fields = Object.entries(said(overrides));
+export function toOptionChanges(overrides: OptionOverrides): OptionChanges {
+  const fields = Object.entries(withoutUndefined(overrides));
   const plain = fields.filter(([, value]) => typeof value !== 'object');
   const records = fields.filter(([, value]) => typeof value === 'object');
-  const saidRecords = records.map(([name, value]) => [name, said(value as object)]);
-  return Object.fromEntries([...plain, ...saidRecords]) as OptionChanges;
+  const definedRecords = records.map(([name, value]) => [name, withoutUndefined(value as object)]);
+  return Object.fromEntries([...plain, ...definedRecords]) as OptionChanges;
 }
 
 /**
@@ -83,12 +83,12 @@ export function withoutDefaults(options: object, base: ProtocolOptions): object 
 }
 
 /** Removes fields whose value is undefined. */
-function said(fields: object): object {
+function withoutUndefined(fields: object): object {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
 /** Explains why a set of options is invalid or unsafe, and names the option to report the error at. */
-export interface OptionsFlaw {
+export interface OptionsProblem {
   readonly option: string;
   readonly text: string;
 }
@@ -98,12 +98,12 @@ export interface OptionsFlaw {
  *
  * @param voters The number of voters, if known.
  */
-export function flawOfOptions(
+export function findOptionsProblem(
   protocol: string,
   options: ProtocolOptions,
   voters?: number,
-): OptionsFlaw | undefined {
-  const { forms, flaw } = protocolNamed(protocol).options;
+): OptionsProblem | undefined {
+  const { forms, flaw } = getProtocol(protocol).options;
   const foreign = Object.keys(options).find((name) => !Object.hasOwn(forms, name));
   if (foreign !== undefined)
     return { option: foreign, text: `${foreign} is not an option of ${protocolName(protocol)}` };

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { protocolNamed, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
-import { carriedOver, flawOfOptions, withOverrides } from './options.ts';
+import { getProtocol, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
+import { convertOptions, findOptionsProblem, withOverrides } from './options.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
 import { resourceFolder } from '../runtime/resources.ts';
 import { FileError } from './text-file.ts';
@@ -47,7 +47,7 @@ export function resolveOptions(
   ...overrides: readonly (OptionOverrides | undefined)[]
 ): ProtocolOptions {
   const options = withOverrides(base, ...overrides);
-  const flaw = flawOfOptions(protocol, options);
+  const flaw = findOptionsProblem(protocol, options);
   if (flaw !== undefined) throw new FileError(`These options are incompatible: ${flaw.text}.`);
   return options;
 }
@@ -85,7 +85,7 @@ function profilesIn(name: string): Profile[] {
   const { title, description, protocol, options, shipped, documented } = value;
   const common = { protocol, description };
   // Options that a profile omits use the defaults from the protocol's paper.
-  const paper = { protocol, options: protocolNamed(protocol).options.defaults };
+  const paper = { protocol, options: getProtocol(protocol).options.defaults };
   const resolved = resolveOptions(paper, shipped?.options ?? options);
   const profile = { ...common, name, title, source: shipped?.source ?? null, options: resolved };
   if (documented === undefined) return [profile];
@@ -107,7 +107,7 @@ export function listProfiles(): Profile[] {
 }
 
 /** A profile whose options have been converted for a specific protocol. */
-export interface ProfileTaken extends Profile {
+export interface ResolvedProfile extends Profile {
   /** Options of the profile that the protocol does not have. */
   leftOut: readonly string[];
 }
@@ -116,11 +116,11 @@ export interface ProfileTaken extends Profile {
  * Returns a built-in profile, converted for `protocol` if one is given. Throws {@link FileError} if the name
  * is unknown.
  */
-export function readProfile(name: string, protocol?: ProtocolId): ProfileTaken {
+export function readProfile(name: string, protocol?: ProtocolId): ResolvedProfile {
   const profile = profiles().get(name);
   if (profile !== undefined) {
     const taken = protocol ?? profile.protocol;
-    return { ...profile, protocol: taken, ...carriedOver(profile.options, profile.protocol, taken) };
+    return { ...profile, protocol: taken, ...convertOptions(profile.options, profile.protocol, taken) };
   }
   throw new FileError(`Unknown profile "${name}". Available profiles: ${profileNames().join(', ')}.`);
 }

@@ -3,17 +3,17 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { auditDisks } from '../cluster/audit.ts';
 import type { RunningCluster } from '../cluster/running-cluster.ts';
-import { Cluster, type ClusterEnd } from '../cluster/cluster.ts';
+import { Cluster, type ClusterRunResult } from '../cluster/cluster.ts';
 import { MemoryLog, type NamedProcesses } from '../cluster/memory-log.ts';
 import type { ForkedStart } from '../cluster/restore-disks.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
-import type { RunHeader, TraceLimits, WindowsKept } from '../trace/trace-messages.ts';
-import { looksAtTimes } from './expectations.ts';
-import { judgeScenario, type ScenarioResult } from './judge.ts';
+import type { RunHeader, TraceLimits, RetentionPolicy } from '../trace/trace-messages.ts';
+import { needsAckTimes } from './expectations.ts';
+import { evaluateScenario, type ScenarioResult } from './judge.ts';
 import { LiveState } from '../control/live-state.ts';
-import { perform, ScenarioFailed, type Performed } from './performing/perform.ts';
+import { runSteps, ScenarioFailedError, type StepsOutcome } from './performing/perform.ts';
 import type { Scenario } from './scenario.ts';
 
 export type { ScenarioResult } from './judge.ts';
@@ -38,7 +38,7 @@ export interface ScenarioRun {
   /** Limits on the size of the trace. Reaching a limit stops the run and marks it as failed. */
   limits?: TraceLimits;
   /** If set, the trace keeps only the time windows around findings. */
-  windows?: WindowsKept;
+  windows?: RetentionPolicy;
   /** If true, the first finding freezes the cluster, stops the run and marks it as failed. */
   stopAtFinding?: boolean;
 }
@@ -74,24 +74,24 @@ export async function runScenario(run: ScenarioRun): Promise<ScenarioResult> {
     const { performed, verdict } = await record(run, true, (cluster) => {
       processes = () => cluster.processes;
     });
-    return await judgeRun(run, performed, verdict, memory, (pid) => (auditPid = pid));
+    return await evaluateProcessRun(run, performed, verdict, memory, (pid) => (auditPid = pid));
   } finally {
     memory.end();
   }
 }
 
 /** Evaluates a finished run on real processes from its closed trace and its disks. */
-export function judgeRun(
+export function evaluateProcessRun(
   { scenario, traceFile, folder }: Pick<ScenarioRun, 'scenario' | 'traceFile' | 'folder'>,
-  { faults: named, ...performed }: Performed,
-  verdict: ClusterEnd['verdict'],
+  { faults: named, ...performed }: StepsOutcome,
+  verdict: ClusterRunResult['verdict'],
   memory: MemoryLog,
   auditing: (pid: number | undefined) => void = () => undefined,
 ): Promise<ScenarioResult> {
   const judged = { scenario, traceFile, engine: 'process', named, ...performed, verdict } as const;
-  return judgeScenario({ ...judged, memory: () => memory.end() }, (reaper) =>
+  return evaluateScenario({ ...judged, memory: () => memory.end() }, (reaper) =>
     auditDisks(traceFile, disksIn(folder), reaper, {
-      times: scenario.expect.some(looksAtTimes),
+      times: scenario.expect.some(needsAckTimes),
       spawned: auditing,
     }),
   );
@@ -101,7 +101,7 @@ export function judgeRun(
  * Runs the scenario and closes its trace without evaluating it. Live checks are off, because they would
  * distort timing measurements. Rejects in the same cases as {@link runScenario}.
  */
-export async function recordScenario(run: ScenarioRun): Promise<Performed> {
+export async function recordScenario(run: ScenarioRun): Promise<StepsOutcome> {
   return (await record(run, false)).performed;
 }
 
@@ -109,7 +109,7 @@ async function record(
   run: ScenarioRun,
   checked: boolean,
   onUp?: (cluster: RunningCluster) => void,
-): Promise<{ performed: Performed; verdict: ClusterEnd['verdict'] }> {
+): Promise<{ performed: StepsOutcome; verdict: ClusterRunResult['verdict'] }> {
   const live = new LiveState();
   const failed = new AbortController();
   let recordingError: string | undefined;
@@ -151,14 +151,14 @@ async function record(
   cluster.stopsAtFinding = run.stopAtFinding === true;
   const signal = run.signal ? AbortSignal.any([run.signal, failed.signal]) : failed.signal;
   onUp?.(cluster);
-  let performed: Performed | undefined;
+  let performed: StepsOutcome | undefined;
   let stepError: unknown;
   try {
     cluster.watch(SNAPSHOTS_PER_SECOND);
     run.onStarted?.(cluster);
     const { scenario, options, header, forMs } = run;
     const soak = forMs === undefined ? {} : { forMs };
-    performed = await perform({ scenario, options, seed: header.seed, ...soak, signal }, cluster, live);
+    performed = await runSteps({ scenario, options, seed: header.seed, ...soak, signal }, cluster, live);
     if (!signal.aborted) await cluster.checked();
   } catch (error) {
     stepError = error;
@@ -166,22 +166,22 @@ async function record(
   // A partial recording can still be checked. It is useless for measurement, so an unchecked run throws
   // below.
   if (checked && recordingError !== undefined) limit ??= `The run was stopped: ${recordingError}.`;
-  const reason = reasonOf(limit, run.signal?.aborted === true, performed, stepError);
+  const reason = stopReason(limit, run.signal?.aborted === true, performed, stepError);
   await frozen;
-  const { verdict } = await cluster.stop(reason).catch((error: unknown): ClusterEnd => {
+  const { verdict } = await cluster.stop(reason).catch((error: unknown): ClusterRunResult => {
     // The error that stopped the recorder also prevents it from closing the trace, and is more informative.
-    throw recordingError === undefined ? error : new ScenarioFailed(recordingError);
+    throw recordingError === undefined ? error : new ScenarioFailedError(recordingError);
   });
-  if (!checked && recordingError !== undefined) throw new ScenarioFailed(recordingError);
+  if (!checked && recordingError !== undefined) throw new ScenarioFailedError(recordingError);
   if (stepError !== undefined) throw stepError;
   if (performed === undefined) throw new Error('the scenario did not run');
   return { performed: { ...performed, failure: limit ?? performed.failure }, verdict };
 }
 
-function reasonOf(
+function stopReason(
   limit: string | undefined,
   isStopped: boolean,
-  performed: Performed | undefined,
+  performed: StepsOutcome | undefined,
   error: unknown,
 ): string {
   if (limit !== undefined) return limit;

@@ -4,21 +4,21 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { CheckProgress } from '../checks/model/verdict.ts';
-import { protocolIdOf } from '../consensus/protocols.ts';
+import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../node/audit/audit.ts';
-import { readCourse } from '../node/audit/course.ts';
-import { Spools } from '../simulation/spools.ts';
-import type { MakingProgress } from '../trace/recorder/making.ts';
+import { readRunActivity } from '../node/audit/course.ts';
+import { SimulatedSpools } from '../simulation/spools.ts';
+import type { TraceBuildProgress } from '../trace/recorder/making.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
-import { judgeScenario, type ScenarioResult } from './judge.ts';
-import type { Performed } from './performing/perform.ts';
+import { evaluateScenario, type ScenarioResult } from './judge.ts';
+import type { StepsOutcome } from './performing/perform.ts';
 import type { ScenarioRun } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
-import { StagedRun, type StagedFork } from './staged-run.ts';
+import { VirtualRun, type VirtualFork } from './staged-run.ts';
 
 /** Progress of the work that follows the last step: writing the trace and checking it. */
 export interface FinishingProgress {
-  readonly phase: MakingProgress['phase'] | CheckProgress['phase'];
+  readonly phase: TraceBuildProgress['phase'] | CheckProgress['phase'];
   /** The fraction of the phase that is done, if known. */
   readonly share?: number;
 }
@@ -30,7 +30,7 @@ export type SimulatedRun = Pick<
   /** The virtual time after which the run is stopped, or the duration of a soak test. */
   readonly forMs?: number;
   /** The forks to apply, in time order. Each one changes the run from its time onwards. */
-  readonly forks?: readonly StagedFork[];
+  readonly forks?: readonly VirtualFork[];
   readonly onProgress?: (progress: FinishingProgress) => void;
 };
 
@@ -39,14 +39,14 @@ export interface SimulatedTrace {
   readonly traceFile: string;
   /** The last scenario that ran. A fork can replace the original one. */
   readonly scenario: Scenario;
-  readonly performed: Performed;
-  readonly cluster: StagedRun['cluster'];
+  readonly performed: StepsOutcome;
+  readonly cluster: VirtualRun['cluster'];
 }
 
 /** Simulates a scenario and evaluates it. Rejects if the trace cannot be written. */
 export async function runSimulated(run: SimulatedRun): Promise<ScenarioResult & { hash: string }> {
   const recorded = await recordSimulated(run);
-  return { ...(await judgeSimulated(recorded, run.onProgress)), hash: recorded.cluster.hash };
+  return { ...(await evaluateSimulatedRun(recorded, run.onProgress)), hash: recorded.cluster.hash };
 }
 
 /**
@@ -57,11 +57,11 @@ export async function recordSimulated(run: SimulatedRun): Promise<SimulatedTrace
   const spoolFolder = path.join(run.folder, 'spool');
   mkdirSync(spoolFolder, { recursive: true });
   try {
-    const spools = new Spools(spoolFolder);
+    const spools = new SimulatedSpools(spoolFolder);
     const { nodes, seed } = run.header;
-    const protocol = protocolIdOf(run.header.protocol);
+    const protocol = parseProtocolId(run.header.protocol);
     let events = 0;
-    const staged = new StagedRun({ ...run, nodes, seed, protocol }, (event) => {
+    const staged = new VirtualRun({ ...run, nodes, seed, protocol }, (event) => {
       events++;
       spools.take(event);
     });
@@ -80,17 +80,17 @@ export async function recordSimulated(run: SimulatedRun): Promise<SimulatedTrace
   }
 }
 
-export function judgeSimulated(
+export function evaluateSimulatedRun(
   run: SimulatedTrace,
   onChecking?: (progress: CheckProgress) => void,
 ): Promise<ScenarioResult> {
   const { traceFile, scenario, cluster } = run;
   const { faults: named, ...performed } = run.performed;
-  return judgeScenario(
+  return evaluateScenario(
     { scenario, traceFile, engine: 'simulation', named, onChecking, ...performed },
     () => ({
       ...auditDisks(traceFile, cluster.disks),
-      ...readCourse(traceFile),
+      ...readRunActivity(traceFile),
     }),
   );
 }

@@ -1,19 +1,19 @@
 /** Generates a scenario that repeats the commands and faults of a recorded run. */
 import { Document, isCollection, visit } from 'yaml';
-import { protocolNamed } from '../consensus/protocols.ts';
+import { getProtocol } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
-import type { AskedNode, RecordedCommand, WantedChange } from '../trace/model/commands.ts';
+import type { OperationTarget, RecordedCommand, RequestedMembershipChange } from '../trace/model/commands.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import { eventId } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
-import { nobodyLeads } from '../trace/model/protocols.ts';
+import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
-import { groupsOf, Situation, STANDING_KINDS } from './situation.ts';
+import { findPartitionGroups, RunStateTracker, TRACKED_EVENT_KINDS } from './situation.ts';
 
 /** The event kinds that are needed to generate the scenario. */
-export const RECORDED_KINDS = ['run-started', 'operator', ...STANDING_KINDS] as const;
+export const RECORDED_KINDS = ['run-started', 'operator', ...TRACKED_EVENT_KINDS] as const;
 
-export interface WatchedRun {
+export interface RecordedRunInput {
   readonly info: Pick<TraceInfo, 'title' | 'nodes' | 'profile' | 'durationNs' | 'seed'>;
   /** Set only if the protocol differs from the profile's. */
   readonly protocol?: string;
@@ -31,42 +31,42 @@ type Step = Record<string, unknown>;
  * A recorded command. An external trace may lack fields, in which case the generated scenario fails
  * validation when it is loaded.
  */
-type Asked<Kind extends RecordedCommand['kind'] = RecordedCommand['kind']> = Extract<
+type CommandOfKind<Kind extends RecordedCommand['kind'] = RecordedCommand['kind']> = Extract<
   RecordedCommand,
   { kind: Kind }
 >;
 
 /** Returns the YAML text of a scenario that repeats the run. */
-export function scenarioOfRun(run: WatchedRun): string {
+export function generateScenarioFromRun(run: RecordedRunInput): string {
   const { info, protocol, options, bug } = run;
-  const course = new Course(run.events, info.nodes, protocol);
-  const steps = course.steps();
-  const endNs = Math.max(0, info.durationNs - course.beginNs);
+  const generator = new StepGenerator(run.events, info.nodes, protocol);
+  const steps = generator.steps();
+  const endNs = Math.max(0, info.durationNs - generator.beginNs);
   const scenario = {
     format: 'quorum-lab/scenario',
     version: 1,
     title: `${info.title} again`.slice(0, 120),
     description: `Generated from the commands and faults of the run "${info.title}" (seed ${info.seed}).`,
     cluster: {
-      nodes: course.firstNodes,
+      nodes: generator.firstNodes,
       profile: info.profile,
       ...(protocol === undefined ? {} : { protocol }),
       ...(Object.keys(options).length === 0 ? {} : { options }),
-      ...(course.beginsWithLeader ? {} : { awaitLeader: false }),
+      ...(generator.beginsWithLeader ? {} : { awaitLeader: false }),
     },
     ...(bug === undefined ? {} : { bug }),
-    steps: [...steps, { at: inWords(endNs), end: 'run' }],
+    steps: [...steps, { at: formatSeconds(endNs), end: 'run' }],
     expect: [{ acknowledgedWritesLost: 0 }],
   };
-  return textOf(scenario);
+  return toYaml(scenario);
 }
 
 /** Commands that may be issued before there is a leader. Their steps are timed from the first election. */
 const AWAITS_LEADER: ReadonlySet<string> = new Set(['workload', 'wait', 'stop-at-finding']);
 /** Commands that target specific nodes, so their effect depends on which node is the leader. */
-const HITS: ReadonlySet<string> = new Set(['kill', 'stop', 'pause', 'inject', 'campaign']);
+const NODE_TARGETING_COMMANDS: ReadonlySet<string> = new Set(['kill', 'stop', 'pause', 'inject', 'campaign']);
 
-class Course {
+class StepGenerator {
   /** True if a leader was elected before the first command. */
   readonly beginsWithLeader: boolean;
   /**
@@ -78,8 +78,8 @@ class Course {
   /** The cluster's members at the time of the step being generated. */
   readonly #known: Set<NodeId>;
   /** All current and former members. */
-  readonly #ever: Set<NodeId>;
-  readonly #asked: readonly Operator[];
+  readonly #allMembers: Set<NodeId>;
+  readonly #commands: readonly Operator[];
   /** The faults started by each operator event. */
   readonly #begun = new Map<EventId, string[]>();
   /**
@@ -89,27 +89,28 @@ class Course {
   readonly #ended = new Set<string>();
   readonly #events: readonly TraceEvent[];
   /** True if the protocol supports leadership transfer. */
-  readonly #handsOver: boolean;
+  readonly #supportsTransfer: boolean;
   /** The cluster's state at the time of the step being generated. */
-  readonly #standing = new Situation();
+  readonly #state = new RunStateTracker();
   /** The latest term whose leader the generated steps have already established. */
-  #termMade = 0;
+  #establishedTerm = 0;
   /** The term and leader that result if the last requested leadership transfer succeeds. */
-  #handed: { readonly node: NodeId; readonly term: number } | undefined;
+  #expectedTransfer: { readonly node: NodeId; readonly term: number } | undefined;
 
   constructor(events: readonly TraceEvent[], nodes: readonly NodeId[], protocol: string | undefined) {
-    this.#handsOver =
-      protocol === undefined || protocolNamed(protocol).refuses?.['transfer-leadership'] === undefined;
-    this.#events = ledBeforeAsked(events);
+    this.#supportsTransfer =
+      protocol === undefined || getProtocol(protocol).refuses?.['transfer-leadership'] === undefined;
+    this.#events = sortRoleChangesFirst(events);
     const started = events.find((event) => event.kind === 'run-started');
     const first = started?.kind === 'run-started' ? started.nodes : nodes;
     this.firstNodes = first.length;
     this.#known = new Set(first);
-    this.#ever = new Set(first);
-    this.#asked = withoutRefused(events);
+    this.#allMembers = new Set(first);
+    this.#commands = acceptedCommands(events);
     const ledNs = servingNs(events, first, protocol);
     const askedNs =
-      this.#asked.find(({ command }) => !AWAITS_LEADER.has((command as Asked).kind))?.atNs ?? ledNs;
+      this.#commands.find(({ command }) => !AWAITS_LEADER.has((command as CommandOfKind).kind))?.atNs ??
+      ledNs;
     this.beginsWithLeader = ledNs <= askedNs && ledNs < Infinity;
     const beginNs = Math.min(askedNs, ledNs);
     this.beginNs = this.beginsWithLeader ? ledNs : beginNs < Infinity ? beginNs : 0;
@@ -117,21 +118,23 @@ class Course {
       if (event.kind === 'fault-started' && event.cause !== undefined)
         this.#begun.set(event.cause, [...(this.#begun.get(event.cause) ?? []), event.fault]);
     }
-    for (const { command } of this.#asked) {
-      const asked = command as Asked;
+    for (const { command } of this.#commands) {
+      const asked = command as CommandOfKind;
       if (asked.kind === 'end-fault') this.#ended.add(asked.fault);
     }
   }
 
   steps(): Step[] {
-    const asked = new Set<TraceEvent>(this.#asked);
+    const asked = new Set<TraceEvent>(this.#commands);
     const steps: Step[] = [];
     for (const event of this.#events) {
-      this.#standing.take(event);
-      if (this.beginsWithLeader && this.#termMade === 0) steps.push(...this.#sameLeader());
+      this.#state.take(event);
+      if (this.beginsWithLeader && this.#establishedTerm === 0) steps.push(...this.#sameLeader());
       if (event.kind !== 'operator' || !asked.has(event)) continue;
-      const at = inWords(Math.max(0, event.atNs - this.beginNs));
-      const before = HITS.has((event.command as Asked).kind) ? this.#sameLeader() : [];
+      const at = formatSeconds(Math.max(0, event.atNs - this.beginNs));
+      const before = NODE_TARGETING_COMMANDS.has((event.command as CommandOfKind).kind)
+        ? this.#sameLeader()
+        : [];
       steps.push(...[...before, ...this.#actions(event)].map((action) => ({ at, ...action })));
     }
     return steps;
@@ -142,10 +145,11 @@ class Course {
    * whether a command hit the leader or a follower.
    */
   #sameLeader(): Step[] {
-    const { leader, canTransfer } = this.#standing;
-    if (leader === undefined || leader.term === this.#termMade || !canTransfer) return [];
-    this.#termMade = leader.term;
-    const isHanded = leader.node === this.#handed?.node && leader.term === this.#handed.term;
+    const { leader, canTransfer } = this.#state;
+    if (leader === undefined || leader.term === this.#establishedTerm || !canTransfer) return [];
+    this.#establishedTerm = leader.term;
+    const isHanded =
+      leader.node === this.#expectedTransfer?.node && leader.term === this.#expectedTransfer.term;
     return this.firstNodes === 1 || isHanded ? [] : [this.#takeOver(leader.node)];
   }
 
@@ -154,23 +158,23 @@ class Course {
    * instead, which it rejects if it is already the leader.
    */
   #takeOver(node: NodeId): Step {
-    return this.#handsOver ? { transfer: node } : { campaign: node, refused: 'allowed' };
+    return this.#supportsTransfer ? { transfer: node } : { campaign: node, refused: 'allowed' };
   }
 
   #actions(event: Operator): Step[] {
-    const command = event.command as Asked;
+    const command = event.command as CommandOfKind;
     const name = (this.#begun.get(eventId(event)) ?? []).find((fault) => this.#ended.has(fault));
     const as = name === undefined ? {} : { as: nameOf(name) };
     switch (command.kind) {
       case 'transfer':
-        this.#handed = { node: String(command.node), term: (this.#standing.leader?.term ?? 0) + 1 };
+        this.#expectedTransfer = { node: String(command.node), term: (this.#state.leader?.term ?? 0) + 1 };
         return plainAction(command);
       case 'kill':
       case 'stop':
       case 'pause':
         return [{ [command.kind]: command.node, ...as }];
       case 'inject':
-        return [{ ...this.#fault(command.fault), ...lasting(command.forMs), ...as }];
+        return [{ ...this.#fault(command.fault), ...durationField(command.forMs), ...as }];
       case 'end-fault':
         return this.#ends(String(command.fault));
       case 'release':
@@ -185,7 +189,7 @@ class Course {
   }
 
   /** Converts a membership change into a step, distinguishing new nodes from promotions and demotions. */
-  #changes({ changes, transition, awaited }: Asked<'change-membership'>): Step {
+  #changes({ changes, transition, awaited }: CommandOfKind<'change-membership'>): Step {
     const add: object[] = [];
     const promote: NodeId[] = [];
     const demote: NodeId[] = [];
@@ -197,13 +201,13 @@ class Course {
       } else if (!this.#known.has(node)) {
         add.push({ node, as: kind === 'add-voter' ? 'voter' : 'learner' });
         this.#known.add(node);
-        this.#ever.add(node);
+        this.#allMembers.add(node);
       } else if (kind === 'add-voter') promote.push(node);
       else demote.push(node);
     }
-    const said = Object.entries({ add, promote, demote, remove }).filter(([, nodes]) => nodes.length > 0);
+    const fields = Object.entries({ add, promote, demote, remove }).filter(([, nodes]) => nodes.length > 0);
     const how = transition === undefined || transition === 'auto' ? {} : { transition };
-    return { ...Object.fromEntries(said), ...how, ...(awaited === false ? { awaited } : {}) };
+    return { ...Object.fromEntries(fields), ...how, ...(awaited === false ? { awaited } : {}) };
   }
 
   /**
@@ -212,7 +216,7 @@ class Course {
    */
   #fault(fault: Fault): Step {
     if (fault.type !== 'partition') return { fault };
-    const groups = groupsOf(fault.links, [...this.#ever].sort());
+    const groups = findPartitionGroups(fault.links, [...this.#allMembers].sort());
     return groups === undefined ? { fault } : { partition: { groups } };
   }
 
@@ -226,11 +230,11 @@ class Course {
    * Converts a release command into steps. Message ids differ between runs, so messages are identified by
    * sender, type and position in the queue.
    */
-  #releases({ node: on, which, how }: Asked<'release'>): Step[] {
-    const said = how === 'deliver' ? {} : { how };
+  #releases({ node: on, which, how }: CommandOfKind<'release'>): Step[] {
+    const fields = how === 'deliver' ? {} : { how };
     if (!Array.isArray(which))
-      return [{ release: { on, ...(which === 'next' ? { count: 1 } : {}), ...said } }];
-    let held = this.#standing.heldBy(String(on));
+      return [{ release: { on, ...(which === 'next' ? { count: 1 } : {}), ...fields } }];
+    let held = this.#state.heldBy(String(on));
     const releases: { from: NodeId; type: string; skip: number; count: number }[] = [];
     for (const id of which) {
       const one = held.find(({ message }) => message === id);
@@ -244,7 +248,7 @@ class Course {
       else releases.push({ from, type, skip, count: 1 });
     }
     return releases.map(({ from, type, skip, count }) => ({
-      release: { on, from, messages: [type], ...(skip === 0 ? {} : { skip }), count, ...said },
+      release: { on, from, messages: [type], ...(skip === 0 ? {} : { skip }), count, ...fields },
     }));
   }
 }
@@ -253,7 +257,7 @@ class Course {
  * Sorts role changes first among events with the same timestamp. In virtual time, a command that waited for a
  * leader has the same timestamp as the election, and the trace breaks ties by source name.
  */
-function ledBeforeAsked(events: readonly TraceEvent[]): readonly TraceEvent[] {
+function sortRoleChangesFirst(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const rank = ({ kind }: TraceEvent): number => (kind === 'role' ? 0 : 1);
   return events.toSorted((a, b) => a.atNs - b.atNs || rank(a) - rank(b));
 }
@@ -267,7 +271,7 @@ function servingNs(
   nodes: readonly NodeId[],
   protocol: string | undefined,
 ): Nanoseconds {
-  if (protocol === undefined || !nobodyLeads(protocol))
+  if (protocol === undefined || !isLeaderlessProtocol(protocol))
     return events.find((event) => event.kind === 'role' && event.to === 'leader')?.atNs ?? Infinity;
   const since = nodes.map(
     (node) =>
@@ -278,7 +282,7 @@ function servingNs(
 }
 
 /** Returns the operator commands that the lab did not reject. */
-function withoutRefused(events: readonly TraceEvent[]): Operator[] {
+function acceptedCommands(events: readonly TraceEvent[]): Operator[] {
   const asked: Operator[] = [];
   for (const event of events) {
     if (event.kind !== 'operator' || event.source !== 'lab') continue;
@@ -301,11 +305,11 @@ const RENAMED: Readonly<Record<string, string>> = {
   'copy-disk': 'copyDisk',
 };
 
-function askedNode({ node, only }: AskedNode): AskedNode {
+function askedNode({ node, only }: OperationTarget): OperationTarget {
   return { ...(node === undefined ? {} : { node }), ...(only === true ? { only } : {}) };
 }
 
-function plainAction(command: Asked): Step[] {
+function plainAction(command: CommandOfKind): Step[] {
   switch (command.kind) {
     case 'heal':
       return [{ heal: 'all' }];
@@ -366,13 +370,13 @@ function plainAction(command: Asked): Step[] {
 }
 
 /** Converts a stable phase into a step. A phase without a time bound asserts nothing, so it is skipped. */
-function stablePhase({ healthy, boundMs, calmMs }: Asked<'stable-phase'>): Step[] {
+function stablePhase({ healthy, boundMs, calmMs }: CommandOfKind<'stable-phase'>): Step[] {
   if (typeof boundMs !== 'number') return [];
-  const calm = typeof calmMs === 'number' ? { noLeaderChange: inWords(calmMs * 1e6) } : {};
-  return [{ stable: { healthy, commitWithin: inWords(boundMs * 1e6), ...calm } }];
+  const calm = typeof calmMs === 'number' ? { noLeaderChange: formatSeconds(calmMs * 1e6) } : {};
+  return [{ stable: { healthy, commitWithin: formatSeconds(boundMs * 1e6), ...calm } }];
 }
 
-function additionOf({ node, as }: Asked<'add-node'>): WantedChange {
+function additionOf({ node, as }: CommandOfKind<'add-node'>): RequestedMembershipChange {
   return { kind: as === 'voter' ? 'add-voter' : 'add-learner', node };
 }
 
@@ -381,16 +385,16 @@ function nameOf(fault: string): string {
   return `fault-${fault.slice(1)}`;
 }
 
-function lasting(forMs: unknown): { for?: string } {
-  return typeof forMs === 'number' ? { for: inWords(forMs * 1e6) } : {};
+function durationField(forMs: unknown): { for?: string } {
+  return typeof forMs === 'number' ? { for: formatSeconds(forMs * 1e6) } : {};
 }
 
-function inWords(ns: Nanoseconds): string {
+function formatSeconds(ns: Nanoseconds): string {
   return `${Number((ns / 1e9).toFixed(3))}s`;
 }
 
 /** Serializes a scenario as YAML, with each step as a block and its nested values inline. */
-function textOf(scenario: object): string {
+function toYaml(scenario: object): string {
   const document = new Document(scenario, { aliasDuplicateObjects: false });
   visit(document, {
     Collection: (_, node, path) => {

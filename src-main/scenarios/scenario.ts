@@ -3,22 +3,22 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
-import { changedOptions } from '../consensus/protocol-record.ts';
-import { protocolNamed, PROTOCOLS, type ProtocolId } from '../consensus/protocols.ts';
+import { mergeOptionChanges } from '../consensus/protocol-record.ts';
+import { getProtocol, PROTOCOLS, type ProtocolId } from '../consensus/protocols.ts';
 import { PLANTED_BUGS, plantedBugsOf } from '../node/planted-bugs.ts';
 import { protocolName } from '../trace/model/protocols.ts';
 import { WORKLOAD_FIELDS } from '../trace/model/workload.ts';
-import { changesOf, flawOfOptions, withOverrides } from './options.ts';
+import { toOptionChanges, findOptionsProblem, withOverrides } from './options.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
 import { profileNames, readProfile, type Profile } from './profile.ts';
 import { durationSchema } from './language/durations.ts';
-import { flawOfCourse } from './language/course.ts';
-import { expectationForm } from './language/expectation.ts';
-import { flawOfProtocol } from './language/protocol-flaws.ts';
-import { areLeftOpen, everyStep, stepSchema, type ScenarioStep } from './language/step.ts';
+import { validateSteps } from './language/course.ts';
+import { expectationSchema } from './language/expectation.ts';
+import { findUnsupportedByProtocol } from './language/protocol-flaws.ts';
+import { isOpenEnded, flattenSteps, stepSchema, type ScenarioStep } from './language/step.ts';
 import { resourceFolder } from '../runtime/resources.ts';
 import { FileError, readText } from './text-file.ts';
-import { readKeptYaml, readYaml, readYamlFile, type ReadYaml } from './yaml-file.ts';
+import { readStoredYaml, readYaml, readYamlFile, type ParsedYaml } from './yaml-file.ts';
 
 const protocolIds = Object.keys(PROTOCOLS) as [ProtocolId, ...ProtocolId[]];
 
@@ -70,21 +70,21 @@ export const scenarioSchema = z
     /** How long a client waits for a reply. Defaults to a multiple of the maximum election timeout. */
     patience: durationSchema.optional(),
     steps: z.array(stepSchema).min(1).max(1_000),
-    expect: z.array(expectationForm).default([]),
+    expect: z.array(expectationSchema).default([]),
   })
   .superRefine((scenario, context) => {
-    const flawed = flawOfCourse(scenario.cluster.nodes, scenario.steps, scenario.expect);
+    const flawed = validateSteps(scenario.cluster.nodes, scenario.steps, scenario.expect);
     if (flawed !== undefined)
       context.addIssue({ code: 'custom', path: [...flawed.path], message: flawed.message });
     if (profileNames().includes(scenario.cluster.profile)) checkProtocol(scenario, context);
     const { clients, perSecond } = scenario.workload;
-    if (perSecond !== undefined && clients === 0 && !everyStep(scenario.steps).some(setsClients))
+    if (perSecond !== undefined && clients === 0 && !flattenSteps(scenario.steps).some(setsClients))
       context.addIssue({
         code: 'custom',
         path: ['workload', 'perSecond'],
         message: 'perSecond requires at least one client, as in { clients: 8, perSecond: 800 }',
       });
-    if (areLeftOpen(scenario.steps)) {
+    if (isOpenEnded(scenario.steps)) {
       context.addIssue({
         code: 'custom',
         path: ['steps', scenario.steps.length - 1],
@@ -109,19 +109,19 @@ function checkProtocol(
   const { options } = cluster;
   const profile = readProfile(cluster.profile, cluster.protocol);
   const { protocol } = profile;
-  const say = (path: PropertyKey[], message: string): void => {
+  const report = (path: PropertyKey[], message: string): void => {
     context.addIssue({ code: 'custom', path, message });
   };
-  const flaw = flawOfOptions(protocol, withOverrides(profile.options, options), cluster.nodes);
-  if (flaw !== undefined) return say(['cluster', 'options', flaw.option], flaw.text);
+  const flaw = findOptionsProblem(protocol, withOverrides(profile.options, options), cluster.nodes);
+  if (flaw !== undefined) return report(['cluster', 'options', flaw.option], flaw.text);
   if (bug !== undefined && !plantedBugsOf(protocol).includes(bug))
-    return say(['bug'], noSuchBug(protocol, bug));
-  const lacking = flawOfProtocol(protocol, { steps, expect });
-  if (lacking !== undefined) return say([...lacking.path], lacking.message);
+    return report(['bug'], unsupportedBugMessage(protocol, bug));
+  const lacking = findUnsupportedByProtocol(protocol, { steps, expect });
+  if (lacking !== undefined) return report([...lacking.path], lacking.message);
   checkOptionSteps(profile, options, steps, context);
 }
 
-export function noSuchBug(protocol: ProtocolId, bug: string): string {
+export function unsupportedBugMessage(protocol: ProtocolId, bug: string): string {
   return `${protocolName(protocol)} does not support the planted bug ${bug}; available bugs: ${plantedBugsOf(protocol).join(', ')}`;
 }
 
@@ -135,13 +135,13 @@ function checkOptionSteps(
   steps: readonly ScenarioStep[],
   context: z.RefinementCtx,
 ): void {
-  const rules = protocolNamed(protocol).options;
+  const rules = getProtocol(protocol).options;
   let options = withOverrides(base, overrides);
   for (const [at, step] of steps.entries()) {
     if (step.options === undefined) continue;
-    const changes = changesOf(step.options);
-    const next = changedOptions(options, changes);
-    const text = rules.flawOfChanges(options, changes) ?? flawOfOptions(protocol, next)?.text;
+    const changes = toOptionChanges(step.options);
+    const next = mergeOptionChanges(options, changes);
+    const text = rules.validateChanges(options, changes) ?? findOptionsProblem(protocol, next)?.text;
     if (text !== undefined && step.refused === undefined)
       context.addIssue({ code: 'custom', path: ['steps', at, 'options'], message: text });
     options = next;
@@ -149,18 +149,18 @@ function checkOptionSteps(
 }
 
 /** A parsed scenario and the text to store in its trace. */
-export interface WrittenScenario {
+export interface ScenarioWithText {
   readonly scenario: Scenario;
   readonly text: string;
 }
 
 /** Reads a scenario file. Throws {@link FileError} with file, line and column. */
-export function readScenario(file: string): WrittenScenario {
+export function readScenario(file: string): ScenarioWithText {
   return written(readYamlFile(file, scenarioSchema));
 }
 
 /** Like {@link readScenario}, but reads from a string. `file` is used only in error messages. */
-export function readScenarioText(file: string, text: string): WrittenScenario {
+export function readScenarioText(file: string, text: string): ScenarioWithText {
   return written(readYaml(file, text, scenarioSchema));
 }
 
@@ -173,20 +173,20 @@ export function parseScenario(file: string, text: string): Scenario {
  * Parses the scenario text stored in a trace by this or an earlier version. Throws {@link FileError} if it is
  * invalid.
  */
-export function readKeptScenario(file: string, text: string): Scenario {
-  return readKeptYaml(file, text, scenarioSchema);
+export function readStoredScenario(file: string, text: string): Scenario {
+  return readStoredYaml(file, text, scenarioSchema);
 }
 
-function written({ value, text }: ReadYaml<Scenario>): WrittenScenario {
+function written({ value, text }: ParsedYaml<Scenario>): ScenarioWithText {
   return { scenario: value, text };
 }
 
-export interface ShippedScenario extends WrittenScenario {
+export interface ShippedScenario extends ScenarioWithText {
   readonly name: string;
 }
 
 export function shippedScenarios(): ShippedScenario[] {
-  return namesIn('').map(shippedAs);
+  return namesIn('').map(loadShipped);
 }
 
 /**
@@ -194,7 +194,7 @@ export function shippedScenarios(): ShippedScenario[] {
  * (basic Paxos has no elections, for example), they are in `bugs/PROTOCOL-ID`.
  */
 export function bugScenarios(): ShippedScenario[] {
-  return namesIn('bugs/').map(shippedAs);
+  return namesIn('bugs/').map(loadShipped);
 }
 
 /** The scenario fields shown in lists. */
@@ -202,7 +202,7 @@ const headSchema = z
   .object(scenarioSchema.shape)
   .pick({ title: true, description: true, group: true, cluster: true });
 
-export interface ScenarioHead extends z.infer<typeof headSchema> {
+export interface ScenarioMetadata extends z.infer<typeof headSchema> {
   readonly name: string;
 }
 
@@ -210,11 +210,11 @@ export interface ScenarioHead extends z.infer<typeof headSchema> {
  * Lists built-in scenarios without parsing their steps. The steps come last in each file and account for most
  * of the parsing time, during which the lab cannot serve requests.
  */
-export function shippedHeads(within: 'bugs/' | ''): ScenarioHead[] {
+export function listScenarioMetadata(within: 'bugs/' | ''): ScenarioMetadata[] {
   return namesIn(within).map((name) => {
     const file = path.join(scenarioFolder(), `${name}.yaml`);
     const [head = ''] = readText(file).split(/^steps:/m, 1);
-    return { name, ...readKeptYaml(file, head, headSchema) };
+    return { name, ...readStoredYaml(file, head, headSchema) };
   });
 }
 
@@ -225,7 +225,7 @@ function namesIn(within: 'bugs/' | ''): string[] {
     .map((file) => `${within}${file.slice(0, -'.yaml'.length)}`);
 }
 
-function shippedAs(name: string): ShippedScenario {
+function loadShipped(name: string): ShippedScenario {
   return { name, ...readScenario(path.join(scenarioFolder(), `${name}.yaml`)) };
 }
 
@@ -242,6 +242,6 @@ export function shippedScenario(name: string, protocol?: string): ShippedScenari
   const names = namesIn(name.startsWith('bugs/') ? 'bugs/' : '');
   const own = name.replace('bugs/', `bugs/${protocol}-`);
   const found = [own, name].find((one) => names.includes(one));
-  if (found !== undefined) return shippedAs(found);
+  if (found !== undefined) return loadShipped(found);
   throw new FileError(`Unknown scenario "${name}". Available scenarios: ${names.join(', ')}.`);
 }

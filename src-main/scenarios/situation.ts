@@ -1,11 +1,11 @@
 /** Tracks the leader and the held messages while the events of a recorded run are replayed. */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventKind, FaultId, TraceEvent } from '../trace/model/events.ts';
-import { cutsBetweenGroups, endsOf, linkName } from '../trace/model/faults/links.ts';
-import { stopsMessages } from '../trace/model/faults/stopping.ts';
+import { linksBetweenGroups, parseLinkName, linkName } from '../trace/model/faults/links.ts';
+import { blocksMessages } from '../trace/model/faults/stopping.ts';
 
-/** The event kinds that {@link Situation} needs. */
-export const STANDING_KINDS = [
+/** The event kinds that {@link RunStateTracker} needs. */
+export const TRACKED_EVENT_KINDS = [
   'role',
   'process-exited',
   'process-paused',
@@ -18,14 +18,14 @@ export const STANDING_KINDS = [
 type Hold = Extract<TraceEvent, { kind: 'hold' }>;
 
 /** Whether the fault can block a leadership transfer. A partition into groups leaves a majority's leader connected to its group; a bridge or a ring may not. */
-function keepsFromTransfer(fault: Extract<TraceEvent, { kind: 'fault-started' }>): boolean {
+function blocksTransfer(fault: Extract<TraceEvent, { kind: 'fault-started' }>): boolean {
   const { type, targets } = fault;
-  if (type !== 'partition') return type === 'clock-freeze' || stopsMessages(fault);
-  const nodes = targets.flatMap((link) => Object.values(endsOf(link)) as NodeId[]);
-  return groupsOf(targets, [...new Set(nodes)]) === undefined;
+  if (type !== 'partition') return type === 'clock-freeze' || blocksMessages(fault);
+  const nodes = targets.flatMap((link) => Object.values(parseLinkName(link)) as NodeId[]);
+  return findPartitionGroups(targets, [...new Set(nodes)]) === undefined;
 }
 
-export class Situation {
+export class RunStateTracker {
   #leader: { readonly node: NodeId; readonly term: number } | undefined;
   readonly #held = new Map<NodeId, Hold[]>();
   readonly #stopping = new Set<FaultId>();
@@ -69,7 +69,7 @@ export class Situation {
           );
         return;
       case 'fault-started':
-        if (keepsFromTransfer(event)) this.#stopping.add(event.fault);
+        if (blocksTransfer(event)) this.#stopping.add(event.fault);
         return;
       case 'fault-ended':
         this.#stopping.delete(event.fault);
@@ -87,14 +87,17 @@ export class Situation {
  * Returns the groups that the blocked links divide the nodes into, or undefined if the links do not form a
  * clean partition.
  */
-export function groupsOf(links: readonly string[], nodes: readonly NodeId[]): NodeId[][] | undefined {
+export function findPartitionGroups(
+  links: readonly string[],
+  nodes: readonly NodeId[],
+): NodeId[][] | undefined {
   const groups = new Map<string, NodeId[]>();
   for (const node of nodes) {
     const cutFrom = nodes.filter((other) => links.includes(linkName(node, other))).join(' ');
     groups.set(cutFrom, [...(groups.get(cutFrom) ?? []), node]);
   }
   const found = [...groups.values()];
-  const cuts = cutsBetweenGroups(found, nodes);
+  const cuts = linksBetweenGroups(found, nodes);
   const isSame = cuts.length === links.length && cuts.every((cut) => links.includes(cut));
   return isSame ? found : undefined;
 }

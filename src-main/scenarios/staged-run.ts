@@ -2,23 +2,23 @@
 import type { OptionChanges, ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
-import { reasonOf } from '../runtime/reason.ts';
-import { BUGS } from '../simulation/schedule/bias.ts';
-import type { Environment, ForkOrigin } from '../simulation/schedule/schedule.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
+import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
+import type { SimulatedEnvironment, ForkOrigin } from '../simulation/schedule/schedule.ts';
 import { eventId, type TraceEvent } from '../trace/model/events.ts';
 import { isNotable, NOTABLE_KINDS } from '../trace/model/notable.ts';
 import { initialState, reduce, STATE_KINDS } from '../trace/model/reducer.ts';
-import { LiveState, type Seen } from '../control/live-state.ts';
+import { LiveState, type ObservedSnapshot } from '../control/live-state.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
-import { perform, type Performed } from './performing/perform.ts';
-import { TAKEN_OVER } from './performing/play.ts';
+import { runSteps, type StepsOutcome } from './performing/perform.ts';
+import { REPLACED_BY_FORK } from './performing/play.ts';
 import { isSoak } from './performing/soak.ts';
 import { operationTimeoutMs } from './run-scenario.ts';
-import { readKeptScenario, type Scenario } from './scenario.ts';
+import { readStoredScenario, type Scenario } from './scenario.ts';
 import { withBug } from './with-bug.ts';
 import { SimulatedCluster } from '../control/simulated/simulated-cluster.ts';
 
-export interface StagedPlan {
+export interface VirtualRunPlan {
   readonly scenario: Scenario;
   readonly nodes: readonly NodeId[];
   /** Defaults to Raft. */
@@ -27,16 +27,16 @@ export interface StagedPlan {
   readonly seed: number;
   readonly bug?: PlantedBug;
   /** Network and disk latencies while no fault is active. Defaults to loopback speed and a fast disk. */
-  readonly environment?: Environment;
+  readonly environment?: SimulatedEnvironment;
   readonly signal?: AbortSignal;
   /** The virtual time after which the run is stopped, or the duration of a soak test. */
   readonly forMs?: number;
   /** The forks to apply, in time order. Each one changes the run from its time onwards. */
-  readonly forks?: readonly StagedFork[];
+  readonly forks?: readonly VirtualFork[];
 }
 
 /** The changes that a fork makes to a run. Recorded as the command of an operator event. */
-export interface StagedFork {
+export interface VirtualFork {
   readonly kind: 'fork';
   readonly from: ForkOrigin;
   readonly options?: OptionChanges;
@@ -49,43 +49,43 @@ export interface StagedFork {
 }
 
 /** Thrown if the scenario ends before the time of a fork. */
-export class EndedBeforeFork extends RangeError {}
+export class EndedBeforeForkError extends RangeError {}
 
 /** The scenario that is currently running. A fork can replace it. */
-interface Part {
+interface ActiveScenario {
   readonly scenario: Scenario;
   readonly ended: AbortController;
   readonly signal: AbortSignal;
-  readonly performing: Promise<Performed>;
+  readonly performing: Promise<StepsOutcome>;
   isOver: boolean;
 }
 
 const ORIGIN = 'fork';
-const BREATH_MS = 50;
+const YIELD_INTERVAL_MS = 50;
 /** How many simulation steps run between reads of the real clock, which are slow compared with a step. */
-const ADVANCES_A_LOOK = 100;
+const STEPS_PER_CLOCK_READ = 100;
 
-export class StagedRun {
+export class VirtualRun {
   readonly cluster: SimulatedCluster;
-  readonly #plan: StagedPlan;
-  readonly #keep: (event: TraceEvent) => void;
+  readonly #plan: VirtualRunPlan;
+  readonly #onEvent: (event: TraceEvent) => void;
   readonly #live: LiveState;
-  readonly #seen: Seen & { notable: Seen['notable'] };
+  readonly #seen: ObservedSnapshot & { notable: ObservedSnapshot['notable'] };
   /** True if a waiting step may be affected by events since the last snapshot was published. */
-  #isNews = false;
+  #hasChanges = false;
   #isWoken = true;
   #failure: string | undefined;
-  #part: Part | undefined;
+  #part: ActiveScenario | undefined;
   #forked = 0;
   /** Cancels the timer that ends the run. */
-  #stay: () => void = () => undefined;
+  #cancelEnd: () => void = () => undefined;
 
-  /** @param keep Receives every event, in order. */
-  constructor(plan: StagedPlan, keep: (event: TraceEvent) => void) {
+  /** @param onEvent Receives every event, in order. */
+  constructor(plan: VirtualRunPlan, onEvent: (event: TraceEvent) => void) {
     this.#plan = plan;
-    this.#keep = keep;
+    this.#onEvent = onEvent;
     const { nodes, protocol = 'raft', options, seed, environment } = plan;
-    const bug = BUGS.find((known) => known === plan.bug);
+    const bug = SIMULATED_BUGS.find((known) => known === plan.bug);
     this.#seen = { atNs: 0, state: initialState(nodes), notable: [] };
     this.cluster = new SimulatedCluster(
       {
@@ -99,7 +99,7 @@ export class StagedRun {
         failed: (node, error) => {
           // Failures are expected with a planted bug. The node stays down, as a real process would.
           if (bug !== undefined) return;
-          this.#failure ??= `${node} violated an internal invariant: ${reasonOf(error)}`;
+          this.#failure ??= `${node} violated an internal invariant: ${getErrorMessage(error)}`;
         },
       },
     );
@@ -112,13 +112,13 @@ export class StagedRun {
    *
    * @returns The outcome and the last scenario that ran.
    */
-  async perform(): Promise<{ scenario: Scenario; performed: Performed; reason: string }> {
+  async perform(): Promise<{ scenario: Scenario; performed: StepsOutcome; reason: string }> {
     const { scenario, forMs, forks = [] } = this.#plan;
     this.cluster.start(forMs === undefined ? {} : { forMs });
     // Fork 1 ns later, so that events exactly at the fork time belong to the original run.
-    for (const fork of forks) this.cluster.at(fork.from.atNs + 1, () => this.#goOn(fork));
+    for (const fork of forks) this.cluster.at(fork.from.atNs + 1, () => this.#applyFork(fork));
     this.#begin(scenario, forMs);
-    this.#show();
+    this.#publish();
     for (;;) {
       await drained();
       if (this.#part?.isOver !== false) break;
@@ -127,7 +127,7 @@ export class StagedRun {
     const part = this.#part;
     if (part === undefined) throw new Error('no scenario is running');
     if (this.#forked < forks.length)
-      throw new EndedBeforeFork(
+      throw new EndedBeforeForkError(
         `The scenario finished at ${formatTimestamp(this.cluster.nowNs)}. Fork the run at an earlier time.`,
       );
     const performed = await part.performing;
@@ -148,14 +148,14 @@ export class StagedRun {
       ...{ scenario, seed, signal, options: this.cluster.options },
       stream: (purpose: string, number: number) => this.cluster.stream(`${purpose}${of}`, number),
       ...(forMs === undefined ? {} : { forMs }),
-      ...(before === undefined ? {} : { isUnderWay: true as const }),
+      ...(before === undefined ? {} : { isAlreadyRunning: true as const }),
     };
     const performing =
       before === undefined
-        ? perform(play, this.cluster, this.#live)
+        ? runSteps(play, this.cluster, this.#live)
         : // Start after the events so far have been published.
-          Promise.resolve().then(() => perform(play, this.cluster, this.#live));
-    const part: Part = { scenario, ended, signal, performing, isOver: false };
+          Promise.resolve().then(() => runSteps(play, this.cluster, this.#live));
+    const part: ActiveScenario = { scenario, ended, signal, performing, isOver: false };
     this.#part = part;
     // A rejection is reported by `perform`, which awaits this promise.
     performing.then(
@@ -163,29 +163,29 @@ export class StagedRun {
       () => (part.isOver = true),
     );
     if (!isSoak(scenario.steps)) this.#endAfter(forMs);
-    before?.ended.abort(TAKEN_OVER);
+    before?.ended.abort(REPLACED_BY_FORK);
   }
 
   #endAfter(ms: number | undefined): void {
-    this.#stay();
+    this.#cancelEnd();
     const { ended } = this.#part ?? {};
-    this.#stay = ms === undefined ? () => undefined : this.cluster.clock.after(ms, () => ended?.abort());
+    this.#cancelEnd = ms === undefined ? () => undefined : this.cluster.clock.after(ms, () => ended?.abort());
   }
 
   /** Applies a fork at the current time. Throws a RangeError if its options are invalid. */
-  #goOn(fork: StagedFork): void {
+  #applyFork(fork: VirtualFork): void {
     if (this.#part?.isOver !== false) return;
     this.#isWoken = true;
     this.#forked++;
     const { options, seed, scenario, forMs } = fork;
-    const flaw = options === undefined ? undefined : this.cluster.flawOfOptions(options);
+    const flaw = options === undefined ? undefined : this.cluster.validateOptionChanges(options);
     if (flaw !== undefined) throw new RangeError(`The option ${flaw}.`);
     this.cluster.recordOperator(fork, ORIGIN);
     if (seed !== undefined) this.cluster.reseed(seed);
     if (options !== undefined)
       this.cluster.setOptions(options, this.cluster.recordOperator({ kind: 'set-options', options }, ORIGIN));
     if (scenario !== undefined)
-      this.#begin(withBug(readKeptScenario('fork', scenario), this.#plan.bug ?? 'none'), forMs);
+      this.#begin(withBug(readStoredScenario('fork', scenario), this.#plan.bug ?? 'none'), forMs);
     else if (forMs !== undefined) this.#endAfter(forMs);
   }
 
@@ -195,29 +195,29 @@ export class StagedRun {
    */
   #advance(): void {
     this.#isWoken = false;
-    const untilMs = performance.now() + BREATH_MS;
+    const untilMs = performance.now() + YIELD_INTERVAL_MS;
     for (let advanced = 1; !this.#isWoken; advanced++) {
       this.cluster.advance();
-      if (this.#isNews && this.#live.waited) this.#show();
-      if (advanced % ADVANCES_A_LOOK === 0 && performance.now() > untilMs) return;
+      if (this.#hasChanges && this.#live.waited) this.#publish();
+      if (advanced % STEPS_PER_CLOCK_READ === 0 && performance.now() > untilMs) return;
     }
-    if (this.#isNews) this.#show();
+    if (this.#hasChanges) this.#publish();
   }
 
-  #show(): void {
-    this.#isNews = false;
+  #publish(): void {
+    this.#hasChanges = false;
     this.#seen.atNs = this.cluster.nowNs;
     if (this.#live.take(this.#seen)) this.#isWoken = true;
     this.#seen.notable = [];
   }
 
   #take(event: TraceEvent): void {
-    this.#keep(event);
+    this.#onEvent(event);
     const isNotableEvent = NOTABLE_KINDS.has(event.kind) && isNotable(event);
     if (isNotableEvent) this.#seen.notable.push({ id: eventId(event), event, text: '' });
     if (!isNotableEvent && !STATE_KINDS.has(event.kind)) return;
     reduce(this.#seen.state, event);
-    this.#isNews = true;
+    this.#hasChanges = true;
   }
 }
 

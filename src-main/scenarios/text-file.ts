@@ -1,6 +1,6 @@
 /** Reads a user's text file in any supported encoding. */
 import { readFileSync } from 'node:fs';
-import { NotText, textOf } from '../trace/model/text.ts';
+import { TextDecodingError, decodeTextFile } from '../trace/model/text.ts';
 
 /** An error in a user's file. The message gives the file, line and column, and says what was expected. */
 export class FileError extends Error {}
@@ -8,9 +8,9 @@ export class FileError extends Error {}
 /** Returns the contents of a text file. Throws {@link FileError} if it cannot be read or is not text. */
 export function readText(file: string): string {
   try {
-    return textOf(readFileSync(file));
+    return decodeTextFile(readFileSync(file));
   } catch (error) {
-    if (error instanceof NotText) {
+    if (error instanceof TextDecodingError) {
       const place = error.line === undefined ? file : `${file}:${error.line}`;
       throw new FileError(`${place}: ${error.message}.`);
     }

@@ -1,12 +1,12 @@
 /** Preserves the literal text of scalars that YAML would convert, such as `007` to 7 or `1.0` to 1. */
 import { isAlias, isMap, isPair, isScalar, Scalar, visit, type Document, type Pair } from 'yaml';
-import { isTextOfCall } from './language/calls.ts';
+import { isCallStringField } from './language/calls.ts';
 
 /**
  * A YAML scalar whose parsed value differs from its source text. The code that uses it decides which of the
  * two applies.
  */
-export class Typed {
+export class ScalarWithSource {
   readonly value: unknown;
   readonly text: string;
 
@@ -18,19 +18,19 @@ export class Typed {
 
 /**
  * Restores the source text of keys and values in client calls, and wraps converted values in an experiment's
- * grid in {@link Typed}.
+ * grid in {@link ScalarWithSource}.
  *
  * @returns The document's text with those keys and values quoted, so that every version of Quorum Lab parses
  *   it the same way.
  */
-export function keepTyped(document: Document, text: string): string {
+export function preserveSourceText(document: Document, text: string): string {
   const quoted: { readonly from: number; readonly to: number; readonly text: string }[] = [];
   // If a call and another field share a number through an alias, only the call treats it as text.
   visit(document, {
     Alias(_, alias, path) {
       const shared = alias.resolve(document);
       const places = path.flatMap((node) => (isPair(node) && isScalar(node.key) ? [node.key.value] : []));
-      if (!isScalar(shared) || !isChanged(shared) || isTextOfCall(places)) return;
+      if (!isScalar(shared) || !isChanged(shared) || isCallStringField(places)) return;
       const { range } = alias;
       const own = new Scalar(shared.value);
       own.source = shared.source;
@@ -45,7 +45,7 @@ export function keepTyped(document: Document, text: string): string {
     Pair(_, { key, value }) {
       if (!isScalar(key) || !isMap(value)) return;
       for (const field of value.items) {
-        const typed = isTextOfCall([key.value, nameOf(field)]) ? typedIn(document, field) : undefined;
+        const typed = isCallStringField([key.value, nameOf(field)]) ? typedIn(document, field) : undefined;
         if (typed === undefined) continue;
         const { range } = field.value as Scalar;
         field.value = typed;
@@ -58,7 +58,7 @@ export function keepTyped(document: Document, text: string): string {
     visit(grid, {
       Scalar(at, scalar) {
         if (!isChanged(scalar)) return;
-        scalar.value = at === 'key' ? scalar.source : new Typed(scalar.value, scalar.source);
+        scalar.value = at === 'key' ? scalar.source : new ScalarWithSource(scalar.value, scalar.source);
       },
     });
   return quoted

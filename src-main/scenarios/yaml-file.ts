@@ -1,13 +1,13 @@
 /** Parses a YAML file and validates it against a schema. Errors include the line and column. */
 import { isAlias, isMap, isScalar, LineCounter, parseDocument, visit, type Node } from 'yaml';
 import type { z } from 'zod';
-import { limitOf } from '../trace/model/limit-words.ts';
+import { describeLimit } from '../trace/model/limit-words.ts';
 import { FileError, readText } from './text-file.ts';
-import { keepTyped } from './typed.ts';
+import { preserveSourceText } from './typed.ts';
 
 const BYTES_MAX = 1024 * 1024;
 
-export interface ReadYaml<T> {
+export interface ParsedYaml<T> {
   readonly value: T;
   /**
    * The text to store: the original, with quotes added around keys and values that YAML would convert to
@@ -17,14 +17,14 @@ export interface ReadYaml<T> {
 }
 
 /** Reads and validates a YAML file. Throws {@link FileError}. */
-export function readYamlFile<T>(file: string, schema: z.ZodType<T>): ReadYaml<T> {
+export function readYamlFile<T>(file: string, schema: z.ZodType<T>): ParsedYaml<T> {
   return readYaml(file, readText(file), schema);
 }
 
 /** Parses and validates YAML text. `file` is used only in error messages. Throws {@link FileError}. */
-export function readYaml<T>(file: string, text: string, schema: z.ZodType<T>): ReadYaml<T> {
+export function readYaml<T>(file: string, text: string, schema: z.ZodType<T>): ParsedYaml<T> {
   let kept = text;
-  const value = check(file, text, schema, (document) => (kept = keepTyped(document, text)));
+  const value = check(file, text, schema, (document) => (kept = preserveSourceText(document, text)));
   return { value, text: kept };
 }
 
@@ -32,12 +32,12 @@ export function readYaml<T>(file: string, text: string, schema: z.ZodType<T>): R
  * Parses YAML text stored in a trace. Keys and values get YAML's normal conversions, as they did in the
  * recorded run. Throws {@link FileError}.
  */
-export function readKeptYaml<T>(file: string, text: string, schema: z.ZodType<T>): T {
+export function readStoredYaml<T>(file: string, text: string, schema: z.ZodType<T>): T {
   return check(file, text, schema, () => undefined);
 }
 
 /** Returns `file:line:column` of the field at `path` in valid YAML text. */
-export function placeOfField(file: string, text: string, path: readonly PropertyKey[]): string {
+export function locateField(file: string, text: string, path: readonly PropertyKey[]): string {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines });
   return placeAt(
@@ -96,13 +96,13 @@ function check<T>(
   const unknown = issue.code === 'unrecognized_keys' ? issue.keys[0] : undefined;
   const path = issue.path.filter((part) => typeof part !== 'symbol');
   const offset = offsetOf(document, unknown === undefined ? path : [...path, unknown], unknown !== undefined);
-  if (isRightWithoutQuotes(document, path, schema)) {
+  if (isValidWithoutQuotes(document, path, schema)) {
     const text = String(document.getIn(path));
     throw new FileError(
       `${place(offset)}: "${text}" is a string because it is quoted; write ${text} without quotes in ${path.join('.')}.`,
     );
   }
-  throw new FileError(`${place(offset)}: ${wordsOf(issue, path.join('.'))}.`);
+  throw new FileError(`${place(offset)}: ${describeIssue(issue, path.join('.'))}.`);
 }
 
 /** True if the offset is inside a block scalar (`description: |`), which may contain Markdown. */
@@ -142,10 +142,10 @@ function checkAliases(document: Document, place: (offset: number) => string): vo
  *
  * @param field The path of the field, or an empty string for the whole document.
  */
-function wordsOf(issue: z.core.$ZodIssue, field: string): string {
+function describeIssue(issue: z.core.$ZodIssue, field: string): string {
   const there = field === '' ? '' : ` in ${field}`;
   if (issue.code === 'unrecognized_keys') return `unknown field "${issue.keys[0]}"${there}`;
-  const limit = /^Too (big|small): /.test(issue.message) ? limitOf(issue) : undefined;
+  const limit = /^Too (big|small): /.test(issue.message) ? describeLimit(issue) : undefined;
   if (limit !== undefined && 'origin' in issue) {
     if (issue.origin === 'string') return `the length of ${field} must be ${limit}`;
     return `${issue.origin === 'array' ? 'the number of items in ' : ''}${field} must be ${limit}`;
@@ -163,7 +163,7 @@ function wordsOf(issue: z.core.$ZodIssue, field: string): string {
  * True if the value at `path` would be a valid number or boolean without its quotes. Modifies `document` by
  * removing the quotes.
  */
-function isRightWithoutQuotes(
+function isValidWithoutQuotes(
   document: Document,
   path: readonly (string | number)[],
   schema: z.ZodType,
@@ -189,7 +189,7 @@ function plain(document: Document, file: string): unknown {
 }
 
 /** The default zod message for a union that has no custom error. */
-const UNSAID = 'Invalid input';
+const DEFAULT_UNION_MESSAGE = 'Invalid input';
 
 /**
  * Picks the issue to report. For a union, the branch that matched furthest is probably the one the author
@@ -203,7 +203,7 @@ function deepest(issues: readonly z.core.$ZodIssue[]): z.core.$ZodIssue | undefi
     (found, next) => (found && found.path.length >= next.path.length ? found : next),
     undefined,
   );
-  if (best === undefined || (best.path.length === 0 && issue.message !== UNSAID)) return issue;
+  if (best === undefined || (best.path.length === 0 && issue.message !== DEFAULT_UNION_MESSAGE)) return issue;
   return { ...best, path: [...issue.path, ...best.path] };
 }
 

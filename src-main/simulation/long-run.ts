@@ -3,34 +3,34 @@
  * injected every second or two.
  */
 import { PROTOCOLS } from '../consensus/protocols.ts';
-import { deathPointsOf } from '../node/faults/death-places.ts';
-import { reasonOf } from '../runtime/reason.ts';
+import { listCrashPoints } from '../node/faults/death-places.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
-import { joined } from './engine/journal.ts';
+import { toJournalListener } from './engine/journal.ts';
 import { Simulation } from './engine/simulation.ts';
-import { Streams } from './engine/streams.ts';
-import { Dice } from './schedule/dice.ts';
+import { RandomStreams } from './engine/streams.ts';
+import { RandomChoices } from './schedule/dice.ts';
 import {
-  drawKill,
-  drawLinks,
-  drawPartition,
-  drawPause,
-  drawSlowDisk,
-  type FaultSetting,
+  generateKill,
+  generateLinkFaults,
+  generatePartition,
+  generatePause,
+  generateSlowDisk,
+  type FaultGenerationContext,
 } from './schedule/draw-faults.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule/schedule.ts';
-import type { Action, ClientPlan, PlannedCall, Schedule } from './schedule/schedule.ts';
+import type { ScheduleAction, ClientPlan, PlannedCall, Schedule } from './schedule/schedule.ts';
 
 const MS = 1e6;
 const NODES = 5;
 const CLIENTS = 8;
 /** Lower bounds on the number of events per operation and per second, regardless of faults. */
-const EVENTS_AN_OPERATION_MIN = 12;
-const EVENTS_A_SECOND_MIN = 2_000;
+const EVENTS_PER_OPERATION_MIN = 12;
+const EVENTS_PER_SECOND_MIN = 2_000;
 
 /** Returns a schedule that produces at least `events` events. The same seed gives the same schedule. */
-export function longSchedule(seed: number, events: number): Schedule {
-  const streams = new Streams(seed);
+export function generateLongSchedule(seed: number, events: number): Schedule {
+  const streams = new RandomStreams(seed);
   const options = PROTOCOLS.raft.options.resolve({
     electionTimeoutMs: { min: 150, max: 300 },
     heartbeatMs: 50,
@@ -41,12 +41,12 @@ export function longSchedule(seed: number, events: number): Schedule {
     snapshotKeepEntries: 200,
   });
   const voters = Array.from({ length: NODES }, (_, at) => `n${at + 1}`);
-  const untilNs = Math.ceil(events / EVENTS_A_SECOND_MIN + 10) * 1e9;
-  const setting: FaultSetting = {
-    dice: new Dice(streams.of('draw actions')),
+  const untilNs = Math.ceil(events / EVENTS_PER_SECOND_MIN + 10) * 1e9;
+  const setting: FaultGenerationContext = {
+    dice: new RandomChoices(streams.of('draw actions')),
     options,
-    everybody: voters.map((_, at) => `@${at}`),
-    deathPoints: deathPointsOf('raft'),
+    nodeRefs: voters.map((_, at) => `@${at}`),
+    deathPoints: listCrashPoints('raft'),
     timeoutNs: options.electionTimeoutMs.max * MS,
   };
   const links = {
@@ -70,37 +70,50 @@ export function longSchedule(seed: number, events: number): Schedule {
       turnNs: 20_000,
       drift: 0.001,
     },
-    clients: drawClients(new Dice(streams.of('draw clients')), events),
-    actions: drawActions(setting, untilNs),
+    clients: generateClients(new RandomChoices(streams.of('draw clients')), events),
+    actions: generateActions(setting, untilNs),
     stable: null,
     untilNs,
   };
 }
 
-function drawActions(setting: FaultSetting, untilNs: number): Action[] {
+function generateActions(setting: FaultGenerationContext, untilNs: number): ScheduleAction[] {
   const { dice } = setting;
-  const draws = [drawPartition, drawLinks, drawKill, drawKill, drawPause, drawSlowDisk];
-  const actions: Action[] = [];
+  const generators = [
+    generatePartition,
+    generateLinkFaults,
+    generateKill,
+    generateKill,
+    generatePause,
+    generateSlowDisk,
+  ];
+  const actions: ScheduleAction[] = [];
   for (let atNs = 2e9; atNs < untilNs; atNs += Math.round(dice.between(0.8, 2.5) * 1e9))
-    actions.push(...dice.pick(draws)(setting, atNs));
+    actions.push(...dice.pick(generators)(setting, atNs));
   return actions;
 }
 
-function drawClients(dice: Dice, events: number): ClientPlan[] {
-  const calls = Math.ceil(events / EVENTS_AN_OPERATION_MIN / CLIENTS);
+function generateClients(dice: RandomChoices, events: number): ClientPlan[] {
+  const calls = Math.ceil(events / EVENTS_PER_OPERATION_MIN / CLIENTS);
   return Array.from({ length: CLIENTS }, (_, at) => ({
     id: `c${at + 1}`,
-    calls: Array.from({ length: calls }, (_, before) => drawCall(dice, before + 1)),
+    calls: Array.from({ length: calls }, (_, before) => generateCall(dice, before + 1)),
     attemptNs: 400 * MS,
     attemptsMax: 8,
   }));
 }
 
 /** Generates one call. Some pauses are long, so that the load varies over the run. */
-function drawCall(dice: Dice, number: number): PlannedCall {
+function generateCall(dice: RandomChoices, number: number): PlannedCall {
   const call = dice.weighted({ put: 6, get: 3, cas: 1 });
   const afterNs = Math.round((dice.chance(0.01) ? dice.between(100, 1_500) : dice.between(0, 8)) * MS);
-  return { number, afterNs, call, key: `k${dice.whole(1, 50)}`, read: call === 'get' ? 'read-index' : 'log' };
+  return {
+    number,
+    afterNs,
+    call,
+    key: `k${dice.integer(1, 50)}`,
+    read: call === 'get' ? 'read-index' : 'log',
+  };
 }
 
 /**
@@ -108,15 +121,15 @@ function drawCall(dice: Dice, number: number): PlannedCall {
  *
  * @throws Error if a node fails, for example on a violated invariant.
  */
-export function runLong(schedule: Schedule, events: number, keep: (event: TraceEvent) => void): void {
+export function runLongSchedule(schedule: Schedule, events: number, keep: (event: TraceEvent) => void): void {
   let kept = 0;
   let failure: Error | undefined;
-  const listener = joined((event) => {
+  const listener = toJournalListener((event) => {
     kept++;
     keep(event);
   });
   const simulation = new Simulation(schedule, listener, (node, error) => {
-    failure ??= new Error(`${node}: ${reasonOf(error)}`);
+    failure ??= new Error(`${node}: ${getErrorMessage(error)}`);
   });
   simulation.start();
   while (kept < events - 1 && failure === undefined && simulation.timeline.next(schedule.untilNs));

@@ -1,9 +1,9 @@
 /** Runs one schedule to completion and returns the result. */
 import { createChecks } from '../checks/model/checks.ts';
-import { reasonOf } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/reason.ts';
 import type { EventHead, EventPayload, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import type { RunFinding } from './engine/finding.ts';
-import { StableLiveness, PROBE } from './engine/stable-liveness.ts';
+import { LivenessChecker, PROBE_CLIENT } from './engine/stable-liveness.ts';
 import { Simulation } from './engine/simulation.ts';
 import { beginStablePhase } from './engine/stable-phase.ts';
 import type { Schedule, StablePhase } from './schedule/schedule.ts';
@@ -33,7 +33,7 @@ class Run {
   readonly #keep: ((event: TraceEvent) => void) | undefined;
   readonly #checks: ReturnType<typeof createChecks>;
   readonly #simulation: Simulation;
-  #liveness: StableLiveness | undefined;
+  #liveness: LivenessChecker | undefined;
   #finding: RunFinding | undefined;
   #endsNs: Nanoseconds;
 
@@ -45,7 +45,7 @@ class Run {
     this.#checks = createChecks({ facts: { protocol, ...options } });
     const take = (payload: EventPayload, head: EventHead): void => this.#take(payload, head);
     this.#simulation = new Simulation(schedule, take, (node, error, at) => {
-      const text = `${node}: ${reasonOf(error)}`;
+      const text = `${node}: ${getErrorMessage(error)}`;
       this.#finding ??= { rule: 'replica-failed', atNs: this.#simulation.timeline.nowNs, text, events: [at] };
     });
   }
@@ -92,7 +92,7 @@ class Run {
       this.#endsNs = this.#simulation.timeline.nowNs + stable.calmNs;
       return;
     }
-    this.#liveness = new StableLiveness(stable, begun.healthy, begun.isCalm);
+    this.#liveness = new LivenessChecker(stable, begun.healthy, begun.isCalm);
     this.#probe(stable, begun.healthy);
   }
 
@@ -105,12 +105,12 @@ class Run {
   #probe({ settleWithinNs, calmNs, probeNs }: StablePhase, healthy: readonly string[]): void {
     const calls = Math.ceil((settleWithinNs + calmNs) / probeNs);
     const plan = {
-      id: PROBE,
+      id: PROBE_CLIENT,
       calls: Array.from({ length: calls }, (_, at) => ({
         number: at + 1,
         afterNs: probeNs,
         call: 'put' as const,
-        key: PROBE,
+        key: PROBE_CLIENT,
         read: 'log' as const,
       })),
       attemptNs: this.#schedule.options.electionTimeoutMs.max * 1e6,

@@ -5,9 +5,9 @@
 import type { OperationId } from '../consensus/replica.ts';
 import type { RunFinding } from './engine/finding.ts';
 import { runSchedule } from './run.ts';
-import type { Action, ClientPlan, LinkQuality, PlannedCall, Schedule } from './schedule/schedule.ts';
+import type { ScheduleAction, ClientPlan, LinkQuality, PlannedCall, Schedule } from './schedule/schedule.ts';
 
-export interface Shrunk {
+export interface ShrinkResult {
   readonly schedule: Schedule;
   readonly finding: RunFinding;
   /** The number of schedules that were run while shrinking. */
@@ -15,18 +15,18 @@ export interface Shrunk {
 }
 
 /** A part of a schedule that can be removed. */
-type Item = { readonly action: Action } | { readonly operation: OperationId };
+type Item = { readonly action: ScheduleAction } | { readonly operation: OperationId };
 
 const RUNS_MAX = 600;
 
-export function shrink(schedule: Schedule, finding: RunFinding): Shrunk {
+export function shrinkSchedule(schedule: Schedule, finding: RunFinding): ShrinkResult {
   const search = new Search(schedule, finding);
   for (;;) {
     const before = search.size;
     search.shorten();
     search.leaveOut();
     search.simplify();
-    if (search.size === before || search.isTired) break;
+    if (search.size === before || search.isOverBudget) break;
   }
   search.shorten();
   return { schedule: search.schedule, finding: search.finding, runs: search.runs };
@@ -46,7 +46,7 @@ class Search {
     return itemsOf(this.schedule).length;
   }
 
-  get isTired(): boolean {
+  get isOverBudget(): boolean {
     return this.runs >= RUNS_MAX;
   }
 
@@ -68,7 +68,7 @@ class Search {
   leaveOut(): void {
     let items = itemsOf(this.schedule);
     let parts = 2;
-    while (items.length > 0 && !this.isTired) {
+    while (items.length > 0 && !this.isOverBudget) {
       const kept = this.#withoutOnePart(items, Math.min(parts, items.length));
       if (kept !== undefined) {
         items = kept;
@@ -96,7 +96,7 @@ class Search {
     const size = Math.ceil(items.length / parts);
     for (let from = 0; from < items.length; from += size) {
       const kept = items.filter((_, at) => at < from || at >= from + size);
-      if (this.isTired) return undefined;
+      if (this.isOverBudget) return undefined;
       if (this.#try(withItems(this.schedule, kept))) return kept;
     }
     return undefined;

@@ -13,25 +13,25 @@ interface OpenSpool {
   step: number;
 }
 
-export class Spools {
+export class SimulatedSpools {
   readonly #folder: string;
-  readonly #frameATurn: boolean;
+  readonly #framePerTurn: boolean;
   readonly #open = new Map<string, OpenSpool>();
 
   /**
-   * @param frameATurn If true, writes one frame per turn, as real processes do. Otherwise, writes as few
+   * @param framePerTurn If true, writes one frame per turn, as real processes do. Otherwise, writes as few
    *   frames as possible.
    */
-  constructor(folder: string, frameATurn = false) {
+  constructor(folder: string, framePerTurn = false) {
     this.#folder = folder;
-    this.#frameATurn = frameATurn;
+    this.#framePerTurn = framePerTurn;
   }
 
   /** Appends an event to its source's spool. Throws if the write fails. */
   take(event: TraceEvent): void {
     const { source, incarnation, seq, atNs, step, cause, ...payload } = event;
     const spool = this.#spool(source, incarnation);
-    if (spool.waiting >= FRAME_EVENTS_MAX || (this.#frameATurn && spool.step !== step)) {
+    if (spool.waiting >= FRAME_EVENTS_MAX || (this.#framePerTurn && spool.step !== step)) {
       spool.waiting = 0;
       spool.writer.flush();
     }

@@ -1,5 +1,5 @@
 /** Writes a simulated run as an ordinary trace file, using the same spools and recorder as real processes. */
-import { makeScratch } from '../runtime/scratch.ts';
+import { createScratchFolder } from '../runtime/scratch.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { writeFindings } from '../trace/findings.ts';
@@ -7,7 +7,7 @@ import { openDatabase } from '../trace/sqlite.ts';
 import type { RunFinding } from './engine/finding.ts';
 import { runSchedule, type RunResult } from './run.ts';
 import type { Schedule } from './schedule/schedule.ts';
-import { Spools } from './spools.ts';
+import { SimulatedSpools } from './spools.ts';
 
 /**
  * Runs the schedule again with full recording. The schedule is stored in the trace as its scenario, so that
@@ -22,9 +22,9 @@ export async function writeSimulatedTrace(
   header: RunHeader,
   folder?: string,
 ): Promise<RunResult> {
-  const { folder: spoolFolder, remove } = makeScratch('simulation', folder);
+  const { folder: spoolFolder, remove } = createScratchFolder('simulation', folder);
   try {
-    const spools = new Spools(spoolFolder);
+    const spools = new SimulatedSpools(spoolFolder);
     const result = runSchedule(schedule, (event) => spools.take(event));
     spools.close();
     const scenario = header.scenario ?? JSON.stringify(schedule);

@@ -6,17 +6,17 @@
 import { chainHash, EMPTY_LOG_HASH } from '../consensus/chain-hash.ts';
 import type { ChainHash, Entry, LogIndex, Term } from '../consensus/replica.ts';
 
-export interface KnownEntry extends Entry {
+export interface HashedEntry extends Entry {
   /** The chain hash of the log up to this entry. */
   readonly hash: ChainHash;
 }
 
-export interface Created extends KnownEntry {
-  readonly before: Created | undefined;
+export interface EntryTreeNode extends HashedEntry {
+  readonly before: EntryTreeNode | undefined;
 }
 
 /** A batch of entries that a leader created together, or that a forked run inherited. */
-export interface Creation {
+export interface EntryBatch {
   readonly first: LogIndex;
   readonly term: Term;
   /** The chain hash at the last entry of the batch. */
@@ -30,19 +30,19 @@ export interface Creation {
  */
 export class EntryTree {
   /** The entries at each log index. */
-  readonly #byIndex: (Created[] | undefined)[] = [];
+  readonly #byIndex: (EntryTreeNode[] | undefined)[] = [];
 
-  find(index: LogIndex, hash: ChainHash): Created | undefined {
+  find(index: LogIndex, hash: ChainHash): EntryTreeNode | undefined {
     return this.#byIndex[index]?.find((entry) => entry.hash === hash);
   }
 
   /** Yields every entry in index order. */
-  *all(): Iterable<Created> {
+  *all(): Iterable<EntryTreeNode> {
     for (const entries of this.#byIndex) yield* entries ?? [];
   }
 
   /** Returns the entries with this index and term. A correct run has at most one (Raft paper §5.3). */
-  ofTerm(index: LogIndex, term: Term): readonly Created[] {
+  ofTerm(index: LogIndex, term: Term): readonly EntryTreeNode[] {
     return this.#byIndex[index]?.filter((entry) => entry.term === term) ?? [];
   }
 
@@ -50,10 +50,10 @@ export class EntryTree {
    * Adds a batch of entries. Returns false, and adds nothing, if it does not follow a known entry because
    * earlier entries were not recorded or were redacted.
    */
-  add({ first, term, hash, entries }: Creation): boolean {
+  add({ first, term, hash, entries }: EntryBatch): boolean {
     const trunks = first === 1 ? [undefined] : (this.#byIndex[first - 1] ?? []);
     for (const trunk of trunks) {
-      const grown = growOn(trunk, first, term, entries);
+      const grown = extendBranch(trunk, first, term, entries);
       if (grown.at(-1)?.hash !== hash) continue;
       for (const entry of grown) (this.#byIndex[entry.index] ??= []).push(entry);
       return true;
@@ -62,15 +62,15 @@ export class EntryTree {
   }
 }
 
-function growOn(
-  trunk: Created | undefined,
+function extendBranch(
+  trunk: EntryTreeNode | undefined,
   first: LogIndex,
   term: Term,
-  entries: Creation['entries'],
-): readonly Created[] {
-  const grown: Created[] = [];
+  entries: EntryBatch['entries'],
+): readonly EntryTreeNode[] {
+  const grown: EntryTreeNode[] = [];
   let before = trunk;
-  for (const entry of grow(trunk?.hash ?? EMPTY_LOG_HASH, first, term, entries)) {
+  for (const entry of hashEntries(trunk?.hash ?? EMPTY_LOG_HASH, first, term, entries)) {
     before = { ...entry, before };
     grown.push(before);
   }
@@ -78,21 +78,25 @@ function growOn(
 }
 
 /** Yields the entries with their chain hashes, continuing a log whose hash is `before`. */
-export function* grow(
+export function* hashEntries(
   before: ChainHash,
   first: LogIndex,
   term: Term,
-  entries: Creation['entries'],
-): Generator<KnownEntry> {
+  entries: EntryBatch['entries'],
+): Generator<HashedEntry> {
   let hash = before;
-  for (const entry of entriesOf(first, term, entries)) {
+  for (const entry of expandEntryBatch(first, term, entries)) {
     hash = chainHash(hash, entry);
     yield { ...entry, hash };
   }
 }
 
 /** Converts a recorded batch to full log entries. */
-export function* entriesOf(first: LogIndex, term: Term, entries: Creation['entries']): Generator<Entry> {
+export function* expandEntryBatch(
+  first: LogIndex,
+  term: Term,
+  entries: EntryBatch['entries'],
+): Generator<Entry> {
   for (const [at, { id, data }] of entries.entries()) {
     const kind = id !== undefined ? 'command' : data === '' ? 'no-op' : 'configuration';
     yield { index: first + at, term, kind, data, ...(id === undefined ? {} : { id }) };
@@ -100,9 +104,9 @@ export function* entriesOf(first: LogIndex, term: Term, entries: Creation['entri
 }
 
 /** Returns the whole log that ends in `tip`. Entry i is at position i − 1. */
-export function branchTo(tip: Created): readonly KnownEntry[] {
-  const branch: KnownEntry[] = [];
-  for (let entry: Created | undefined = tip; entry !== undefined; entry = entry.before)
+export function logEndingAt(tip: EntryTreeNode): readonly HashedEntry[] {
+  const branch: HashedEntry[] = [];
+  for (let entry: EntryTreeNode | undefined = tip; entry !== undefined; entry = entry.before)
     branch[entry.index - 1] = entry;
   return branch;
 }

@@ -1,11 +1,11 @@
 /** Reconstructs the logs that a forked run started with, from its `inherited` events. Pure. */
 import { KeyValueStore } from '../consensus/kv/store.ts';
 import type { Entry } from '../consensus/replica.ts';
-import { branchTo, entriesOf, EntryTree } from './entry-tree.ts';
+import { logEndingAt, expandEntryBatch, EntryTree } from './entry-tree.ts';
 import type { EventPayload, TraceEvent } from './model/events.ts';
-import { toldCommand, type Committed } from './model/told-command.ts';
+import { parseRecordedCommand, type CommittedPrefix } from './model/told-command.ts';
 
-export interface FoundBefore {
+export interface InheritedState {
   /** The key-value state after applying the committed entries. */
   readonly pairs: ReadonlyMap<string, string>;
   /** The operations that were in a log but not committed. They may or may not be committed later. */
@@ -22,20 +22,20 @@ export class InheritedEntries {
    * The committed index and hash at the fork point. Undefined if nothing was committed or the run is not a
    * fork.
    */
-  committed: Committed | undefined;
+  committed: CommittedPrefix | undefined;
 
   /** Processes the events that describe the start of a forked run, and ignores all others. */
   feed(event: TraceEvent): void {
     if (event.kind === 'inherited') this.add(event);
     if (event.kind !== 'operator') return;
-    const command = toldCommand(event.command);
+    const command = parseRecordedCommand(event.command);
     if (command?.kind === 'fork') this.committed = command.committed ?? undefined;
   }
 
   add({ first, term, hash, entries }: Extract<EventPayload, { kind: 'inherited' }>): void {
-    if (hash === undefined) this.#accepted.push(...entriesOf(first, term, entries));
+    if (hash === undefined) this.#accepted.push(...expandEntryBatch(first, term, entries));
     else if (!this.#tree.add({ first, term, hash, entries }))
-      this.#unchained.push(...entriesOf(first, term, entries));
+      this.#unchained.push(...expandEntryBatch(first, term, entries));
   }
 
   /**
@@ -44,7 +44,7 @@ export class InheritedEntries {
    *
    * @param sessions True if the state machine used client sessions to skip duplicate operations.
    */
-  foundBefore(committed: Committed, sessions: boolean): FoundBefore | undefined {
+  initialState(committed: CommittedPrefix, sessions: boolean): InheritedState | undefined {
     const log = this.#committedTo(committed);
     if (log === undefined) return undefined;
     const store = new KeyValueStore(sessions);
@@ -57,9 +57,9 @@ export class InheritedEntries {
     };
   }
 
-  #committedTo({ index, hash }: Committed): readonly Entry[] | undefined {
+  #committedTo({ index, hash }: CommittedPrefix): readonly Entry[] | undefined {
     const tip = this.#tree.find(index, hash);
-    if (tip !== undefined) return branchTo(tip);
+    if (tip !== undefined) return logEndingAt(tip);
     const log = this.#unchained.filter((entry) => entry.index <= index);
     log.sort((left, right) => left.index - right.index);
     return log.length === index && log.every((entry, at) => entry.index === at + 1) ? log : undefined;

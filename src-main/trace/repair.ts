@@ -1,9 +1,9 @@
 /** Recovers a trace that its recorder never closed, using the run's spools. */
 import { setImmediate as breathe } from 'node:timers/promises';
-import { CUT_OFF } from './reader/status.ts';
+import { RECORDER_EXITED_REASON } from './reader/status.ts';
 import { TraceRecording } from './recorder/recording.ts';
 
-const TELL_MS = 250;
+const PROGRESS_INTERVAL_MS = 250;
 
 /**
  * Records the spooled events that are missing from the trace, then closes it as truncated. All of the run's
@@ -12,17 +12,17 @@ const TELL_MS = 250;
  *
  * @throws If the file is missing, is not a trace, or is still being recorded.
  */
-export async function foldSpools(
+export async function recoverFromSpools(
   traceFile: string,
   spoolFolder: string,
-  reason: string = CUT_OFF,
+  reason: string = RECORDER_EXITED_REASON,
   progress: (backlogBytes: number) => void = () => undefined,
 ): Promise<{ events: number; gaps: number }> {
   const recording = TraceRecording.resume(traceFile, spoolFolder);
-  let toldMs = performance.now();
+  let reportedMs = performance.now();
   while (!recording.closed && !recording.round(true).caughtUp) {
-    if (performance.now() - toldMs < TELL_MS) continue;
-    toldMs = performance.now();
+    if (performance.now() - reportedMs < PROGRESS_INTERVAL_MS) continue;
+    reportedMs = performance.now();
     progress(recording.backlogBytes);
     // Yield to the event loop, so that the progress message can be sent.
     await breathe();

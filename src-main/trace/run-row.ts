@@ -1,24 +1,24 @@
 /** Reads fields from the `run` row of a trace. */
-import { quorumsIn, type Quorums } from './model/quorums.ts';
+import { readQuorums, type Quorums } from './model/quorums.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 
 /** Returns the protocol id. An external trace may name an unknown protocol. */
-export function protocolIn(database: SqliteDatabase): string {
+export function readRunProtocol(database: SqliteDatabase): string {
   return String(database.prepare('SELECT protocol FROM run').pluck().get());
 }
 
 /** Returns the run's quorum sizes, or majorities if its options cannot be read. */
-export function quorumsOf(database: SqliteDatabase): Quorums {
-  return quorumsIn(optionsOf(database));
+export function readRunQuorums(database: SqliteDatabase): Quorums {
+  return readQuorums(readRunOptions(database));
 }
 
 /** Returns the run's options, or an empty object if they cannot be read. */
-export function optionsOf(database: SqliteDatabase): object {
-  return objectIn(database, 'options');
+export function readRunOptions(database: SqliteDatabase): object {
+  return readRunJsonColumn(database, 'options');
 }
 
 /** Parses a JSON column of the `run` row. Returns an empty object if it cannot be read. */
-export function objectIn(database: SqliteDatabase, column: 'options' | 'versions'): object {
+export function readRunJsonColumn(database: SqliteDatabase, column: 'options' | 'versions'): object {
   try {
     const value: unknown = JSON.parse(String(database.prepare(`SELECT ${column} FROM run`).pluck().get()));
     return typeof value === 'object' && value !== null ? value : {};

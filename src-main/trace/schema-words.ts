@@ -1,6 +1,6 @@
 /** Documents the tables and columns of a trace for the manual. */
-import { ASPECTS } from './model/coverage.ts';
-interface TableWords {
+import { COVERAGE_ASPECTS } from './model/coverage.ts';
+interface TableDoc {
   readonly says: string;
   /** The description of each column. Empty if the name is self-explanatory. */
   readonly columns: Readonly<Record<string, string>>;
@@ -10,7 +10,7 @@ interface TableWords {
  * The description of each table. The density tables omit `slot_ns` and `slot`, which mean the same in all of
  * them.
  */
-export const TABLE_WORDS: Readonly<Record<string, TableWords>> = {
+export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
   run: {
     says: 'A single row that describes the run.',
     columns: {
@@ -41,7 +41,7 @@ export const TABLE_WORDS: Readonly<Record<string, TableWords>> = {
   coverage: {
     says: 'What the trace records, with one row per aspect of the run. See [Coverage](checks.md#what-does-a-trace-record).',
     columns: {
-      aspect: `${ASPECTS.map((aspect) => `\`${aspect}\``).join(', ')} or \`times\``,
+      aspect: `${COVERAGE_ASPECTS.map((aspect) => `\`${aspect}\``).join(', ')} or \`times\``,
       extent: '`full`, `partial` or `none`; for `times`: `exact`, `approximate` or `none`',
     },
   },

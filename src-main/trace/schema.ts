@@ -11,7 +11,7 @@ export const APPLICATION_ID = 0x514c6162;
 export const SCHEMA_VERSION = 6;
 
 /** The statements that create the schema. The reader rejects a trace whose tables differ from them. */
-export const STATEMENTS: readonly string[] = [
+export const SCHEMA_STATEMENTS: readonly string[] = [
   `CREATE TABLE run (
     id INTEGER PRIMARY KEY CHECK (id = 1),
     run_id TEXT NOT NULL,
@@ -258,7 +258,7 @@ const SLOTS_SEEN = 8_000;
  * Returns the narrowest slot width that is kept for the whole run when detailed events are discarded. It
  * grows with the run's duration.
  */
-export function lastingSlotNs(durationNs: number): number {
+export function retainedSlotWidthNs(durationNs: number): number {
   return DENSITY_SLOTS_NS.findLast((widthNs) => durationNs / widthNs >= SLOTS_SEEN) ?? 0;
 }
 
@@ -273,7 +273,7 @@ export const MESSAGE_SPANS_NS: readonly number[] = [50_000_000, 5_000_000_000];
  */
 export function createTables(database: SqliteDatabase): void {
   database.transaction(() => {
-    for (const statement of STATEMENTS) database.exec(statement);
+    for (const statement of SCHEMA_STATEMENTS) database.exec(statement);
     database.pragma(`user_version = ${SCHEMA_VERSION}`);
     database.pragma(`application_id = ${APPLICATION_ID}`);
   })();
@@ -290,17 +290,17 @@ export function dropDeferredIndexes(database: SqliteDatabase): void {
 }
 
 export function createDeferredIndexes(database: SqliteDatabase): void {
-  const objects = expectedObjects();
+  const objects = expectedSchemaObjects();
   for (const name of DEFERRED) database.exec(objects.get(name) ?? '');
 }
 
 /** Returns the names of all tables in a trace. */
 export function tableNames(): string[] {
-  return STATEMENTS.flatMap((statement) => /^CREATE TABLE (\w+)/.exec(statement)?.[1] ?? []);
+  return SCHEMA_STATEMENTS.flatMap((statement) => /^CREATE TABLE (\w+)/.exec(statement)?.[1] ?? []);
 }
 
 /** Maps the name of each table and index in `statements` to its statement. */
-export function objectsOf(statements: readonly string[]): Map<string, string> {
+export function indexStatementsByName(statements: readonly string[]): Map<string, string> {
   const objects = new Map<string, string>();
   for (const statement of statements) {
     const name = /^CREATE (?:UNIQUE )?(?:TABLE|INDEX) (\w+)/.exec(statement)?.[1];
@@ -312,6 +312,6 @@ export function objectsOf(statements: readonly string[]): Map<string, string> {
 }
 
 /** Maps the name of each table and index in the current schema to its statement. */
-export function expectedObjects(): Map<string, string> {
-  return objectsOf(STATEMENTS);
+export function expectedSchemaObjects(): Map<string, string> {
+  return indexStatementsByName(SCHEMA_STATEMENTS);
 }

@@ -37,7 +37,7 @@ export function openDatabase(file: string, options: OpenOptions = {}): SqliteDat
  * Makes all later commits and checkpoints reach stable storage. On macOS, a plain fsync only reaches the
  * drive's cache, which is lost on power failure; other systems make no such distinction.
  */
-export function syncToPlatter(database: SqliteDatabase): void {
+export function enableFullSync(database: SqliteDatabase): void {
   database.pragma('synchronous = FULL');
   database.pragma('fullfsync = ON');
 }

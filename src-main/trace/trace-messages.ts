@@ -40,7 +40,7 @@ export interface TraceLimits {
 /**
  * The retention policy for long runs: keep only the time windows around findings, plus a summary of the rest.
  */
-export interface WindowsKept {
+export interface RetentionPolicy {
   /** How much to keep before the first event of a finding. `afterMs` applies after its last event. */
   beforeMs: number;
   afterMs: number;
@@ -65,13 +65,13 @@ export interface RecorderStart {
   givesWay?: boolean;
   limits?: TraceLimits;
   /** The retention policy. By default, everything is kept. */
-  windows?: WindowsKept;
+  windows?: RetentionPolicy;
 }
 /**
  * Sent instead of `start` to recover an interrupted run: record what remains in its spools, close the trace
  * as truncated, and exit.
  */
-export interface RecorderFold {
+export interface RecorderRecover {
   kind: 'fold';
   traceFile: string;
   spoolFolder: string;
@@ -80,7 +80,7 @@ export interface RecorderFold {
 }
 export type ToRecorder =
   | RecorderStart
-  | RecorderFold
+  | RecorderRecover
   /**
    * Requests live snapshots at up to `hz` per second, each only after `snapshotTaken`. A rate of 0 stops
    * them.

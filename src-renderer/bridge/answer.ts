@@ -2,9 +2,9 @@
  * Parses a JSON response or snapshot from the lab. Titles, keys and values are untrusted and are embedded in
  * UI text, so bidirectional control characters, which could reverse that text, are neutralized.
  */
-export function parseAnswer(json: string): unknown {
+export function parseLabResponse(json: string): unknown {
   // Test first, because these characters are rare and responses can be large.
-  const text = /\p{Bidi_Control}/u.test(json) ? withoutTurns(json) : json;
+  const text = /\p{Bidi_Control}/u.test(json) ? stripBidiControls(json) : json;
   return JSON.parse(text);
 }
 
@@ -12,6 +12,6 @@ export function parseAnswer(json: string): unknown {
  * Removes direction marks, which occur in ordinary Arabic and Hebrew text and are safe to drop. Replaces
  * overrides, embeddings and isolates with U+FFFD, because they also affect the text that follows.
  */
-function withoutTurns(json: string): string {
+function stripBidiControls(json: string): string {
   return json.replace(/[\u061c\u200e\u200f]/g, '').replace(/[\u202a-\u202e\u2066-\u2069]/g, '\ufffd');
 }

@@ -1,5 +1,5 @@
 import type { LabBridge, RunId, StreamSnapshot, WindowFile, WindowReport } from '../../src-main/api/index.ts';
-import { parseAnswer } from './answer.ts';
+import { parseLabResponse } from './answer.ts';
 import type { WindowBridge } from './connection.ts';
 
 /** The API that the preload script exposes: a `LabBridge` whose responses and snapshots are JSON strings. */
@@ -25,16 +25,16 @@ declare global {
 /**
  * Creates the bridge for the desktop app. It lives as long as the window, so its connection is never lost.
  */
-export function desktopBridge(lab: PreloadBridge): WindowBridge {
+export function createDesktopBridge(lab: PreloadBridge): WindowBridge {
   return {
     host: lab.host,
     connection: 'connected',
-    call: async (method, params) => parseAnswer(await lab.call(method, params)) as never,
+    call: async (method, params) => parseLabResponse(await lab.call(method, params)) as never,
     subscribe: (stream, params, onSnapshot, onEnd) =>
       lab.subscribe(
         stream,
         params,
-        (json) => onSnapshot(parseAnswer(json) as StreamSnapshot<typeof stream>),
+        (json) => onSnapshot(parseLabResponse(json) as StreamSnapshot<typeof stream>),
         onEnd,
       ),
     openFile: async (file, ...more) => JSON.parse(await lab.openFile(file, ...more)) as { runId: RunId },

@@ -1,7 +1,7 @@
 /** Helpers for saving files that the window generates. */
 
 /** Downloads `content` as a file, through the host's save dialog or into its download folder. */
-export function handOut(name: string, content: Blob): void {
+export function downloadFile(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');
   link.href = url;
@@ -12,7 +12,7 @@ export function handOut(name: string, content: Blob): void {
 }
 
 /** Converts a title to a safe file name without an extension. */
-export function fileStem(title: string): string {
+export function toFileStem(title: string): string {
   const stem = title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')

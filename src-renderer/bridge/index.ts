@@ -1,7 +1,7 @@
 import type { WindowFile } from '../../src-main/api/index.ts';
 import type { WindowBridge } from './connection.ts';
-import { desktopBridge } from './desktop.ts';
-import { handOut } from './hand-out.ts';
+import { createDesktopBridge } from './desktop.ts';
+import { downloadFile } from './hand-out.ts';
 import { SocketBridge } from './socket.ts';
 import type { Socket } from './socket.ts';
 
@@ -14,7 +14,7 @@ const HIDDEN_ACK_MS = 1_000;
  * served the page.
  */
 export function openBridge(): WindowBridge {
-  return window.quorumLab ? desktopBridge(window.quorumLab) : socketBridge(window.location);
+  return window.quorumLab ? createDesktopBridge(window.quorumLab) : socketBridge(window.location);
 }
 
 function socketBridge(location: Location): WindowBridge {
@@ -22,10 +22,10 @@ function socketBridge(location: Location): WindowBridge {
   return new SocketBridge({
     openSocket: () => new WebSocket(url) as Socket,
     upload,
-    handOut: (name, html) => handOut(name, new Blob([html], { type: 'text/html' })),
+    download: (name, html) => downloadFile(name, new Blob([html], { type: 'text/html' })),
     // Uses a timer, because requesting an animation frame forces layout and paint even if nothing has
     // changed.
-    whenTaken: (task) => setTimeout(task, document.hidden ? HIDDEN_ACK_MS : 0),
+    afterSnapshot: (task) => setTimeout(task, document.hidden ? HIDDEN_ACK_MS : 0),
     later: (task, ms) => setTimeout(task, ms),
   });
 }

@@ -1,5 +1,5 @@
 import type {
-  MethodAnswer,
+  MethodResult,
   MethodName,
   MethodParams,
   StreamName,
@@ -8,7 +8,7 @@ import type {
   WindowFile,
   WindowReport,
 } from '../../src-main/api/index.ts';
-import { parseAnswer } from './answer.ts';
+import { parseLabResponse } from './answer.ts';
 import type { ConnectionState, WindowBridge } from './connection.ts';
 
 /** The subset of the WebSocket API that `SocketBridge` uses. */
@@ -20,19 +20,19 @@ export interface Socket {
   onmessage: ((message: { data: unknown }) => void) | null;
 }
 
-export interface SocketWorld {
+export interface SocketEnvironment {
   openSocket(): Socket;
   upload(files: readonly WindowFile[]): Promise<unknown>;
   /** Saves an HTML page as a download. */
-  handOut(name: string, html: string): void;
+  download(name: string, html: string): void;
   /**
    * Runs `task` once the window has processed a snapshot. While the window is hidden, the task is delayed.
    */
-  whenTaken(task: () => void): void;
+  afterSnapshot(task: () => void): void;
   later(task: () => void, ms: number): void;
 }
 
-type FromLab =
+type LabMessage =
   | { t: 'answer'; id: number; value: unknown }
   | { t: 'error'; id: number; message: string }
   | { t: 'snapshot'; id: number; value: unknown }
@@ -64,7 +64,7 @@ const LOST = 'Cannot reach the lab. Check that the server is still running. Tryi
 export class SocketBridge implements WindowBridge {
   readonly host = 'browser';
   connection: ConnectionState = 'connecting';
-  readonly #world: SocketWorld;
+  readonly #environment: SocketEnvironment;
   readonly #calls = new Map<number, PendingCall>();
   readonly #subscriptions = new Map<number, Subscription>();
   readonly #connectionListeners = new Set<(state: ConnectionState) => void>();
@@ -74,16 +74,16 @@ export class SocketBridge implements WindowBridge {
   #attempt = 0;
   #nextId = 1;
 
-  constructor(world: SocketWorld) {
-    this.#world = world;
+  constructor(environment: SocketEnvironment) {
+    this.#environment = environment;
     this.#connect();
   }
 
-  call<M extends MethodName>(method: M, params: MethodParams<M>): Promise<MethodAnswer<M>> {
+  call<M extends MethodName>(method: M, params: MethodParams<M>): Promise<MethodResult<M>> {
     return new Promise((resolve, reject) => {
       const id = this.#nextId++;
       const send = (): void => {
-        this.#calls.set(id, { resolve: (value) => resolve(value as MethodAnswer<M>), reject });
+        this.#calls.set(id, { resolve: (value) => resolve(value as MethodResult<M>), reject });
         this.#send({ t: 'call', id, method, params });
       };
       if (this.connection === 'connected') send();
@@ -112,7 +112,7 @@ export class SocketBridge implements WindowBridge {
   }
 
   async openFile(...files: WindowFile[]): Promise<{ runId: string }> {
-    const answer = await this.#world.upload(files);
+    const answer = await this.#environment.upload(files);
     if (typeof answer === 'object' && answer !== null) {
       if ('runId' in answer && typeof answer.runId === 'string') return { runId: answer.runId };
       if ('error' in answer && typeof answer.error === 'string') throw new Error(answer.error);
@@ -125,7 +125,7 @@ export class SocketBridge implements WindowBridge {
       return Promise.reject(
         new Error('To get a PDF in a browser, save the report as HTML, then open it and print it.'),
       );
-    this.#world.handOut(`${name}.html`, html);
+    this.#environment.download(`${name}.html`, html);
     return Promise.resolve({ saved: true });
   }
 
@@ -140,7 +140,7 @@ export class SocketBridge implements WindowBridge {
   }
 
   #connect(): void {
-    const socket = this.#world.openSocket();
+    const socket = this.#environment.openSocket();
     this.#socket = socket;
     socket.onopen = () => this.#opened();
     socket.onmessage = (message) => this.#received(message.data);
@@ -168,13 +168,13 @@ export class SocketBridge implements WindowBridge {
     }
     const delay = RECONNECT_MS[Math.min(this.#attempt, RECONNECT_MS.length - 1)] ?? 2_000;
     this.#attempt++;
-    this.#world.later(() => this.#connect(), delay);
+    this.#environment.later(() => this.#connect(), delay);
   }
 
   #whenConnected(send: () => void, fail: () => void): void {
     const entry = { send, fail };
     this.#waiting.push(entry);
-    this.#world.later(() => {
+    this.#environment.later(() => {
       const at = this.#waiting.indexOf(entry);
       if (at < 0) return;
       this.#waiting.splice(at, 1);
@@ -191,7 +191,7 @@ export class SocketBridge implements WindowBridge {
       const subscription = this.#subscriptions.get(message.id);
       if (!subscription) return;
       subscription.onSnapshot(message.value);
-      this.#world.whenTaken(() => {
+      this.#environment.afterSnapshot(() => {
         if (this.#subscriptions.has(message.id)) this.#send({ t: 'ack', id: message.id });
       });
     } else if (message.t === 'end') {
@@ -218,9 +218,9 @@ export class SocketBridge implements WindowBridge {
 }
 
 /** Parses a WebSocket message from the lab. Returns undefined if it does not have the expected shape. */
-function decode(data: unknown): FromLab | undefined {
+function decode(data: unknown): LabMessage | undefined {
   if (typeof data !== 'string') return undefined;
-  const value = parseAnswer(data);
+  const value = parseLabResponse(data);
   if (typeof value !== 'object' || value === null || !('t' in value)) return undefined;
-  return value as FromLab;
+  return value as LabMessage;
 }

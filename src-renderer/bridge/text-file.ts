@@ -1,5 +1,5 @@
 /** Reads files that the user dropped or selected. */
-import { NotText, textOf, type WindowFile } from '../../src-main/api/index.ts';
+import { TextDecodingError, decodeTextFile, type WindowFile } from '../../src-main/api/index.ts';
 
 /**
  * Reads a file as text. If it is not valid text, rejects with an error that names the file, the line and the
@@ -8,9 +8,9 @@ import { NotText, textOf, type WindowFile } from '../../src-main/api/index.ts';
 export async function readTextFile(file: WindowFile): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   try {
-    return textOf(bytes);
+    return decodeTextFile(bytes);
   } catch (error) {
-    if (!(error instanceof NotText)) throw error;
+    if (!(error instanceof TextDecodingError)) throw error;
     const place = error.line === undefined ? file.name : `${file.name}, line ${error.line}:`;
     throw new Error(`${place} ${error.message}.`, { cause: error });
   }

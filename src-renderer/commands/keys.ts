@@ -52,21 +52,31 @@ export function keyLabel(key: string): string {
 
 const TEXT_INPUTS = new Set(['text', 'search', 'number', 'email', 'url', 'password', 'tel', 'date', 'time']);
 /** ARIA roles that consume all keys, because they accept typing or overlay the page. */
-const TAKES_ALL = '[role=menu],[role=menuitem],[role=listbox],[role=option],[role=dialog],[role=alertdialog]';
+const CONSUMES_ALL_KEYS =
+  '[role=menu],[role=menuitem],[role=listbox],[role=option],[role=dialog],[role=alertdialog]';
 /** ARIA roles that use the arrow keys, Home and End to navigate, and Space or Enter to select. */
-const MOVED = '[role=radio],[role=slider],[role=tab],[role=separator]';
-const MOVING = new Set(['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'Space', 'Enter']);
-const PRESSED = 'button,a[href],summary,input,[role=button],[role=row][tabindex],[role=switch]';
+const NAVIGABLE_WIDGETS = '[role=radio],[role=slider],[role=tab],[role=separator]';
+const NAVIGATION_KEYS = new Set([
+  'ArrowLeft',
+  'ArrowRight',
+  'ArrowUp',
+  'ArrowDown',
+  'Home',
+  'End',
+  'Space',
+  'Enter',
+]);
+const ACTIVATABLE = 'button,a[href],summary,input,[role=button],[role=row][tabindex],[role=switch]';
 
 /** Returns true if the focused element handles this key itself, so that it must not trigger a shortcut. */
-export function belongsToFocus(target: EventTarget | null, key: string): boolean {
+export function isHandledByFocusedElement(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.isContentEditable) return true;
   if (target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement) return true;
   const global = key.startsWith('Ctrl+');
   if (target instanceof HTMLInputElement && TEXT_INPUTS.has(target.type)) return !global;
-  if (target.closest(TAKES_ALL)) return !global;
-  if (target.closest(MOVED)) return MOVING.has(key);
-  if (key === 'Space' || key === 'Enter') return target.closest(PRESSED) !== null;
+  if (target.closest(CONSUMES_ALL_KEYS)) return !global;
+  if (target.closest(NAVIGABLE_WIDGETS)) return NAVIGATION_KEYS.has(key);
+  if (key === 'Space' || key === 'Enter') return target.closest(ACTIVATABLE) !== null;
   return false;
 }

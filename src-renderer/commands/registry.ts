@@ -1,7 +1,7 @@
 import { computed, shallowReactive } from 'vue';
 import { useAnnouncer } from '../stores/announcer.ts';
 import { useSettingsStore } from '../stores/settings.ts';
-import { belongsToFocus, keyName } from './keys.ts';
+import { isHandledByFocusedElement, keyName } from './keys.ts';
 
 /** The command groups, in the order in which the command palette and Help list them. */
 export const COMMAND_GROUPS = [
@@ -15,7 +15,7 @@ export const COMMAND_GROUPS = [
   'Window',
 ] as const;
 /** Groups whose commands ignore key auto-repeat, so that holding a key runs the command only once. */
-const HOLDS_STILL: ReadonlySet<string> = new Set<CommandGroup>(['Cluster', 'Faults']);
+const NO_REPEAT_GROUPS: ReadonlySet<string> = new Set<CommandGroup>(['Cluster', 'Faults']);
 export type CommandGroup = (typeof COMMAND_GROUPS)[number];
 
 export interface CommandDefinition {
@@ -109,14 +109,14 @@ export function runCommand(id: string): boolean {
 
 /** Returns the id of the command bound to `key`, preferring an enabled command over a disabled one. */
 export function commandForKey(key: string): string | undefined {
-  let refused: string | undefined;
+  let disabled: string | undefined;
   for (const definition of [...commands.values()].reverse()) {
     if (!keysOf(definition).includes(key)) continue;
     const state = definition.when ? definition.when() : true;
     if (state === true) return definition.id;
-    if (state !== false) refused ??= definition.id;
+    if (state !== false) disabled ??= definition.id;
   }
-  return refused;
+  return disabled;
 }
 
 /**
@@ -127,11 +127,11 @@ export function listenForKeys(target: Window): () => void {
   const onKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.isComposing) return;
     const key = keyName(event);
-    if (!key || belongsToFocus(event.target, key)) return;
+    if (!key || isHandledByFocusedElement(event.target, key)) return;
     const id = commandForKey(key);
     if (!id) return;
     event.preventDefault();
-    if (event.repeat && HOLDS_STILL.has(commands.get(id)?.group ?? '')) return;
+    if (event.repeat && NO_REPEAT_GROUPS.has(commands.get(id)?.group ?? '')) return;
     runCommand(id);
   };
   target.addEventListener('keydown', onKey);

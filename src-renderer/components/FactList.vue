@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import type { Fact } from '../wording/message-fields.ts';
+import type { LabelledValue } from '../wording/message-fields.ts';
 
 /** A list of name-value pairs, one per line. */
-defineProps<{ facts: readonly Fact[] }>();
+defineProps<{ facts: readonly LabelledValue[] }>();
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 import { useDevicePixelRatio, useElementSize } from '@vueuse/core';
 import { computed, onScopeDispose, watch } from 'vue';
 import type { ComputedRef, Ref } from 'vue';
-import { forgetTextWidths } from '../drawing/text-width.ts';
+import { clearTextWidthCache } from '../drawing/text-width.ts';
 import { useAppearanceStore } from '../stores/appearance.ts';
 
 /**
@@ -24,7 +24,7 @@ export function useDrawingScale(): ComputedRef<number> {
  * a desynchronized canvas. Without a GPU, any other canvas gets a new buffer per frame, and allocating it
  * takes longer than drawing.
  */
-export function contextOf(canvas: HTMLCanvasElement): CanvasRenderingContext2D | null {
+export function getAnimationContext(canvas: HTMLCanvasElement): CanvasRenderingContext2D | null {
   return canvas.getContext('2d', { desynchronized: true });
 }
 
@@ -39,11 +39,11 @@ export function useSurfaceSize(element: Ref<HTMLElement | null>): ComputedRef<Su
 }
 
 /** The paint callbacks for the next frame. All canvases share one animation frame request. */
-const due = new Set<() => void>();
+const pendingPaints = new Set<() => void>();
 
-function paintDue(): void {
-  const paints = [...due];
-  due.clear();
+function flushPaints(): void {
+  const paints = [...pendingPaints];
+  pendingPaints.clear();
   for (const paint of paints) paint();
 }
 
@@ -62,7 +62,7 @@ export function useSurface(
 
   function paint(): void {
     const surface = canvas.value;
-    const context = surface && contextOf(surface);
+    const context = surface && getAnimationContext(surface);
     const { widthPx, heightPx } = size.value;
     if (!surface || !context || widthPx <= 0 || heightPx <= 0) return;
     const ratio = pixelRatio.value * scale.value;
@@ -74,14 +74,14 @@ export function useSurface(
     draw(context, size.value);
   }
   function schedule(): void {
-    if (due.size === 0) requestAnimationFrame(paintDue);
-    due.add(paint);
+    if (pendingPaints.size === 0) requestAnimationFrame(flushPaints);
+    pendingPaints.add(paint);
   }
   watch([sources, canvas, size, pixelRatio, scale], schedule, { immediate: true, flush: 'post' });
   // Text that was measured before the fonts loaded has the wrong width, so clear the cache and redraw.
   void document.fonts.ready.then(() => {
-    forgetTextWidths();
+    clearTextWidthCache();
     schedule();
   });
-  onScopeDispose(() => due.delete(paint));
+  onScopeDispose(() => pendingPaints.delete(paint));
 }

@@ -7,16 +7,16 @@ import { useAppearanceStore } from '../stores/appearance.ts';
  * Returns the window width in pixels at normal density. Projector density scales everything by 1.5, so the
  * result is smaller.
  */
-export function useWindowRoom(): ComputedRef<number> {
+export function useEffectiveWindowWidth(): ComputedRef<number> {
   const { width } = useWindowSize();
   const appearance = useAppearanceStore();
   return computed(() => (width.value * 16) / appearance.tokens.rem);
 }
 
 /** The minimum window width at which toolbars show the role legend. */
-const LEGEND_ROOM_MIN = 1_500;
+const LEGEND_MIN_WIDTH = 1_500;
 
-export function useRoomForLegend(): ComputedRef<boolean> {
-  const room = useWindowRoom();
-  return computed(() => room.value >= LEGEND_ROOM_MIN);
+export function useLegendFits(): ComputedRef<boolean> {
+  const windowWidth = useEffectiveWindowWidth();
+  return computed(() => windowWidth.value >= LEGEND_MIN_WIDTH);
 }

@@ -7,14 +7,14 @@ import { timeToX, xToTime } from './viewport.ts';
  * In `time` order, x is proportional to time. In `causal` order, each column is one step of the logical
  * clocks (Lamport 1978).
  */
-export type Arrangement = 'time' | 'causal';
+export type TimelineOrder = 'time' | 'causal';
 
 /**
  * The horizontal axis that positions everything in the Timeline. x is in pixels from the left edge of the
  * plot.
  */
 export interface TimelineAxis {
-  readonly arrangement: Arrangement;
+  readonly arrangement: TimelineOrder;
   readonly widthPx: number;
   /** Returns the x position of a timestamp on a node's lane. Omit `node` for items that belong to no lane. */
   x(atNs: number, node?: NodeId): number;
@@ -26,7 +26,7 @@ export interface TimelineAxis {
   endX(row: MessageRow, endNs: number): number;
 }
 
-export function timeAxis(view: Viewport, widthPx: number): TimelineAxis {
+export function createTimeAxis(view: Viewport, widthPx: number): TimelineAxis {
   return {
     arrangement: 'time',
     widthPx,

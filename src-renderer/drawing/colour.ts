@@ -27,7 +27,7 @@ export function formatColour([red, green, blue]: Rgb): string {
 }
 
 /** Blends two colours. `share` is the fraction of `over`. */
-export function mix(over: Rgb, under: Rgb, share: number): Rgb {
+export function mixColours(over: Rgb, under: Rgb, share: number): Rgb {
   const part = (a: number, b: number): number => a * share + b * (1 - share);
   return [part(over[0], under[0]), part(over[1], under[1]), part(over[2], under[2])];
 }
@@ -41,7 +41,7 @@ function luminance(colour: Rgb): number {
 }
 
 /** Returns the WCAG contrast ratio, from 1 (identical) to 21 (black on white). */
-export function contrast(a: Rgb, b: Rgb): number {
+export function contrastRatio(a: Rgb, b: Rgb): number {
   const [x, y] = [luminance(a), luminance(b)];
   return (Math.max(x, y) + 0.05) / (Math.min(x, y) + 0.05);
 }
@@ -50,20 +50,20 @@ const TEXT_CONTRAST_MIN = 4.5;
 /**
  * How much a fill may be darkened or lightened to suit one text colour before the next text colour is tried.
  */
-const MOVE_MAX = 0.2;
+const MAX_FILL_ADJUSTMENT = 0.2;
 
 /**
  * Chooses a text colour from `inks` and adjusts `fill` until their contrast is 4.5:1. Returns the first pair
  * that changes the fill by at most 20%, or else the pair that changes it least.
  */
-export function legible(fill: Rgb, inks: readonly Rgb[]): { fill: Rgb; ink: Rgb } {
+export function ensureReadable(fill: Rgb, inks: readonly Rgb[]): { fill: Rgb; ink: Rgb } {
   let best: { fill: Rgb; ink: Rgb; moved: number } | undefined;
   for (const ink of inks) {
     const away: Rgb = luminance(ink) > 0.5 ? [0, 0, 0] : [255, 255, 255];
     let moved = 0;
-    while (moved < 1 && contrast(mix(away, fill, moved), ink) < TEXT_CONTRAST_MIN) moved += 0.02;
-    if (best === undefined || moved < best.moved) best = { fill: mix(away, fill, moved), ink, moved };
-    if (best.moved <= MOVE_MAX) break;
+    while (moved < 1 && contrastRatio(mixColours(away, fill, moved), ink) < TEXT_CONTRAST_MIN) moved += 0.02;
+    if (best === undefined || moved < best.moved) best = { fill: mixColours(away, fill, moved), ink, moved };
+    if (best.moved <= MAX_FILL_ADJUSTMENT) break;
   }
   return best ?? { fill, ink: [255, 255, 255] };
 }

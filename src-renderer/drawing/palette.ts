@@ -2,14 +2,14 @@
  * Turns the design tokens into a palette for canvas drawing: plain colours, fonts, and fills with readable
  * text colours.
  */
-import { FULL_COVERAGE, RAFT_WORDS } from '../../src-main/api/index.ts';
-import type { Coverage, ProtocolWords } from '../../src-main/api/index.ts';
-import { GREY, formatColour, legible, mix, parseColour } from './colour.ts';
+import { FULL_COVERAGE, RAFT_VOCABULARY } from '../../src-main/api/index.ts';
+import type { Coverage, ProtocolVocabulary } from '../../src-main/api/index.ts';
+import { GREY, formatColour, ensureReadable, mixColours, parseColour } from './colour.ts';
 import type { Rgb } from './colour.ts';
-import type { ColourName, Tokens } from './tokens.ts';
+import type { ColourName, DesignTokens } from './tokens.ts';
 
 /** The three variants of a term's colour. */
-export interface TermFills {
+export interface TermColours {
   /** For lines and markers. */
   readonly hue: string;
   /** For a leader's bar or a committed log entry. */
@@ -21,10 +21,10 @@ export interface TermFills {
 export interface Palette extends Record<Exclude<ColourName, 'on-term'>, string> {
   readonly onTerm: string;
   /** The terminology of the run's protocol, which determines term colours and role names. */
-  readonly words: ProtocolWords;
+  readonly words: ProtocolVocabulary;
   /** What the trace records. Decides whether a label shows a value, a lower bound or "unknown". */
   readonly coverage: Coverage;
-  term(term: number): TermFills;
+  term(term: number): TermColours;
   /** CSS font shorthands for `context.font`. */
   sans(px: number, weight?: number): string;
   mono(px: number, weight?: number): string;
@@ -33,17 +33,17 @@ export interface Palette extends Record<Exclude<ColourName, 'on-term'>, string> 
 const TINT_SHARE = 0.44;
 
 export function makePalette(
-  tokens: Tokens,
-  words: ProtocolWords = RAFT_WORDS,
+  tokens: DesignTokens,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,
 ): Palette {
   const { 'on-term': onTerm, ...colours } = tokens.colour;
   const rgb = (text: string): Rgb => parseColour(text) ?? GREY;
   const inks = [rgb(onTerm), rgb(colours.t1)];
-  const known = new Map<string, TermFills>();
-  const fillsOf = (hue: string): TermFills => {
-    const solid = legible(rgb(hue), inks);
-    const tint = legible(mix(rgb(hue), rgb(colours.s0), TINT_SHARE), [rgb(colours.t1)]);
+  const known = new Map<string, TermColours>();
+  const fillsOf = (hue: string): TermColours => {
+    const solid = ensureReadable(rgb(hue), inks);
+    const tint = ensureReadable(mixColours(rgb(hue), rgb(colours.s0), TINT_SHARE), [rgb(colours.t1)]);
     return {
       hue,
       solid: { fill: formatColour(solid.fill), ink: formatColour(solid.ink) },

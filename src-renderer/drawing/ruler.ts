@@ -3,13 +3,13 @@
  * and wall-clock time.
  */
 import { formatTimestamp } from '../../src-main/api/index.ts';
-import { decimalsFor } from '../wording/time.ts';
+import { getDecimalsForStep } from '../wording/time.ts';
 import type { Viewport } from './viewport.ts';
 
 export type RulerMode = 'absolute' | 'relative' | 'wall';
 
 export const RULER_MODES = ['absolute', 'relative', 'wall'] as const satisfies readonly RulerMode[];
-export const RULER_WORDS: Record<RulerMode, string> = {
+export const RULER_MODE_LABELS: Record<RulerMode, string> = {
   absolute: 'time since start of run',
   relative: 'time relative to a chosen point',
   wall: 'wall-clock time (UTC)',
@@ -38,7 +38,7 @@ const UNITS = [
   { name: 'ns', ns: 1, decimals: 9 },
 ] as const;
 
-export const RUN_SCALE: TimeScale = {
+export const RUN_TIME_SCALE: TimeScale = {
   mode: 'absolute',
   zeroNs: 0,
   name: 'run time',
@@ -49,7 +49,7 @@ export const RUN_SCALE: TimeScale = {
  * Creates a scale that shows offsets from `originNs`, such as `+1.5 ms` or `−200 µs`. The whole view uses one
  * unit, chosen for its largest offset.
  */
-export function relativeScale(originNs: number, view: Viewport): TimeScale {
+export function createRelativeScale(originNs: number, view: Viewport): TimeScale {
   const furthestNs = Math.max(Math.abs(view.fromNs - originNs), Math.abs(view.toNs - originNs));
   const unit = UNITS.find(({ ns }) => furthestNs >= ns) ?? UNITS[3];
   return {
@@ -74,7 +74,7 @@ export function relativeScale(originNs: number, view: Viewport): TimeScale {
  * Creates a scale that shows UTC, such as `09:00:02.477`, which is how logs from different machines are
  * usually compared.
  */
-export function wallScale(startedAt: string): TimeScale {
+export function createWallClockScale(startedAt: string): TimeScale {
   const startedMs = Date.parse(startedAt);
   const sinceMidnightMs = Number.isNaN(startedMs) ? 0 : ((startedMs % DAY_MS) + DAY_MS) % DAY_MS;
   const zeroNs = -sinceMidnightMs * 1e6;
@@ -99,19 +99,19 @@ function formatClock(sinceMidnightNs: number, decimals: number): string {
   return decimals === 0 ? clock : `${clock}.${String(ticks - seconds * perSecond).padStart(decimals, '0')}`;
 }
 
-export function scaleFor(
+export function createTimeScale(
   mode: RulerMode,
   given: { view: Viewport; originNs: number; startedAt: string | null },
 ): TimeScale {
-  if (mode === 'relative') return relativeScale(given.originNs, given.view);
-  if (mode === 'wall' && given.startedAt !== null) return wallScale(given.startedAt);
-  return RUN_SCALE;
+  if (mode === 'relative') return createRelativeScale(given.originNs, given.view);
+  if (mode === 'wall' && given.startedAt !== null) return createWallClockScale(given.startedAt);
+  return RUN_TIME_SCALE;
 }
 
 /**
  * Formats a timestamp with the precision of one pixel, but with at least millisecond and at most nanosecond
  * precision.
  */
-export function writeMoment(scale: TimeScale, atNs: number, nsPerPx: number): string {
-  return scale.write(atNs, Math.max(3, decimalsFor(nsPerPx)));
+export function formatTimeAtZoom(scale: TimeScale, atNs: number, nsPerPx: number): string {
+  return scale.write(atNs, Math.max(3, getDecimalsForStep(nsPerPx)));
 }

@@ -1,6 +1,6 @@
 /** Helpers for elections and faults, which the Timeline draws as spans above the lanes. */
-import { RAFT_WORDS } from '../../src-main/api/index.ts';
-import type { ElectionRow, FaultRow, LeaderlessRow, ProtocolWords } from '../../src-main/api/index.ts';
+import { RAFT_VOCABULARY } from '../../src-main/api/index.ts';
+import type { ElectionRow, FaultRow, LeaderlessRow, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { electionTermName } from '../wording/election-times.ts';
 
 /** A fault and the row that it is drawn in. */
@@ -13,7 +13,7 @@ export interface StackedFault {
 const INSTANT_NS_MAX = 50e6;
 
 /** Returns true if a fault has no visible duration: a clock step, or any very short fault. */
-export function isInstant({ type, fromNs, toNs }: FaultRow): boolean {
+export function isInstantFault({ type, fromNs, toNs }: FaultRow): boolean {
   return type === 'clock-step' || (toNs !== null && toNs - fromNs < INSTANT_NS_MAX);
 }
 
@@ -60,10 +60,13 @@ export function isInterruption({ election, toNs }: LeaderlessRow): boolean {
   return election === null && toNs !== null;
 }
 
-export function interruptionTitle({ leader }: LeaderlessRow, words: ProtocolWords = RAFT_WORDS): string {
+export function interruptionTitle(
+  { leader }: LeaderlessRow,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): string {
   return `${leader ?? 'the leader'} could not ${words.toCommit}`;
 }
 
-export function electionTitle(election: ElectionRow, words: ProtocolWords = RAFT_WORDS): string {
+export function electionTitle(election: ElectionRow, words: ProtocolVocabulary = RAFT_VOCABULARY): string {
   return `election → ${election.leader}, ${electionTermName(election, words)}`;
 }

@@ -1,5 +1,5 @@
 /** Caches text widths, because the same few labels are measured in every frame. */
-const KEPT_MAX = 4_000;
+const CACHE_SIZE_MAX = 4_000;
 const widths = new Map<string, number>();
 
 /** Returns the width of `text` in drawing pixels. As a side effect, sets the context's font to `font`. */
@@ -9,7 +9,7 @@ export function textWidth(context: CanvasRenderingContext2D, font: string, text:
   const known = widths.get(key);
   if (known !== undefined) return known;
   const { width } = context.measureText(text);
-  if (widths.size >= KEPT_MAX) widths.clear();
+  if (widths.size >= CACHE_SIZE_MAX) widths.clear();
   widths.set(key, width);
   return width;
 }
@@ -18,6 +18,6 @@ export function textWidth(context: CanvasRenderingContext2D, font: string, text:
  * Clears the cache. Call it after fonts have loaded, because their widths differ from those of the fallback
  * fonts.
  */
-export function forgetTextWidths(): void {
+export function clearTextWidthCache(): void {
   widths.clear();
 }

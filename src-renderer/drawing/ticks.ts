@@ -1,9 +1,9 @@
 /** Chooses the ticks and labels of a time axis, at scales from nanoseconds to days. */
-import { decimalsFor } from '../wording/time.ts';
+import { getDecimalsForStep } from '../wording/time.ts';
 import type { TimeScale } from './ruler.ts';
-import { RUN_SCALE } from './ruler.ts';
+import { RUN_TIME_SCALE } from './ruler.ts';
 import type { Viewport } from './viewport.ts';
-import { spanOf } from './viewport.ts';
+import { viewportSpan } from './viewport.ts';
 
 export interface Tick {
   readonly atNs: number;
@@ -14,7 +14,7 @@ const SECOND = 1_000_000_000;
 /**
  * Round tick intervals: 1, 2 and 5 times each power of ten up to a second, then the usual clock intervals.
  */
-export const STEPS_NS: readonly number[] = [
+export const TICK_INTERVALS_NS: readonly number[] = [
   ...[1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8].flatMap((decade) => [decade, 2 * decade, 5 * decade]),
   ...[1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 14_400, 43_200, 86_400].map(
     (seconds) => seconds * SECOND,
@@ -25,27 +25,31 @@ const CHARACTER_PX = 7.3;
 const LABEL_GAP_PX = 22;
 
 /** Returns the smallest round tick interval at which the labels do not overlap. */
-export function chooseStep(view: Viewport, widthPx: number, scale: TimeScale = RUN_SCALE): number {
-  const pxPerNs = widthPx / spanOf(view);
-  for (const step of STEPS_NS) {
-    const decimals = decimalsFor(step);
+export function chooseTickInterval(
+  view: Viewport,
+  widthPx: number,
+  scale: TimeScale = RUN_TIME_SCALE,
+): number {
+  const pxPerNs = widthPx / viewportSpan(view);
+  for (const step of TICK_INTERVALS_NS) {
+    const decimals = getDecimalsForStep(step);
     const characters = Math.max(
       scale.write(Math.max(view.toNs, 0), decimals).length,
       scale.write(Math.max(view.fromNs, 0), decimals).length,
     );
     if (step * pxPerNs >= characters * CHARACTER_PX + LABEL_GAP_PX) return step;
   }
-  return Math.ceil(spanOf(view) / (86_400 * SECOND)) * 86_400 * SECOND;
+  return Math.ceil(viewportSpan(view) / (86_400 * SECOND)) * 86_400 * SECOND;
 }
 
 /**
  * Returns the ticks within the view, in order, at times that are round on `scale`. There are none before the
  * start of the run.
  */
-export function chooseTicks(view: Viewport, widthPx: number, scale: TimeScale = RUN_SCALE): Tick[] {
+export function chooseTicks(view: Viewport, widthPx: number, scale: TimeScale = RUN_TIME_SCALE): Tick[] {
   if (widthPx <= 0) return [];
-  const step = chooseStep(view, widthPx, scale);
-  const decimals = decimalsFor(step);
+  const step = chooseTickInterval(view, widthPx, scale);
+  const decimals = getDecimalsForStep(step);
   const ticks: Tick[] = [];
   const { zeroNs } = scale;
   for (let n = Math.ceil((Math.max(view.fromNs, 0) - zeroNs) / step); zeroNs + n * step < view.toNs; n++) {
@@ -60,12 +64,12 @@ const BUCKETS_MAX = 2_000;
  * Covers a time range with aligned buckets of a round width (at least `leastNs`), so that bucket edges stay
  * fixed while the view moves.
  */
-export function roundBuckets(
+export function alignBuckets(
   window: Viewport,
   leastNs: number,
 ): { fromNs: number; toNs: number; buckets: number } {
-  const least = Math.max(leastNs, spanOf(window) / (BUCKETS_MAX - 2), 1);
-  const width = STEPS_NS.find((step) => step >= least) ?? Math.ceil(least / SECOND) * SECOND;
+  const least = Math.max(leastNs, viewportSpan(window) / (BUCKETS_MAX - 2), 1);
+  const width = TICK_INTERVALS_NS.find((step) => step >= least) ?? Math.ceil(least / SECOND) * SECOND;
   const fromNs = Math.floor(window.fromNs / width) * width;
   const buckets = Math.min(Math.max(Math.ceil((window.toNs - fromNs) / width), 1), BUCKETS_MAX);
   return { fromNs, toNs: fromNs + buckets * width, buckets };

@@ -26,7 +26,7 @@ export type ColourName = (typeof COLOURS)[number];
 export const TERM_HUES = 6;
 
 /** The resolved design tokens, for canvases and charts. */
-export interface Tokens {
+export interface DesignTokens {
   colour: Record<ColourName, string>;
   /** Returns the colour of a term. The colours repeat every six terms. */
   term(term: number): string;
@@ -40,7 +40,7 @@ export interface Tokens {
 }
 
 /** Reads the current design tokens from the document's computed style. */
-export function readTokens(): Tokens {
+export function readTokens(): DesignTokens {
   const style = getComputedStyle(document.documentElement);
   const read = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   const colour = Object.fromEntries(COLOURS.map((name) => [name, read(name)])) as Record<ColourName, string>;
@@ -59,7 +59,7 @@ export function readTokens(): Tokens {
  * Reads the tokens of the given theme, for exports. The theme is switched and restored synchronously, so the
  * page never paints in it.
  */
-export function tokensOf(theme: 'dark' | 'light'): Tokens {
+export function readThemeTokens(theme: 'dark' | 'light'): DesignTokens {
   const root = document.documentElement;
   const before = root.dataset['theme'];
   root.dataset['theme'] = theme;
@@ -72,13 +72,13 @@ export function tokensOf(theme: 'dark' | 'light'): Tokens {
 }
 
 /** Returns the tokens for printed figures: black on white, regardless of the current theme and density. */
-export function tokensOnPaper(): Tokens {
-  const tokens = tokensOf('light');
+export function readPrintTokens(): DesignTokens {
+  const tokens = readThemeTokens('light');
   const { colour } = tokens;
   return { ...tokens, colour: { ...colour, s0: '#ffffff', s1: '#ffffff', t2: colour.t1, t3: colour.t1 } };
 }
 
 /** Returns the colour of a term as a CSS `var()` expression. */
-export function termVariable(term: number): string {
+export function termCssColour(term: number): string {
   return term < 1 ? 'var(--t3)' : `var(--term-${((term - 1) % TERM_HUES) + 1})`;
 }

@@ -19,16 +19,16 @@ const PAST_END = 0.1;
 /** The minimum length shown for a run, so that an almost empty run still gets a ruler. */
 const RUN_NS_MIN = 1_000_000;
 
-export function spanOf(view: Viewport): number {
+export function viewportSpan(view: Viewport): number {
   return view.toNs - view.fromNs;
 }
 
 export function timeToX(view: Viewport, widthPx: number, atNs: number): number {
-  return ((atNs - view.fromNs) / spanOf(view)) * widthPx;
+  return ((atNs - view.fromNs) / viewportSpan(view)) * widthPx;
 }
 
 export function xToTime(view: Viewport, widthPx: number, x: number): number {
-  return view.fromNs + (x / widthPx) * spanOf(view);
+  return view.fromNs + (x / widthPx) * viewportSpan(view);
 }
 
 /** Returns a viewport that shows the whole run, with a small margin after its end. */
@@ -39,20 +39,20 @@ export function fitRun(endNs: number): Viewport {
 /** Moves a viewport so that it lies within the run, keeping its width if possible. */
 export function clampViewport(view: Viewport, endNs: number): Viewport {
   const whole = fitRun(endNs);
-  const span = Math.min(Math.max(spanOf(view), SPAN_NS_MIN), spanOf(whole));
+  const span = Math.min(Math.max(viewportSpan(view), SPAN_NS_MIN), viewportSpan(whole));
   const center = (view.fromNs + view.toNs) / 2;
   const edge = Math.max(whole.toNs, endNs + span * PAST_END);
   // If the width had to change, keep the centre. If the view extends past an end, slide it back.
-  const wanted = span === spanOf(view) ? view.fromNs : center - span / 2;
+  const wanted = span === viewportSpan(view) ? view.fromNs : center - span / 2;
   const fromNs = Math.min(Math.max(wanted, 0), Math.max(0, edge - span));
   return { fromNs, toNs: fromNs + span };
 }
 
 /** Scales the visible range by `factor` (below 1 zooms in), keeping `atNs` at the same position on screen. */
 export function zoomAt(view: Viewport, atNs: number, factor: number, endNs: number): Viewport {
-  const spanMax = spanOf(fitRun(endNs));
-  const span = Math.min(Math.max(spanOf(view) * factor, SPAN_NS_MIN), spanMax);
-  const share = (atNs - view.fromNs) / spanOf(view);
+  const spanMax = viewportSpan(fitRun(endNs));
+  const span = Math.min(Math.max(viewportSpan(view) * factor, SPAN_NS_MIN), spanMax);
+  const share = (atNs - view.fromNs) / viewportSpan(view);
   const fromNs = atNs - share * span;
   return clampViewport({ fromNs, toNs: fromNs + span }, endNs);
 }
@@ -62,7 +62,7 @@ export function panBy(view: Viewport, deltaNs: number, endNs: number): Viewport 
 }
 
 /** Returns a viewport around a time range, with `margin` times its length added on each side. */
-export function frame(fromNs: number, toNs: number, margin: number, endNs: number): Viewport {
+export function frameRange(fromNs: number, toNs: number, margin: number, endNs: number): Viewport {
   const room = Math.max((toNs - fromNs) * margin, SPAN_NS_MIN / 2);
   return clampViewport({ fromNs: fromNs - room, toNs: toNs + room }, endNs);
 }
@@ -72,10 +72,10 @@ export function frame(fromNs: number, toNs: number, margin: number, endNs: numbe
  * of the way across, or two thirds when moving backwards.
  */
 export function keepInView(view: Viewport, atNs: number, forward: boolean, endNs: number): Viewport {
-  const share = (atNs - view.fromNs) / spanOf(view);
+  const share = (atNs - view.fromNs) / viewportSpan(view);
   if (share >= 0.04 && share <= 0.92) return view;
-  const fromNs = atNs - spanOf(view) * (forward ? 0.33 : 0.67);
-  return clampViewport({ fromNs, toNs: fromNs + spanOf(view) }, endNs);
+  const fromNs = atNs - viewportSpan(view) * (forward ? 0.33 : 0.67);
+  return clampViewport({ fromNs, toNs: fromNs + viewportSpan(view) }, endNs);
 }
 
 /** How far across the view the cursor travels during playback before the view starts to scroll. */
@@ -86,9 +86,9 @@ const GLIDE_SHARE = 0.7;
  * starts once the cursor passes `GLIDE_SHARE`, and never exceeds the cursor's own movement, so the view does
  * not jump back after the user has panned.
  */
-export function glide(view: Viewport, beforeNs: number, atNs: number, endNs: number): Viewport {
+export function scrollWithCursor(view: Viewport, beforeNs: number, atNs: number, endNs: number): Viewport {
   const forward = atNs >= beforeNs;
-  const limitNs = view.fromNs + spanOf(view) * (forward ? GLIDE_SHARE : 1 - GLIDE_SHARE);
+  const limitNs = view.fromNs + viewportSpan(view) * (forward ? GLIDE_SHARE : 1 - GLIDE_SHARE);
   const stepNs = forward
     ? Math.max(atNs - Math.max(beforeNs, limitNs), 0)
     : Math.min(atNs - Math.min(beforeNs, limitNs), 0);
@@ -96,12 +96,12 @@ export function glide(view: Viewport, beforeNs: number, atNs: number, endNs: num
 }
 
 /** Scrolls the viewport to the live position `edgeNs`, keeping its width and leaving a small margin. */
-export function followEdge(view: Viewport, edgeNs: number): Viewport {
-  const span = Math.min(spanOf(view), Math.max(edgeNs * 1.02, RUN_NS_MIN));
+export function scrollToLive(view: Viewport, edgeNs: number): Viewport {
+  const span = Math.min(viewportSpan(view), Math.max(edgeNs * 1.02, RUN_NS_MIN));
   const toNs = Math.max(edgeNs + span * 0.02, span);
   return { fromNs: toNs - span, toNs };
 }
 
-export function contains(view: Viewport, atNs: number): boolean {
+export function viewportContains(view: Viewport, atNs: number): boolean {
   return atNs >= view.fromNs && atNs < view.toNs;
 }

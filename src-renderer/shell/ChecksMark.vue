@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { countOutcomes } from '../../src-main/api/index.ts';
 import { runCommand } from '../commands/registry.ts';
 import { useChecksStore } from '../features/checks/checks-store.ts';
-import { counted } from '../wording/figures.ts';
+import { pluralize } from '../wording/figures.ts';
 
 /**
  * Summarizes the check results in the status bar and links to the Checks view. Hidden until there is a
@@ -16,13 +16,13 @@ const mark = computed(() => {
     return {
       icon: ShieldAlert,
       tone: 'text-violation font-semibold',
-      text: counted(checks.violations, 'finding'),
+      text: pluralize(checks.violations, 'finding'),
     };
   if (checks.rules.length === 0) return null;
   const { holds, unknown } = countOutcomes(checks.rules);
   return unknown === 0
-    ? { icon: ShieldCheck, tone: 'text-ok', text: counted(holds, 'check holds', 'checks hold') }
-    : { icon: ShieldAlert, tone: 'text-leader', text: `${counted(unknown, 'check')} unknown` };
+    ? { icon: ShieldCheck, tone: 'text-ok', text: pluralize(holds, 'check holds', 'checks hold') }
+    : { icon: ShieldAlert, tone: 'text-leader', text: `${pluralize(unknown, 'check')} unknown` };
 });
 </script>
 

@@ -13,7 +13,7 @@ import {
 import { ref, watch } from 'vue';
 import { keyLabel } from '../commands/keys.ts';
 import { useHelpStore } from '../features/help/help-store.ts';
-import { useFoundThings } from '../features/search/found-things.ts';
+import { usePaletteItems } from '../features/search/found-things.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useViewStore } from '../stores/view.ts';
 
@@ -25,7 +25,7 @@ const view = useViewStore();
 const help = useHelpStore();
 const runs = useRunsStore();
 const query = ref('');
-const rows = useFoundThings(() => query.value);
+const rows = usePaletteItems(() => query.value);
 
 watch(
   () => view.paletteOpen,

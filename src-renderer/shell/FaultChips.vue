@@ -9,54 +9,54 @@ import {
 } from 'reka-ui';
 import { computed } from 'vue';
 import { formatDuration } from '../../src-main/api/index.ts';
-import { useWindowRoom } from '../components/window-room.ts';
+import { useEffectiveWindowWidth } from '../components/window-room.ts';
 import { useControlStore } from '../stores/control.ts';
-import { useDisplayedStore } from '../stores/displayed.ts';
+import { useDisplayedStateStore } from '../stores/displayed.ts';
 import { useSelectionStore } from '../stores/selection.ts';
-import type { Breakage } from '../wording/faults.ts';
-import { breakages } from '../wording/faults.ts';
-import { counted } from '../wording/figures.ts';
+import type { ActiveProblem } from '../wording/faults.ts';
+import { listActiveProblems } from '../wording/faults.ts';
+import { pluralize } from '../wording/figures.ts';
 
 /**
  * Shows the faults that are active at the cursor as chips, with their remaining time if known. While
  * following a live run, each chip can heal its fault. The chips collapse into a menu if there is not enough
  * room.
  */
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const control = useControlStore();
 const selection = useSelectionStore();
 
-const room = useWindowRoom();
+const room = useEffectiveWindowWidth();
 /** The number of chips that fit in the run bar. */
 const chipsMax = computed(() => [1200, 1500, 1800].filter((px) => room.value >= px).length);
-const list = computed(() => breakages(displayed.nodes, displayed.faults));
-const folded = computed(() => list.value.length > chipsMax.value);
+const list = computed(() => listActiveProblems(displayed.nodes, displayed.faults));
+const isCollapsed = computed(() => list.value.length > chipsMax.value);
 /** The label of the collapsed menu, such as `2 faults: n1 killed, loss 20 % n2 → n3`. */
 const names = computed(() => {
   const texts = list.value.map(({ text }) => text).join(', ');
-  return list.value.length === 1 ? texts : `${counted(list.value.length, 'fault')}: ${texts}`;
+  return list.value.length === 1 ? texts : `${pluralize(list.value.length, 'fault')}: ${texts}`;
 });
-const canMend = computed(() => control.ready === true);
+const canHeal = computed(() => control.ready === true);
 const CHIP =
   'inline-flex max-w-64 min-h-6 min-w-20 items-center rounded border border-fault text-small whitespace-nowrap text-fault';
 
-function mend(breakage: Breakage): void {
+function heal(breakage: ActiveProblem): void {
   if (!breakage.remedy) return;
   control.execute(breakage.remedy.command).catch(() => undefined);
 }
-function look(breakage: Breakage): void {
+function select(breakage: ActiveProblem): void {
   if (breakage.fault === null) selection.select('node', breakage.key);
   else selection.select('fault', breakage.fault);
 }
 /** Formats the remaining time, such as `1.2 s`. Empty if the fault lasts until it is ended manually. */
-function left(breakage: Breakage): string {
+function left(breakage: ActiveProblem): string {
   return breakage.untilNs === null ? '' : formatDuration(Math.max(0, breakage.untilNs - displayed.atNs));
 }
 </script>
 
 <template>
   <ul
-    v-if="!folded && list.length > 0"
+    v-if="!isCollapsed && list.length > 0"
     class="flex shrink-[100] items-center gap-1.5"
     aria-label="Active faults"
   >
@@ -65,18 +65,18 @@ function left(breakage: Breakage): string {
         type="button"
         class="flex min-w-0 cursor-pointer items-center gap-1.5 self-stretch rounded-l px-2 hover:bg-s2"
         :title="breakage.text"
-        @click="look(breakage)"
+        @click="select(breakage)"
       >
         <span class="truncate">{{ breakage.text }}</span>
         <span v-if="left(breakage)" class="text-t2 tabular-nums">{{ left(breakage) }}</span>
       </button>
       <button
-        v-if="canMend && breakage.remedy"
+        v-if="canHeal && breakage.remedy"
         type="button"
         class="grid cursor-pointer place-items-center self-stretch rounded-r border-l border-line px-1.5 hover:bg-s2"
         :title="breakage.remedy.title"
         :aria-label="`${breakage.text}. ${breakage.remedy.title}`"
-        @click="mend(breakage)"
+        @click="heal(breakage)"
       >
         <RotateCcw v-if="breakage.fault === null" class="size-3" aria-hidden="true" />
         <X v-else class="size-3" aria-hidden="true" />
@@ -91,7 +91,7 @@ function left(breakage: Breakage): string {
       <TriangleAlert class="size-3" aria-hidden="true" />
       <span class="truncate" :class="list.length > 1 && 'group-data-compact/bar:hidden'">{{ names }}</span>
       <span v-if="list.length > 1" class="hidden group-data-compact/bar:inline">{{
-        counted(list.length, 'fault')
+        pluralize(list.length, 'fault')
       }}</span>
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
@@ -100,12 +100,12 @@ function left(breakage: Breakage): string {
           v-for="breakage in list"
           :key="breakage.key"
           class="menu-item"
-          @select="canMend && breakage.remedy ? mend(breakage) : look(breakage)"
+          @select="canHeal && breakage.remedy ? heal(breakage) : select(breakage)"
         >
           <span class="min-w-0 truncate">{{ breakage.text }}</span>
           <span class="text-t2 tabular-nums"
             >{{ left(breakage) }}
-            <template v-if="breakage.remedy && canMend">{{ breakage.remedy.title }}</template></span
+            <template v-if="breakage.remedy && canHeal">{{ breakage.remedy.title }}</template></span
           >
         </DropdownMenuItem>
       </DropdownMenuContent>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { runCommand } from '../commands/registry.ts';
-import { usePlaceStore } from '../features/places/place-store.ts';
+import { useLocationStore } from '../features/places/place-store.ts';
 import { useConnectionStore } from '../stores/bridge.ts';
 import { useControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';
@@ -14,7 +14,7 @@ const connection = useConnectionStore();
 const control = useControlStore();
 const run = useRunStore();
 
-const place = usePlaceStore();
+const place = useLocationStore();
 const canChoose = computed(() => connection.capabilities?.openDialog.available === true);
 
 const BAR = 'flex min-h-7 shrink-0 items-center gap-3 border-b border-line px-3 py-0.5';

@@ -2,30 +2,30 @@
 import { useClipboard, useTimeoutFn } from '@vueuse/core';
 import { computed, watch } from 'vue';
 import { formatMilliseconds, protocolName } from '../../src-main/api/index.ts';
-import { useEndingStore } from '../features/ending/ending-store.ts';
+import { useRunOutcomeStore } from '../features/ending/ending-store.ts';
 import VerdictNote from '../features/ending/VerdictNote.vue';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
 import { useAnnouncer } from '../stores/announcer.ts';
-import { useDisplayedStore } from '../stores/displayed.ts';
+import { useDisplayedStateStore } from '../stores/displayed.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
-import { bytes, count, counted } from '../wording/figures.ts';
+import { bytes, formatCount, pluralize } from '../wording/figures.ts';
 import ChecksMark from './ChecksMark.vue';
 
 const run = useRunStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const announcer = useAnnouncer();
 const view = useViewStore();
 const experiments = useExperimentsStore();
-const ended = useEndingStore();
+const ended = useRunOutcomeStore();
 const { copy, copied } = useClipboard();
 
 /**
  * How long an announcement stays visible. It is then cleared, so that it is not mistaken for the current
  * state.
  */
-const SAID_MS = 12_000;
-const forget = useTimeoutFn(() => announcer.announce(''), SAID_MS, { immediate: false });
+const ANNOUNCEMENT_MS = 12_000;
+const forget = useTimeoutFn(() => announcer.announce(''), ANNOUNCEMENT_MS, { immediate: false });
 watch(
   () => announcer.count,
   () => {
@@ -45,7 +45,7 @@ const nodes = computed(() => run.summary?.nodes ?? run.nodes.length);
 const what = computed(() => {
   const source = run.summary ?? run.info;
   return source
-    ? `${counted(nodes.value, 'node')} · ${protocolName(source.protocol)} · ${source.profile}`
+    ? `${pluralize(nodes.value, 'node')} · ${protocolName(source.protocol)} · ${source.profile}`
     : '';
 });
 const events = computed(() => displayed.snapshot?.events ?? run.info?.events ?? run.summary?.events ?? 0);
@@ -74,7 +74,7 @@ const results = computed(() => {
   if (view.name !== 'experiments') return '';
   const { results: all } = experiments;
   const size = all.reduce((sum, one) => sum + one.bytes, 0);
-  return all.length === 0 ? '' : `${counted(all.length, 'result')}, ${bytes(size)}`;
+  return all.length === 0 ? '' : `${pluralize(all.length, 'result')}, ${bytes(size)}`;
 });
 const shortId = computed(() => (run.runId ? `${run.runId.slice(0, 4)}…${run.runId.slice(-4)}` : ''));
 </script>
@@ -86,9 +86,9 @@ const shortId = computed(() => (run.runId ? `${run.runId.slice(0, 4)}…${run.ru
     <span v-if="results">{{ results }}</span>
     <template v-if="ofRun">
       <span>{{ what }}</span>
-      <span class="mono">{{ count(events) }} events</span>
+      <span class="mono">{{ formatCount(events) }} events</span>
       <span>{{ recording }}</span>
-      <span v-if="gaps > 0" class="text-fault">{{ counted(gaps, 'gap') }}</span>
+      <span v-if="gaps > 0" class="text-fault">{{ pluralize(gaps, 'gap') }}</span>
       <ChecksMark />
     </template>
     <span

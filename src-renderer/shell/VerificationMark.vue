@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { useRunStore } from '../stores/run.ts';
-import { verificationWords } from '../wording/verification.ts';
+import { describeVerification } from '../wording/verification.ts';
 
 /**
  * Shows the verification status of an external trace, including any damage. Hidden once the trace is verified
@@ -10,7 +10,7 @@ import { verificationWords } from '../wording/verification.ts';
 const run = useRunStore();
 const words = computed(() => {
   const verification = run.summary?.verification;
-  return verification ? verificationWords(verification) : null;
+  return verification ? describeVerification(verification) : null;
 });
 const damage = computed(() => {
   const verification = run.summary?.verification;
@@ -20,7 +20,7 @@ const damage = computed(() => {
 
 <template>
   <span
-    v-if="words?.stands"
+    v-if="words?.showInRunBar"
     class="min-w-0 shrink truncate tabular-nums"
     :class="words.tone"
     :title="words.title"

@@ -1,12 +1,12 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
-import { ofTheWindow } from './scope.ts';
+import { windowScoped } from './scope.ts';
 
 /**
  * The latest announcement, such as a stepped-to event, an election or a rejection. Screen readers read it,
  * and the status bar shows it.
  */
-export const useAnnouncer = ofTheWindow(
+export const useAnnouncer = windowScoped(
   defineStore('announcer', () => {
     const text = ref('');
     const count = ref(0);

@@ -1,15 +1,15 @@
 import { usePreferredDark, usePreferredReducedMotion } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, nextTick, ref, shallowRef, watch } from 'vue';
-import type { Tokens } from '../drawing/tokens.ts';
-import { readTokens, tokensOnPaper } from '../drawing/tokens.ts';
-import { ofTheWindow } from './scope.ts';
+import type { DesignTokens } from '../drawing/tokens.ts';
+import { readTokens, readPrintTokens } from '../drawing/tokens.ts';
+import { windowScoped } from './scope.ts';
 import { useSettingsStore } from './settings.ts';
 
 /**
  * Applies the theme, density and motion settings to the document, and exposes the resulting design tokens.
  */
-export const useAppearanceStore = ofTheWindow(
+export const useAppearanceStore = windowScoped(
   defineStore('appearance', () => {
     const settings = useSettingsStore();
     const prefersDark = usePreferredDark();
@@ -18,10 +18,10 @@ export const useAppearanceStore = ofTheWindow(
       settings.theme === 'system' ? (prefersDark.value ? 'dark' : 'light') : settings.theme,
     );
     const reducedMotion = computed(() => settings.motion === 'reduced' || prefersMotion.value === 'reduce');
-    const ofScreen = shallowRef<Tokens>(readTokens());
+    const ofScreen = shallowRef<DesignTokens>(readTokens());
     /** True while charts are being rendered for export in print colours. */
     const isOnPaper = ref(false);
-    const tokens = computed<Tokens>(() => (isOnPaper.value ? tokensOnPaper() : ofScreen.value));
+    const tokens = computed<DesignTokens>(() => (isOnPaper.value ? readPrintTokens() : ofScreen.value));
 
     watch(
       [theme, () => settings.density, reducedMotion],

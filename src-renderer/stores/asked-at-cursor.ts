@@ -1,7 +1,7 @@
 import { onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { Ref, ShallowRef } from 'vue';
-import type { QueryAnswer, QueryName, QueryParams } from '../../src-main/api/index.ts';
-import { sentenceOf } from '../wording/figures.ts';
+import type { QueryResult, QueryName, QueryParams } from '../../src-main/api/index.ts';
+import { getErrorMessage } from '../wording/figures.ts';
 import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
@@ -11,30 +11,30 @@ import { useRunStore } from './run.ts';
  * skip the query.
  * @param runningMs The minimum time between queries in a live run or during playback.
  */
-export function useAskedAtCursor<Q extends QueryName>(
+export function useQueryAtCursor<Q extends QueryName>(
   query: Q,
   params: () => QueryParams<Q> | null,
   runningMs: number,
-): { answer: ShallowRef<QueryAnswer<Q> | null>; error: Ref<string | null> } {
+): { answer: ShallowRef<QueryResult<Q> | null>; error: Ref<string | null> } {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const answer: ShallowRef<QueryAnswer<Q> | null> = shallowRef(null);
+  const answer: ShallowRef<QueryResult<Q> | null> = shallowRef(null);
   const error = ref<string | null>(null);
-  let underWay = false;
+  let isLoading = false;
   let again = false;
   let ended = false;
   let lastMs = -Infinity;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  async function ask(): Promise<void> {
-    if (underWay) {
+  async function load(): Promise<void> {
+    if (isLoading) {
       again = true;
       return;
     }
     const runId = run.runId;
     const wanted = params();
     if (!runId || ended || wanted === null) return;
-    underWay = true;
+    isLoading = true;
     again = false;
     lastMs = performance.now();
     try {
@@ -44,16 +44,16 @@ export function useAskedAtCursor<Q extends QueryName>(
       if (JSON.stringify(given) !== JSON.stringify(answer.value)) answer.value = given;
       error.value = null;
     } catch (cause) {
-      if (run.runId === runId) error.value = sentenceOf(cause);
+      if (run.runId === runId) error.value = getErrorMessage(cause);
     } finally {
-      underWay = false;
-      if (again && !ended) wish();
+      isLoading = false;
+      if (again && !ended) schedule();
     }
   }
-  function wish(): void {
+  function schedule(): void {
     clearTimeout(timer);
     const every = (cursor.atEdge && run.live) || cursor.playing ? runningMs : 0;
-    timer = setTimeout(() => void ask(), Math.max(lastMs + every - performance.now(), 0));
+    timer = setTimeout(() => void load(), Math.max(lastMs + every - performance.now(), 0));
   }
   watch(
     () => run.runId,
@@ -62,7 +62,7 @@ export function useAskedAtCursor<Q extends QueryName>(
       error.value = null;
     },
   );
-  watch([() => run.runId, () => JSON.stringify(params())], wish, { immediate: true });
+  watch([() => run.runId, () => JSON.stringify(params())], schedule, { immediate: true });
   onScopeDispose(() => {
     ended = true;
     clearTimeout(timer);

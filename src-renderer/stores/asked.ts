@@ -1,7 +1,7 @@
 import { onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { Ref, ShallowRef } from 'vue';
-import type { QueryAnswer, QueryName, QueryParams } from '../../src-main/api/index.ts';
-import { sentenceOf } from '../wording/figures.ts';
+import type { QueryResult, QueryName, QueryParams } from '../../src-main/api/index.ts';
+import { getErrorMessage } from '../wording/figures.ts';
 import { useRunStore } from './run.ts';
 
 /**
@@ -10,41 +10,41 @@ import { useRunStore } from './run.ts';
  * stays until the new one arrives, so that the layout does not jump. Null parameters skip the query, and a
  * change of `again` repeats it.
  */
-export function useAsked<Q extends QueryName>(
+export function useTraceQuery<Q extends QueryName>(
   query: Q,
   params: () => QueryParams<Q> | null,
   again: () => string | number | boolean | undefined = () => undefined,
-): { answer: ShallowRef<QueryAnswer<Q> | null>; error: Ref<string | null>; asking: Ref<boolean> } {
+): { answer: ShallowRef<QueryResult<Q> | null>; error: Ref<string | null>; asking: Ref<boolean> } {
   const run = useRunStore();
-  const answer: ShallowRef<QueryAnswer<Q> | null> = shallowRef(null);
+  const answer: ShallowRef<QueryResult<Q> | null> = shallowRef(null);
   const error = ref<string | null>(null);
   const asking = ref(false);
   /** Incremented on every change of the parameters, whether or not it leads to a query. */
-  let wish = 0;
+  let generation = 0;
   /**
    * Identifies the query loop of the open run. A newly opened run starts its own loop without waiting for the
    * old one.
    */
-  let asker: symbol | null = null;
+  let activeLoop: symbol | null = null;
 
-  async function ask(): Promise<void> {
-    const own = (asker = Symbol());
+  async function load(): Promise<void> {
+    const own = (activeLoop = Symbol());
     let number: number;
     do {
-      number = wish;
+      number = generation;
       const wanted = params();
       if (wanted === null) break;
       try {
         const given = await run.query(query, wanted);
-        if (number !== wish) continue;
+        if (number !== generation) continue;
         answer.value = given;
         error.value = null;
       } catch (cause) {
-        if (number === wish) error.value = sentenceOf(cause);
+        if (number === generation) error.value = getErrorMessage(cause);
       }
-    } while (number !== wish && own === asker);
-    if (own !== asker) return;
-    asker = null;
+    } while (number !== generation && own === activeLoop);
+    if (own !== activeLoop) return;
+    activeLoop = null;
     asking.value = false;
   }
 
@@ -53,18 +53,18 @@ export function useAsked<Q extends QueryName>(
   watch(
     [() => run.runId, () => JSON.stringify(params()), again],
     ([runId], before) => {
-      wish++;
+      generation++;
       const isOther = before[0] !== runId;
-      if (isOther) asker = null;
+      if (isOther) activeLoop = null;
       if (isOther || params() === null) answer.value = null;
       asking.value = runId !== null && params() !== null;
-      if (asking.value && asker === null) void ask();
+      if (asking.value && activeLoop === null) void load();
     },
     { immediate: true },
   );
   onScopeDispose(() => {
-    wish++;
-    asker = null;
+    generation++;
+    activeLoop = null;
   });
   return { answer, error, asking };
 }

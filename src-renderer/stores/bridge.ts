@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
 import type { Capabilities } from '../../src-main/api/index.ts';
 import type { ConnectionState, WindowBridge } from '../bridge/index.ts';
-import { ofTheWindow } from './scope.ts';
+import { windowScoped } from './scope.ts';
 
 let bridge: WindowBridge | undefined;
 
@@ -18,7 +18,7 @@ export function useBridge(): WindowBridge {
 }
 
 /** The state of the connection to the lab, and the lab's capabilities. */
-export const useConnectionStore = ofTheWindow(
+export const useConnectionStore = windowScoped(
   defineStore('connection', () => {
     const lab = useBridge();
     const state = ref<ConnectionState>(lab.connection);

@@ -10,7 +10,7 @@ import { useRunStore } from './run.ts';
  */
 const PLAYING_MS = 200;
 
-function passed(ms: number): Promise<void> {
+function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
@@ -22,9 +22,9 @@ function passed(ms: number): Promise<void> {
 export const useClusterState = defineStore('clusterState', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const asked = shallowRef<ClusterState | null>(null);
+  const loaded = shallowRef<ClusterState | null>(null);
   const error = ref<string | null>(null);
-  const state = computed(() => (cursor.atEdge && run.snapshot ? run.snapshot.state : asked.value));
+  const state = computed(() => (cursor.atEdge && run.snapshot ? run.snapshot.state : loaded.value));
   const nodes = computed<NodeState[]>(() => state.value?.nodes ?? []);
   /** The running leader with the highest term, if any. */
   const leader = computed(() => {
@@ -36,43 +36,43 @@ export const useClusterState = defineStore('clusterState', () => {
     return best;
   });
 
-  let underWay = false;
+  let isLoading = false;
 
   function node(id: string): NodeState | null {
     return nodes.value.find((candidate) => candidate.id === id) ?? null;
   }
 
-  async function ask(): Promise<void> {
-    if (underWay) return;
-    underWay = true;
+  async function load(): Promise<void> {
+    if (isLoading) return;
+    isLoading = true;
     try {
       for (;;) {
         const runId = run.runId;
         const atNs = cursor.atNs;
         if (!runId || !run.info || (cursor.atEdge && run.snapshot)) return;
         const answer = await run.query('stateAt', { atNs });
-        if (run.runId === runId) asked.value = answer;
+        if (run.runId === runId) loaded.value = answer;
         error.value = null;
         if (run.runId === runId && cursor.atNs === atNs) return;
-        if (cursor.playing) await passed(PLAYING_MS);
+        if (cursor.playing) await sleep(PLAYING_MS);
       }
     } catch (cause) {
       error.value = cause instanceof Error ? cause.message : String(cause);
     } finally {
-      underWay = false;
+      isLoading = false;
     }
   }
 
   watch(
     () => run.runId,
     () => {
-      asked.value = null;
+      loaded.value = null;
       error.value = null;
     },
   );
   watch(
     () => [run.runId, run.info, cursor.atEdge, cursor.atEdge && run.snapshot ? 0 : cursor.atNs],
-    () => void ask(),
+    () => void load(),
     { immediate: true },
   );
 

@@ -1,8 +1,8 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import { formatDuration, lackOf } from '../../src-main/api/index.ts';
+import { formatDuration, whyUnsupported } from '../../src-main/api/index.ts';
 import type { Command, CommandResult } from '../../src-main/api/index.ts';
-import { sentenceOf } from '../wording/figures.ts';
+import { getErrorMessage } from '../wording/figures.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useBridge, useConnectionStore } from './bridge.ts';
 import { useCursorStore } from './cursor.ts';
@@ -40,7 +40,7 @@ export const useControlStore = defineStore('control', () => {
 
   /** Returns why the run's protocol does not support a command, or null if it does. */
   function lacks(command: Command['kind']): string | null {
-    return lackOf(run.protocol, command) ?? null;
+    return whyUnsupported(run.protocol, command) ?? null;
   }
 
   /**
@@ -59,7 +59,7 @@ export const useControlStore = defineStore('control', () => {
       announcer.announce(result.text);
       return result;
     } catch (cause) {
-      if (shownBy === 'all') error.value = sentenceOf(cause);
+      if (shownBy === 'all') error.value = getErrorMessage(cause);
       throw cause;
     } finally {
       pending.value--;
@@ -75,7 +75,7 @@ export const useControlStore = defineStore('control', () => {
       error.value = null;
       announcer.announce('The run has stopped and its trace is complete.');
     } catch (cause) {
-      error.value = sentenceOf(cause);
+      error.value = getErrorMessage(cause);
     } finally {
       stopping.value = false;
     }
@@ -83,7 +83,7 @@ export const useControlStore = defineStore('control', () => {
 
   /** Shows an error in the shared error bar, for callers that have nowhere else to show it. */
   function show(cause: unknown): void {
-    error.value = sentenceOf(cause);
+    error.value = getErrorMessage(cause);
   }
 
   function dismiss(): void {

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import type { Nanoseconds } from '../../src-main/api/index.ts';
-import { advance } from './playback.ts';
+import { advanceCursor } from './playback.ts';
 import type { Direction } from './playback.ts';
 import { useRunStore } from './run.ts';
 
@@ -43,7 +43,7 @@ export const useCursorStore = defineStore('cursor', () => {
    * True if the user has not moved the cursor since the run was opened, or since it ended while being
    * followed.
    */
-  let isUnchosen = true;
+  let isUntouched = true;
   let frame = 0;
   let lastMs = 0;
   /** The current replay, whether playing or paused, and the speed to restore after it. */
@@ -51,7 +51,7 @@ export const useCursorStore = defineStore('cursor', () => {
 
   function seek(ns: Nanoseconds): void {
     const to = Math.max(0, Math.round(ns));
-    isUnchosen = false;
+    isUntouched = false;
     if (replayed && (to < replayed.sinceNs || to >= replayed.untilNs)) endReplay();
     atEdge.value = false;
     chosenNs.value = run.endNs > 0 ? Math.min(to, run.endNs) : to;
@@ -59,14 +59,14 @@ export const useCursorStore = defineStore('cursor', () => {
 
   /** Sets the initial cursor position of a saved run, unless the user has already moved the cursor. */
   function suggest(ns: Nanoseconds): void {
-    if (isUnchosen && !run.live) chosenNs.value = ns;
+    if (isUntouched && !run.live) chosenNs.value = ns;
   }
 
   /** Follows a live run again at normal speed, or goes to the end of a saved trace. */
   function toEdge(): void {
     pause();
     if (run.live) {
-      asItHappened();
+      resetSpeed();
       direction.value = 1;
       atEdge.value = true;
     } else {
@@ -117,7 +117,7 @@ export const useCursorStore = defineStore('cursor', () => {
     replayed = null;
   }
 
-  function asItHappened(): void {
+  function resetSpeed(): void {
     replayed = null;
     rate.value = 1;
   }
@@ -128,7 +128,7 @@ export const useCursorStore = defineStore('cursor', () => {
     const elapsedMs = nowMs - lastMs;
     if (elapsedMs < (run.live ? LIVE_FRAME_MS_MIN : FRAME_MS_MIN)) return;
     lastMs = nowMs;
-    const moved = advance({
+    const moved = advanceCursor({
       atNs: atNs.value,
       rate: rate.value,
       direction: direction.value,
@@ -156,23 +156,23 @@ export const useCursorStore = defineStore('cursor', () => {
   function reset(): void {
     playing.value = false;
     cancelAnimationFrame(frame);
-    asItHappened();
+    resetSpeed();
     direction.value = 1;
     chosenNs.value = 0;
-    isUnchosen = true;
+    isUntouched = true;
     atEdge.value = run.live;
   }
 
   watch(() => run.runId, reset);
   // Also reset the speed when the open run is opened again, for example from Home.
-  watch(() => run.openings, asItHappened, { flush: 'sync' });
+  watch(() => run.openings, resetSpeed, { flush: 'sync' });
   watch(
     () => run.live,
     (live, before) => {
       if (live) atEdge.value = !playing.value && chosenNs.value === 0;
       else if (before && atEdge.value) {
         seek(run.endNs);
-        isUnchosen = true;
+        isUntouched = true;
       }
     },
     { flush: 'sync' },

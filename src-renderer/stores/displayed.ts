@@ -14,7 +14,7 @@ const MOVING_MS = 100;
  * few times per second. Faster numbers would be unreadable, and each update costs a layout and a paint, which
  * could disturb the measurements. Significant changes, such as a new role, term or fault, appear immediately.
  */
-export const useDisplayedStore = defineStore('displayed', () => {
+export const useDisplayedStateStore = defineStore('displayed', () => {
   const cluster = useClusterState();
   const cursor = useCursorStore();
   const run = useRunStore();
@@ -36,7 +36,7 @@ export const useDisplayedStore = defineStore('displayed', () => {
 
   watch(newest, (next) => {
     const waitMs = shownAtMs + (cursor.atEdge || cursor.playing ? RUNNING_MS : MOVING_MS) - performance.now();
-    if (waitMs <= 0 || isOther(shown.value.state, next.state)) show();
+    if (waitMs <= 0 || hasSignificantChange(shown.value.state, next.state)) show();
     else timer ??= setTimeout(show, waitMs);
   });
   onScopeDispose(() => clearTimeout(timer));
@@ -50,7 +50,7 @@ export const useDisplayedStore = defineStore('displayed', () => {
 });
 
 /** Returns true if the states differ in more than counters, so that the change must be shown immediately. */
-function isOther(before: ClusterState | null, after: ClusterState | null): boolean {
+function hasSignificantChange(before: ClusterState | null, after: ClusterState | null): boolean {
   if (!before || !after) return before !== after;
   if (before.clients !== after.clients || before.faults.length !== after.faults.length) return true;
   if (before.nodes.length !== after.nodes.length) return true;

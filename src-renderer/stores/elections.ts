@@ -1,20 +1,20 @@
 import { watch } from 'vue';
 import {
-  certaintyOf,
+  measureCertainty,
   formatDuration,
   FULL_COVERAGE,
   isDetectionKnown,
-  qualified,
-  RAFT_WORDS,
+  qualifyValue,
+  RAFT_VOCABULARY,
 } from '../../src-main/api/index.ts';
 import type {
   Coverage,
   ElectionRow,
   LeaderlessRow,
   Nanoseconds,
-  ProtocolWords,
+  ProtocolVocabulary,
 } from '../../src-main/api/index.ts';
-import { electionHeadline, leaderlessText } from '../wording/election-times.ts';
+import { electionHeadline, formatLeaderlessTime } from '../wording/election-times.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useRunStore } from './run.ts';
 
@@ -22,11 +22,11 @@ import { useRunStore } from './run.ts';
  * Describes an election, such as `n3 elected, 493 ms without a leader`. For the first election, which
  * replaced no leader, it is `n3 elected in 190 ms`.
  */
-export function electionSentence(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
+export function describeElection(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
   const { leader, previousLeader } = election;
   const isKnown = isDetectionKnown(election, coverage);
   if (previousLeader === null)
-    return isKnown ? `${leader} elected in ${leaderlessText(election, coverage)}` : `${leader} elected`;
+    return isKnown ? `${leader} elected in ${formatLeaderlessTime(election, coverage)}` : `${leader} elected`;
   return isKnown
     ? `${leader} elected, ${electionHeadline(election, coverage)}`
     : `${leader} elected to replace ${previousLeader}`;
@@ -39,24 +39,24 @@ export function electionBanner(
   coverage: Coverage = FULL_COVERAGE,
 ): string {
   const { previousLeader, leader, electedNs } = election;
-  return previousLeader !== null && atNs < electedNs && certaintyOf('detection', coverage) === 'exact'
+  return previousLeader !== null && atNs < electedNs && measureCertainty('detection', coverage) === 'exact'
     ? `${previousLeader} was lost and ${leader} will take over, ${electionHeadline(election, coverage)}`
-    : electionSentence(election, coverage);
+    : describeElection(election, coverage);
 }
 
 /**
  * Describes a leaderless period: `n3 can commit again after 812 ms` or, while it lasts,
  * `No leader has been able to commit for 2.1 s`.
  */
-export function stretchSentence(
+export function describeLeaderlessPeriod(
   { leader, fromNs, toNs }: LeaderlessRow,
   atNs: Nanoseconds,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,
 ): string {
-  const certainty = certaintyOf('leaderless', coverage);
+  const certainty = measureCertainty('leaderless', coverage);
   const time = (text: string): string =>
-    certainty === 'unknown' ? 'an unknown time' : qualified(text, certainty);
+    certainty === 'unknown' ? 'an unknown time' : qualifyValue(text, certainty);
   if (toNs === null || toNs > atNs)
     return `No leader has been able to ${words.toCommit} for ${time(formatDuration(Math.max(0, atNs - fromNs)))}`;
   return `${leader ?? 'A leader'} can ${words.toCommit} again after ${time(formatDuration(toNs - fromNs))}`;
@@ -69,22 +69,22 @@ export function stretchSentence(
 export function announceElections(): () => void {
   const run = useRunStore();
   const announcer = useAnnouncer();
-  let saidFor: string | null = null;
-  let saidTo = 0;
+  let announcedRunId: string | null = null;
+  let announcedNumber = 0;
   return watch(
     () => run.snapshot,
     (snapshot) => {
       if (!snapshot) return;
       const newest = snapshot.elections.at(-1);
       const number = newest?.number ?? 0;
-      if (saidFor === snapshot.runId && newest && number > saidTo) {
+      if (announcedRunId === snapshot.runId && newest && number > announcedNumber) {
         // The leaderless time ends with the first commit, which may not have happened yet.
-        const said =
-          newest.firstCommitNs === null ? `${newest.leader} elected` : electionSentence(newest, run.coverage);
-        announcer.announce(`${said}; it is ${run.words.roleIn('leader', newest.term)}.`);
+        const text =
+          newest.firstCommitNs === null ? `${newest.leader} elected` : describeElection(newest, run.coverage);
+        announcer.announce(`${text}; it is ${run.words.roleIn('leader', newest.term)}.`);
       }
-      saidFor = snapshot.runId;
-      saidTo = number;
+      announcedRunId = snapshot.runId;
+      announcedNumber = number;
     },
   );
 }

@@ -2,13 +2,13 @@
  * Parses and completes the Timeline's filter syntax, such as `node:n3 type:RequestVote term:5 fate:lost some
  * text`.
  */
-import { EVENT_KINDS, MESSAGE_TYPES, messageGroups, wordsOf } from '../../src-main/api/index.ts';
+import { EVENT_KINDS, MESSAGE_TYPES, messageGroups, getVocabulary } from '../../src-main/api/index.ts';
 import type { EventKind, MessageFate, NodeId, TimelineFilter } from '../../src-main/api/index.ts';
 
 export type ParsedFilter = { filter: TimelineFilter; error: null } | { filter: null; error: string };
 
 /** The facts about a run that a filter is validated against. */
-export interface Known {
+export interface FilterContext {
   nodes: readonly NodeId[];
   /** Only Raft's message types are all known. For any other protocol, every type name is accepted. */
   protocol: string;
@@ -29,7 +29,7 @@ interface Word {
 }
 
 /** Parses a filter line. Words without a key are joined, in order, into the search text. */
-export function parseFilter(line: string, known: Known): ParsedFilter {
+export function parseFilter(line: string, known: FilterContext): ParsedFilter {
   const words = typedWords(line);
   if (words === null) return refuse('Missing closing quotation mark.');
   const filter: TimelineFilter = {};
@@ -53,7 +53,12 @@ function refuse(error: string): ParsedFilter {
 }
 
 /** Adds the values of one key to the filter. Returns an error message, or null on success. */
-function take(filter: TimelineFilter, name: string, values: readonly string[], known: Known): string | null {
+function take(
+  filter: TimelineFilter,
+  name: string,
+  values: readonly string[],
+  known: FilterContext,
+): string | null {
   const key = keyNamed(name, known);
   if (key === undefined) return `Unknown filter “${name}:”. Use ${keyNames(known).join(', ')} or plain text.`;
   for (const value of values) {
@@ -64,18 +69,18 @@ function take(filter: TimelineFilter, name: string, values: readonly string[], k
   return null;
 }
 
-const EXAMPLES: Record<Key, (known: Known) => string> = {
+const EXAMPLES: Record<Key, (known: FilterContext) => string> = {
   node: () => 'node:n3 or node:n1,n3',
   type: (known) => `type:${typesOf(known)[0]} or type:${kindName('commit', known)}`,
   term: ({ protocol }) => {
-    const { term, numberExamples } = wordsOf(protocol);
+    const { term, numberExamples } = getVocabulary(protocol);
     const [one, several, range] = numberExamples.map((example) => `${term}:${example}`);
     return `${one}, ${several} or ${range}`;
   },
   fate: () => 'fate:lost or fate:dropped',
 };
 
-function takeOne(filter: TimelineFilter, key: Key, value: string, known: Known): string | null {
+function takeOne(filter: TimelineFilter, key: Key, value: string, known: FilterContext): string | null {
   switch (key) {
     case 'node': {
       const node = known.nodes.find((name) => name.toLowerCase() === value.toLowerCase());
@@ -90,7 +95,7 @@ function takeOne(filter: TimelineFilter, key: Key, value: string, known: Known):
       return null;
     }
     case 'term': {
-      const { term, numbers } = wordsOf(known.protocol);
+      const { term, numbers } = getVocabulary(known.protocol);
       const terms = numbers(value, TERMS_MAX);
       if (terms === null) return `“${value}” is not a valid ${term}. Use ${EXAMPLES.term(known)}.`;
       filter.terms = [...(filter.terms ?? []), ...terms].slice(0, TERMS_MAX);
@@ -109,7 +114,7 @@ function takeOne(filter: TimelineFilter, key: Key, value: string, known: Known):
  * Resolves a message type or an event kind. An event kind may be given by its name in the trace or by the
  * protocol's name for it.
  */
-function typeNamed(value: string, known: Known): string | undefined {
+function typeNamed(value: string, known: FilterContext): string | undefined {
   const wanted = value.toLowerCase();
   return (
     ALL_TYPES.find((type) => type.toLowerCase() === wanted) ??
@@ -117,13 +122,13 @@ function typeNamed(value: string, known: Known): string | undefined {
   );
 }
 
-function kindName(kind: EventKind, { protocol }: Known): string {
-  return wordsOf(protocol).kinds[kind] ?? kind;
+function kindName(kind: EventKind, { protocol }: FilterContext): string {
+  return getVocabulary(protocol).kinds[kind] ?? kind;
 }
 
 const ALL_TYPES: readonly string[] = [...MESSAGE_TYPES, ...EVENT_KINDS];
 
-function unknownType(value: string, known: Known): string {
+function unknownType(value: string, known: FilterContext): string {
   const near = typesOf(known)
     .filter((type) => type.toLowerCase().includes(value.toLowerCase()))
     .slice(0, 4);
@@ -135,7 +140,7 @@ function unknownType(value: string, known: Known): string {
  * Returns the protocol's message types and all event kinds. For an unknown protocol, returns all message
  * types.
  */
-function typesOf(known: Known): readonly string[] {
+function typesOf(known: FilterContext): readonly string[] {
   const own = new Set(messageGroups(known.protocol).flatMap(({ types }) => types));
   if (own.size === 0) return ALL_TYPES;
   return [
@@ -145,15 +150,15 @@ function typesOf(known: Known): readonly string[] {
 }
 
 /** Resolves a filter key. `term` works for every protocol, and so does the protocol's own word for it. */
-function keyNamed(text: string, { protocol }: Known): Key | undefined {
-  return text === wordsOf(protocol).term ? 'term' : KEYS.find((key) => key === text);
+function keyNamed(text: string, { protocol }: FilterContext): Key | undefined {
+  return text === getVocabulary(protocol).term ? 'term' : KEYS.find((key) => key === text);
 }
 
-function nameOf(key: Key, { protocol }: Known): string {
-  return key === 'term' ? wordsOf(protocol).term : key;
+function nameOf(key: Key, { protocol }: FilterContext): string {
+  return key === 'term' ? getVocabulary(protocol).term : key;
 }
 
-function keyNames(known: Known): string[] {
+function keyNames(known: FilterContext): string[] {
   return KEYS.map((key) => `${nameOf(key, known)}:`);
 }
 
@@ -177,7 +182,7 @@ function typedWords(line: string): Word[] | null {
   return words;
 }
 
-export interface Completion {
+export interface FilterCompletion {
   /** The suggestion, such as `type:RequestVote`. */
   text: string;
   /** A short explanation, or an empty string if none is needed. */
@@ -187,21 +192,21 @@ export interface Completion {
   caret: number;
 }
 
-const KEY_HINTS: Record<Key, (known: Known) => string> = {
+const KEY_HINTS: Record<Key, (known: FilterContext) => string> = {
   node: () => 'sender, receiver or source of the event',
   type: () => 'message type or event kind',
-  term: ({ protocol }) => `a ${wordsOf(protocol).term}, a list or a range`,
+  term: ({ protocol }) => `a ${getVocabulary(protocol).term}, a list or a range`,
   fate: () => 'how a message ended',
 };
 const COMPLETIONS_MAX = 8;
 
 /** Returns the suggestions for the word at the caret. */
-export function completionsAt(line: string, caret: number, known: Known): Completion[] {
+export function completionsAt(line: string, caret: number, known: FilterContext): FilterCompletion[] {
   const words = typedWords(line) ?? [];
   const word = words.find(({ from, to, quoted }) => !quoted && from <= caret && caret <= to);
   const typed = word === undefined ? '' : line.slice(word.from, caret);
   const [, key, values] = /^([a-z]+):(.*)$/i.exec(typed) ?? [];
-  const put = (text: string, hint: string, open: boolean): Completion => {
+  const put = (text: string, hint: string, open: boolean): FilterCompletion => {
     const from = word?.from ?? caret;
     const to = word?.to ?? caret;
     const rest = line.slice(to);
@@ -231,7 +236,7 @@ export function completionsAt(line: string, caret: number, known: Known): Comple
     .map((value) => put(`${name}:${[...before, value].join(',')}`, '', false));
 }
 
-function valuesOf(key: Key, known: Known): readonly string[] {
+function valuesOf(key: Key, known: FilterContext): readonly string[] {
   if (key === 'node') return known.nodes;
   if (key === 'type') return typesOf(known);
   return key === 'fate' ? FATES : [];

@@ -8,10 +8,10 @@ import { useRunStore } from './run.ts';
  * A replay starts this long before the first candidacy. From then on, that election counts as the current
  * one.
  */
-export const LEAD_NS = 3e6;
+export const REPLAY_LEAD_NS = 3e6;
 
 /** All elections and faults of the open run, kept up to date while it is live. */
-export const useHistoryStore = defineStore('history', () => {
+export const useRunHistoryStore = defineStore('history', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
   const asked = shallowRef<ElectionRow[]>([]);
@@ -38,7 +38,9 @@ export const useHistoryStore = defineStore('history', () => {
     const isLasting = loss !== undefined && (loss.toNs === null || atNs < loss.toNs);
     const next = isLasting ? elections.value.find(({ number }) => number === loss.election) : undefined;
     return (
-      next ?? elections.value.findLast(({ firstCandidacyNs }) => firstCandidacyNs - LEAD_NS <= atNs) ?? null
+      next ??
+      elections.value.findLast(({ firstCandidacyNs }) => firstCandidacyNs - REPLAY_LEAD_NS <= atNs) ??
+      null
     );
   });
   /**
@@ -58,13 +60,13 @@ export const useHistoryStore = defineStore('history', () => {
       faults.value = [];
       if (!info) return;
       const runId = run.runId;
-      const [held, stretches] = await Promise.all([
+      const [held, periods] = await Promise.all([
         run.query('elections', {}),
         run.query('leaderless', {}),
       ]).catch(() => []);
       if (run.runId !== runId) return;
       asked.value = held?.elections ?? [];
-      askedLeaderless.value = stretches?.leaderless ?? [];
+      askedLeaderless.value = periods?.leaderless ?? [];
     },
     { immediate: true },
   );

@@ -2,27 +2,27 @@ import { defineStore } from 'pinia';
 import { ref, watch } from 'vue';
 import type { RunId } from '../../src-main/api/index.ts';
 import { useRunStore } from './run.ts';
-import { ofTheWindow } from './scope.ts';
+import { windowScoped } from './scope.ts';
 
 /**
  * The alignment keys of two compared runs, where `a` is the window's open run. Null selects the default
  * alignment.
  */
-export type WantedMoments = Record<'a' | 'b', string | null>;
+export type AlignmentKeys = Record<'a' | 'b', string | null>;
 
 /**
  * The run that is being compared with the open run, and the other comparison state that appears in the URL.
  */
-export const useOtherRunStore = ofTheWindow(
+export const useOtherRunStore = windowScoped(
   defineStore('other-run', () => {
     const run = useRunStore();
     const runId = ref<RunId | null>(null);
-    const wanted = ref<WantedMoments>({ a: null, b: null });
+    const wanted = ref<AlignmentKeys>({ a: null, b: null });
     /** True once the initial viewport has been set, so that it is not reset while the user navigates. */
     const placed = ref(false);
 
     /** Applies the comparison state from a URL. `isPlaced` is true if the URL also specifies the viewport. */
-    function take(other: RunId, moments: WantedMoments, isPlaced: boolean): void {
+    function take(other: RunId, moments: AlignmentKeys, isPlaced: boolean): void {
       runId.value = other;
       wanted.value = moments;
       placed.value = isPlaced;

@@ -3,7 +3,7 @@ import type { Nanoseconds } from '../../src-main/api/index.ts';
 export type Direction = 1 | -1;
 
 /** The playback speeds, fastest first. 1 is real time, and 1/200 is 200 times slower. */
-export const RATES = [100, 10, 1, 1 / 10, 1 / 50, 1 / 200, 1 / 1_000, 1 / 10_000] as const;
+export const PLAYBACK_SPEEDS = [100, 10, 1, 1 / 10, 1 / 50, 1 / 200, 1 / 1_000, 1 / 10_000] as const;
 
 export interface Playback {
   atNs: Nanoseconds;
@@ -16,7 +16,7 @@ export interface Playback {
 }
 
 /** Returns the cursor position after one frame, and which end of the recording it reached, if any. */
-export function advance(playback: Playback): { atNs: Nanoseconds; met: 'start' | 'end' | null } {
+export function advanceCursor(playback: Playback): { atNs: Nanoseconds; met: 'start' | 'end' | null } {
   const movedNs = Math.max(1, Math.round(playback.elapsedMs * 1e6 * playback.rate));
   const atNs = playback.atNs + playback.direction * movedNs;
   if (atNs <= 0 && playback.direction < 0) return { atNs: 0, met: 'start' };
@@ -25,12 +25,12 @@ export function advance(playback: Playback): { atNs: Nanoseconds; met: 'start' |
 }
 
 /** Formats a playback speed, such as `100×`, `1×`, `1/200` or `1/10,000`. */
-export function rateLabel(rate: number): string {
+export function formatSpeed(rate: number): string {
   return rate >= 1 ? `${Math.round(rate)}×` : `1/${Math.round(1 / rate).toLocaleString('en')}`;
 }
 
 /** Describes a playback speed: `real time`, `shown 200× slower` or `shown 10× faster`. */
-export function rateWords(rate: number): string {
+export function describeSpeed(rate: number): string {
   if (rate > 1) return `shown ${Math.round(rate).toLocaleString('en')}× faster`;
   return rate === 1 ? 'real time' : `shown ${Math.round(1 / rate).toLocaleString('en')}× slower`;
 }

@@ -2,7 +2,7 @@
 import type { BallotRow, ElectionRow, Nanoseconds } from '../../src-main/api/index.ts';
 import { electionEndNs } from '../drawing/spans.ts';
 import type { useCursorStore } from './cursor.ts';
-import { LEAD_NS } from './history.ts';
+import { REPLAY_LEAD_NS } from './history.ts';
 
 /** Slow enough to watch an election that takes a few milliseconds. */
 const RATE = 1 / 200;
@@ -11,7 +11,7 @@ const TAIL_NS = 5e6;
 
 /** Plays an election in slow motion, from shortly before its first candidacy until shortly after its end. */
 export function replayElection(election: ElectionRow, cursor: ReturnType<typeof useCursorStore>): void {
-  const fromNs = Math.max(0, election.firstCandidacyNs - LEAD_NS);
+  const fromNs = Math.max(0, election.firstCandidacyNs - REPLAY_LEAD_NS);
   cursor.replay({
     sinceNs: Math.min(election.startedNs, fromNs),
     fromNs,
@@ -25,7 +25,7 @@ export function replayBallot(
   { begunNs, endedNs }: BallotRow,
   cursor: ReturnType<typeof useCursorStore>,
 ): void {
-  const fromNs = Math.max(0, begunNs - LEAD_NS);
+  const fromNs = Math.max(0, begunNs - REPLAY_LEAD_NS);
   cursor.replay({ sinceNs: fromNs, fromNs, untilNs: (endedNs ?? begunNs) + TAIL_NS, rate: RATE });
 }
 
@@ -34,7 +34,7 @@ const SHOWN_NS = 30e9;
 const TIMES_SLOWER = { min: 2, max: 200 } as const;
 
 /** Plays any time range at a speed that is slow enough to follow. */
-export function replayStretch(
+export function replayRange(
   fromNs: Nanoseconds,
   untilNs: Nanoseconds,
   cursor: ReturnType<typeof useCursorStore>,

@@ -2,13 +2,13 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type {
   LiveSnapshot,
-  QueryAnswer,
+  QueryResult,
   QueryName,
   QueryParams,
   RunId,
   TraceInfo,
 } from '../../src-main/api/index.ts';
-import { FULL_COVERAGE, queryTrace, wordsOf } from '../../src-main/api/index.ts';
+import { FULL_COVERAGE, queryTrace, getVocabulary } from '../../src-main/api/index.ts';
 import { useBridge } from './bridge.ts';
 import { useRunsStore } from './runs.ts';
 
@@ -27,7 +27,7 @@ export const useRunStore = defineStore('run', () => {
   const summary = computed(() => (runId.value ? (runs.byId.get(runId.value) ?? null) : null));
   const protocol = computed(() => info.value?.protocol ?? summary.value?.protocol ?? 'raft');
   /** The protocol's terminology for terms, votes and so on. */
-  const words = computed(() => wordsOf(protocol.value));
+  const words = computed(() => getVocabulary(protocol.value));
   /** What the trace records and what it does not. */
   const coverage = computed(() => info.value?.coverage ?? FULL_COVERAGE);
   /** True if the trace records client operations. If it does not, their counts are meaningless zeros. */
@@ -64,7 +64,7 @@ export const useRunStore = defineStore('run', () => {
   }
 
   /** Queries the trace of the open run. Rejects with a user-readable error. */
-  function query<Q extends QueryName>(name: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>> {
+  function query<Q extends QueryName>(name: Q, params: QueryParams<Q>): Promise<QueryResult<Q>> {
     if (!runId.value) return Promise.reject(new Error('No run is open.'));
     return queryTrace(bridge, runId.value, name, params);
   }

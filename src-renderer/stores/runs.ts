@@ -2,10 +2,10 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import type { IncomingTrace, ProfileSummary, RunSummary, ScenarioSummary } from '../../src-main/api/index.ts';
 import { useBridge } from './bridge.ts';
-import { ofTheWindow } from './scope.ts';
+import { windowScoped } from './scope.ts';
 
 /** All runs that the lab knows, newest first, and the profiles and scenarios available for new runs. */
-export const useRunsStore = ofTheWindow(
+export const useRunsStore = windowScoped(
   defineStore('runs', () => {
     const bridge = useBridge();
     const runs = shallowRef<RunSummary[]>([]);

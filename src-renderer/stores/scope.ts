@@ -10,13 +10,13 @@ import { onScopeDispose, provide } from 'vue';
 let windowPinia: Pinia | undefined;
 
 /** Registers the window's Pinia instance. Call it once before mounting the app. */
-export function adoptWindowPinia(pinia: Pinia): Pinia {
+export function registerWindowPinia(pinia: Pinia): Pinia {
   windowPinia = pinia;
   return pinia;
 }
 
 /** Wraps a store so that it always uses the window's Pinia instance, even below `provideRunStores`. */
-export function ofTheWindow<Use extends StoreDefinition>(use: Use): Use {
+export function windowScoped<Use extends StoreDefinition>(use: Use): Use {
   const shared = (pinia?: Pinia | null) => use(pinia ?? windowPinia);
   return Object.assign(shared, { $id: use.$id }) as unknown as Use;
 }

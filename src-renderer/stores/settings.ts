@@ -1,9 +1,9 @@
 import { toRefs, useLocalStorage } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, watch, type Ref } from 'vue';
-import type { RecordingAsked } from '../../src-main/api/index.ts';
+import type { RecordingRequest } from '../../src-main/api/index.ts';
 import { useBridge } from './bridge.ts';
-import { ofTheWindow } from './scope.ts';
+import { windowScoped } from './scope.ts';
 
 export type Theme = 'dark' | 'light' | 'system';
 export type Density = 'normal' | 'projector';
@@ -82,7 +82,7 @@ function isRecord(value: unknown): value is Record<string, unknown> {
  * they load immediately and all tabs agree, and also in the lab, so that a window at another address gets
  * them too.
  */
-export const useSettingsStore = ofTheWindow(
+export const useSettingsStore = windowScoped(
   defineStore('settings', () => {
     const bridge = useBridge();
     const serializer = { read: readSettings, write: writeSettings };
@@ -103,7 +103,7 @@ export const useSettingsStore = ofTheWindow(
       .catch(() => undefined);
 
     /** The recording options to include in the request for a new run. */
-    const recording = computed<RecordingAsked>(() =>
+    const recording = computed<RecordingRequest>(() =>
       traceGbMax.value === 0 ? {} : { traceBytesMax: traceGbMax.value * 1e9 },
     );
 

@@ -1,15 +1,15 @@
 import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
 import type { BallotRow, ElectionRow } from '../../src-main/api/index.ts';
-import type { Arrangement } from '../drawing/axis.ts';
+import type { TimelineOrder } from '../drawing/axis.ts';
 import type { RulerMode } from '../drawing/ruler.ts';
 import { electionEndNs } from '../drawing/spans.ts';
 import { useCursorStore } from './cursor.ts';
-import { replayBallot, replayElection, replayStretch } from './replays.ts';
+import { replayBallot, replayElection, replayRange } from './replays.ts';
 import { useRunStore } from './run.ts';
 import { useSelectionStore } from './selection.ts';
 import { useViewStore } from './view.ts';
-import { createViewpoint } from './viewpoint.ts';
+import { createViewportController } from './viewpoint.ts';
 
 /** The viewport and display options of the Timeline. They are kept while other views are shown. */
 export const useTimelineStore = defineStore('timeline', () => {
@@ -17,10 +17,10 @@ export const useTimelineStore = defineStore('timeline', () => {
   const cursor = useCursorStore();
   const selection = useSelectionStore();
   const views = useViewStore();
-  const viewpoint = createViewpoint(run, cursor);
+  const viewpoint = createViewportController(run, cursor);
   const heartbeats = ref(false);
   const asTable = ref(false);
-  const arrangement = ref<Arrangement>('time');
+  const arrangement = ref<TimelineOrder>('time');
   const chosenRuler = ref<RulerMode | null>(null);
   /** Imported server logs default to wall-clock time, because users compare them with other logs. */
   const rulerMode = computed<RulerMode>({
@@ -65,7 +65,7 @@ export const useTimelineStore = defineStore('timeline', () => {
     cursor.pause();
     viewpoint.show(fromNs, untilNs, 0);
     views.show('timeline');
-    replayStretch(fromNs, untilNs, cursor);
+    replayRange(fromNs, untilNs, cursor);
   }
 
   return {

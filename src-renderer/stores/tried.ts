@@ -1,8 +1,8 @@
 import { ref, type Ref } from 'vue';
-import { sentenceOf } from '../wording/figures.ts';
+import { getErrorMessage } from '../wording/figures.ts';
 import { useAnnouncer } from './announcer.ts';
 
-export interface Tried {
+export interface AttemptState {
   /** The error message of the last attempt. It is announced, and remains until the next attempt. */
   readonly error: Ref<string | null>;
   /** Runs `work` and returns true if it succeeded. */
@@ -10,7 +10,7 @@ export interface Tried {
 }
 
 /** Runs user actions that the lab may reject, and keeps the last error. */
-export function useTried(): Tried {
+export function useAttempt(): AttemptState {
   const announcer = useAnnouncer();
   const error = ref<string | null>(null);
 
@@ -20,7 +20,7 @@ export function useTried(): Tried {
       await work();
       return true;
     } catch (cause) {
-      error.value = sentenceOf(cause);
+      error.value = getErrorMessage(cause);
       announcer.announce(error.value);
       return false;
     }

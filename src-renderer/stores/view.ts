@@ -11,7 +11,7 @@ export function isViewName(text: string): text is ViewName {
 }
 
 /** A Help page and, optionally, a heading on it. */
-export interface HelpPlace {
+export interface HelpLocation {
   page: string;
   section?: string;
 }
@@ -28,7 +28,7 @@ export const useViewStore = defineStore('view', () => {
   /** True while the run's title is being edited in the run bar. */
   const renaming = ref(false);
   /** Where Help should open. Null keeps its current page. */
-  const helpAt = ref<HelpPlace | null>(null);
+  const helpAt = ref<HelpLocation | null>(null);
   /** Incremented whenever a view is requested, even if it is already shown. */
   const choices = ref(0);
   const needsRun = computed(() => (RUN_VIEWS as readonly string[]).includes(name.value));

@@ -7,14 +7,14 @@ import type { Ref, ShallowRef } from 'vue';
 import type { Viewport } from '../drawing/viewport.ts';
 import {
   clampViewport,
-  contains,
+  viewportContains,
   fitRun,
-  followEdge,
-  frame,
-  glide,
+  scrollToLive,
+  frameRange,
+  scrollWithCursor,
   keepInView,
   panBy,
-  spanOf,
+  viewportSpan,
   zoomAt,
 } from '../drawing/viewport.ts';
 
@@ -38,7 +38,7 @@ export interface ViewedCursor {
   toEdge(): void;
 }
 
-export interface Viewpoint {
+export interface ViewportController {
   readonly view: ShallowRef<Viewport>;
   readonly follow: Ref<FollowMode>;
   /** Returns the viewport for the current follow mode when the recording ends at `edgeNs`. */
@@ -72,7 +72,7 @@ const LIVE_SPAN_NS = 10_000_000_000;
  * Creates a viewport controller. Call it in a component's setup or in a store, because it watches the run and
  * the cursor until that scope is disposed.
  */
-export function createViewpoint(run: ViewedRun, cursor: ViewedCursor): Viewpoint {
+export function createViewportController(run: ViewedRun, cursor: ViewedCursor): ViewportController {
   const view = shallowRef<Viewport>(fitRun(0));
   const follow = ref<FollowMode>('none');
   /** The width of the view while following live. The view is narrower until the run is this long. */
@@ -86,7 +86,7 @@ export function createViewpoint(run: ViewedRun, cursor: ViewedCursor): Viewpoint
   let isAwaited = false;
 
   function viewAt(edgeNs: number): Viewport {
-    if (follow.value === 'edge') return followEdge({ fromNs: 0, toNs: followSpanNs }, edgeNs);
+    if (follow.value === 'edge') return scrollToLive({ fromNs: 0, toNs: followSpanNs }, edgeNs);
     return follow.value === 'whole' ? fitRun(edgeNs) : view.value;
   }
 
@@ -98,13 +98,13 @@ export function createViewpoint(run: ViewedRun, cursor: ViewedCursor): Viewpoint
   }
 
   function zoom(factor: number, aroundNs?: number): void {
-    const inView = contains(view.value, cursor.atNs);
+    const inView = viewportContains(view.value, cursor.atNs);
     const middle = (view.value.fromNs + view.value.toNs) / 2;
     look(zoomAt(view.value, aroundNs ?? (inView ? cursor.atNs : middle), factor, run.endNs));
   }
 
   function pan(share: number): void {
-    look(panBy(view.value, spanOf(view.value) * share, run.endNs));
+    look(panBy(view.value, viewportSpan(view.value) * share, run.endNs));
   }
 
   function fit(): void {
@@ -117,7 +117,8 @@ export function createViewpoint(run: ViewedRun, cursor: ViewedCursor): Viewpoint
     if (!run.live) return;
     cursor.toEdge();
     if (follow.value !== 'edge') {
-      followSpanNs = follow.value === 'whole' ? LIVE_SPAN_NS : Math.min(spanOf(view.value), LIVE_SPAN_NS);
+      followSpanNs =
+        follow.value === 'whole' ? LIVE_SPAN_NS : Math.min(viewportSpan(view.value), LIVE_SPAN_NS);
     }
     follow.value = 'edge';
     view.value = viewAt(run.endNs);
@@ -125,7 +126,7 @@ export function createViewpoint(run: ViewedRun, cursor: ViewedCursor): Viewpoint
 
   function show(fromNs: number, toNs: number, margin = 0.3): void {
     place();
-    look(frame(fromNs, toNs, margin, run.endNs));
+    look(frameRange(fromNs, toNs, margin, run.endNs));
     isAwaited = !isOnScreen;
   }
 
@@ -168,7 +169,7 @@ export function createViewpoint(run: ViewedRun, cursor: ViewedCursor): Viewpoint
     isAwaited = false;
     if (isShown && follow.value === 'none') return;
     if (follow.value !== 'none') view.value = viewAt(run.endNs);
-    else if (contains(view.value, cursor.atNs)) return;
+    else if (viewportContains(view.value, cursor.atNs)) return;
     else if (run.live && cursor.atEdge) followLive();
     else view.value = keepInView(view.value, cursor.atNs, true, run.endNs);
   }
@@ -182,7 +183,8 @@ export function createViewpoint(run: ViewedRun, cursor: ViewedCursor): Viewpoint
       if (!cursor.playing || follow.value === 'edge')
         view.value = keepInView(view.value, atNs, atNs >= before, run.endNs);
       // During playback, scroll only if the cursor is visible. A user who has panned away is not pulled back.
-      else if (contains(view.value, before)) view.value = glide(view.value, before, atNs, run.endNs);
+      else if (viewportContains(view.value, before))
+        view.value = scrollWithCursor(view.value, before, atNs, run.endNs);
     },
   );
   watch(

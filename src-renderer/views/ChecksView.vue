@@ -10,7 +10,7 @@ import RulesTable from '../features/checks/RulesTable.vue';
 import VerdictCounts from '../features/checks/VerdictCounts.vue';
 import MomentInspector from '../features/inspector/MomentInspector.vue';
 import { useRunStore } from '../stores/run.ts';
-import { counted } from '../wording/figures.ts';
+import { pluralize } from '../wording/figures.ts';
 
 /** The Checks view: which rules of the protocol held in this run, which were violated, and the evidence. */
 const run = useRunStore();
@@ -24,7 +24,7 @@ const nothingFound = computed(() => {
   const unknown = checks.rules.filter(({ verdict }) => verdict === 'unknown').length;
   return unknown === 0
     ? 'No violations were found.'
-    : `No violations were found, but ${counted(unknown, 'rule')} could not be checked completely.`;
+    : `No violations were found, but ${pluralize(unknown, 'rule')} could not be checked completely.`;
 });
 
 // A saved trace is checked when this view opens. A live run is checked only on request, so that its cluster

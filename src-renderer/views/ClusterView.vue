@@ -4,7 +4,7 @@ import { computed, ref, watch } from 'vue';
 import CommandButton from '../components/CommandButton.vue';
 import InspectorSection from '../components/InspectorSection.vue';
 import RoleLegend from '../components/RoleLegend.vue';
-import { useRoomForLegend } from '../components/window-room.ts';
+import { useLegendFits } from '../components/window-room.ts';
 import WorkPane from '../components/WorkPane.vue';
 import ContestChip from '../features/cluster/ContestChip.vue';
 import ElectionChip from '../features/cluster/ElectionChip.vue';
@@ -23,7 +23,7 @@ import PartitionTray from '../features/faults/PartitionTray.vue';
 import SelectionInspector from '../features/inspector/SelectionInspector.vue';
 import LogsMatrix from '../features/timeline/LogsMatrix.vue';
 import { useClusterState } from '../stores/cluster-state.ts';
-import { useDisplayedStore } from '../stores/displayed.ts';
+import { useDisplayedStateStore } from '../stores/displayed.ts';
 import { useRunStore } from '../stores/run.ts';
 
 /**
@@ -31,7 +31,7 @@ import { useRunStore } from '../stores/run.ts';
  * run.
  */
 const cluster = useClusterState();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const run = useRunStore();
 const faults = useFaultsStore();
 const exercises = useExercisesStore();
@@ -46,7 +46,7 @@ watch(
 const asleep = computed(
   () => displayed.nodes.length > 0 && displayed.nodes.every((node) => node.status === 'absent'),
 );
-const hasLegend = useRoomForLegend();
+const hasLegend = useLegendFits();
 </script>
 
 <template>

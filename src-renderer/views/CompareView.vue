@@ -1,20 +1,20 @@
 <script setup lang="ts">
 import { Minus, Plus } from '@lucide/vue';
 import { computed, onUnmounted, useTemplateRef, watch } from 'vue';
-import type { Parting, RunId } from '../../src-main/api/index.ts';
+import type { SourceDifference, RunId } from '../../src-main/api/index.ts';
 import { defineCommands } from '../commands/registry.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
 import RoleLegend from '../components/RoleLegend.vue';
-import { useRoomForLegend } from '../components/window-room.ts';
+import { useLegendFits } from '../components/window-room.ts';
 import WorkPane from '../components/WorkPane.vue';
-import { comparisonCommands } from '../features/compare/compare-commands.ts';
+import { compareViewCommands } from '../features/compare/compare-commands.ts';
 import { useCompareStore } from '../features/compare/compare-store.ts';
 import { useComparedRuns } from '../features/compare/compared-runs.ts';
 import CompareFigures from '../features/compare/CompareFigures.vue';
 import CompareSide from '../features/compare/CompareSide.vue';
 import DivergenceBar from '../features/compare/DivergenceBar.vue';
-import type { Side } from '../features/compare/linked-sides.ts';
+import type { ComparisonSide } from '../features/compare/linked-sides.ts';
 import LinkedSides from '../features/compare/LinkedSides.vue';
 import OtherRun from '../features/compare/OtherRun.vue';
 import { setupWarning } from '../features/compare/setup-warning.ts';
@@ -29,19 +29,19 @@ const runs = useRunsStore();
 const compare = useCompareStore();
 const other = useOtherRunStore();
 const timeline = useTimelineStore();
-const hasLegend = useRoomForLegend();
+const hasLegend = useLegendFits();
 const inspector = useTemplateRef('inspector');
 
-const ids = computed<Record<Side, RunId> | null>(() =>
+const ids = computed<Record<ComparisonSide, RunId> | null>(() =>
   run.runId && other.runId ? { a: run.runId, b: other.runId } : null,
 );
 const { both, error, costs, untold, divergence, unlike, searched } = useComparedRuns(
   () => ids.value,
   compare,
 );
-const titleOf = (side: Side): string =>
+const titleOf = (side: ComparisonSide): string =>
   runs.byId.get(ids.value?.[side] ?? '')?.title ?? both.value?.[side].info.title ?? 'Opening…';
-const startedAt = (side: Side): string => both.value?.[side].info.startedAt ?? '';
+const startedAt = (side: ComparisonSide): string => both.value?.[side].info.startedAt ?? '';
 const gaps = computed(() => both.value !== null && both.value.a.info.gaps + both.value.b.info.gaps > 0);
 const warning = computed(() => both.value && setupWarning(both.value.a.info, both.value.b.info));
 
@@ -70,7 +70,7 @@ watch(
   { flush: 'post' },
 );
 
-function show(parting: Parting | undefined): void {
+function show(parting: SourceDifference | undefined): void {
   if (!parting) return;
   compare.active = parting[compare.active] ? compare.active : parting.a ? 'a' : 'b';
   const leading = compare.shown[compare.active];
@@ -89,7 +89,7 @@ function show(parting: Parting | undefined): void {
   }
 }
 const dispose = defineCommands(
-  comparisonCommands(
+  compareViewCommands(
     () => compare.shown[compare.active]?.timeline,
     () => show(divergence.value?.first),
     () => unlike.value,

@@ -10,7 +10,7 @@ import OpenTrace from '../features/runs/OpenTrace.vue';
 import RunsTable from '../features/runs/RunsTable.vue';
 import ScenarioList from '../features/runs/ScenarioList.vue';
 import { useRunsStore } from '../stores/runs.ts';
-import { sentenceOf } from '../wording/figures.ts';
+import { getErrorMessage } from '../wording/figures.ts';
 
 /** The Home view: the recorded runs, and the forms for starting a cluster or a scenario. */
 const runs = useRunsStore();
@@ -20,7 +20,7 @@ const wanted = ref('');
 const choicesError = ref<string | null>(null);
 
 runs.loadChoices().catch((cause: unknown) => {
-  choicesError.value = sentenceOf(cause);
+  choicesError.value = getErrorMessage(cause);
 });
 
 const firstRun = computed(() => runs.loaded && runs.runs.length === 0);

@@ -2,18 +2,18 @@
 import { computed, onUnmounted, ref, useTemplateRef } from 'vue';
 import type { RunMeasure } from '../../src-main/api/index.ts';
 import {
-  certaintyOf,
+  measureCertainty,
   formatDuration,
   formatMillisecondsValue,
   formatTimestamp,
   leaderlessMs,
-  qualified,
+  qualifyValue,
 } from '../../src-main/api/index.ts';
 import { defineCommands } from '../commands/registry.ts';
 import type { ChartTable } from '../components/charts/chart-table.ts';
 import ChartFrame from '../components/charts/ChartFrame.vue';
 import FiguresTable from '../components/charts/FiguresTable.vue';
-import { operationSeries } from '../components/charts/operation-series.ts';
+import { buildOperationSeries } from '../components/charts/operation-series.ts';
 import PhasesChart from '../components/charts/PhasesChart.vue';
 import TimeChart from '../components/charts/TimeChart.vue';
 import ChoiceRow from '../components/ChoiceRow.vue';
@@ -31,8 +31,8 @@ import { useAppearanceStore } from '../stores/appearance.ts';
 import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
-import { electionSum } from '../wording/election-times.ts';
-import { count } from '../wording/figures.ts';
+import { formatElectionBreakdown } from '../wording/election-times.ts';
+import { formatCount } from '../wording/figures.ts';
 
 /**
  * The Latency view: how long the elections and operations of this run took, optionally compared with other
@@ -66,7 +66,7 @@ const bars = computed(() =>
     ...row,
     name: run.words.reign(row.leader, row.term),
     title: electionTitle(row, run.words),
-    sum: electionSum(row, run.words, run.coverage),
+    sum: formatElectionBreakdown(row, run.words, run.coverage),
   })),
 );
 function showElection(at: number): void {
@@ -82,8 +82,8 @@ function cell(
   value: number | null,
   format = formatMillisecondsValue,
 ): string | number | null {
-  const certainty = certaintyOf(measure, run.coverage, value);
-  return certainty === 'exact' ? value : qualified(format(value ?? 0), certainty);
+  const certainty = measureCertainty(measure, run.coverage, value);
+  return certainty === 'exact' ? value : qualifyValue(format(value ?? 0), certainty);
 }
 const electionsTable = computed<ChartTable>(() => ({
   columns: [
@@ -95,7 +95,7 @@ const electionsTable = computed<ChartTable>(() => ({
     { name: 'campaign ms' },
     { name: `${run.words.firstCommit} ms` },
     { name: 'clients waited ms' },
-    { name: run.words.splitVotes, read: count },
+    { name: run.words.splitVotes, read: formatCount },
     ...['leader before', run.words.candidates, `${run.words.votes} from`].map((name) => ({ name })),
   ],
   rows: elections.value.map((row) => ({
@@ -109,7 +109,7 @@ const electionsTable = computed<ChartTable>(() => ({
       ...[
         cell('firstCommit', row.firstCommitMs),
         cell('downtime', row.downtimeMs),
-        cell('splitVotes', row.splitVotes, count),
+        cell('splitVotes', row.splitVotes, formatCount),
       ],
       ...[row.previousLeader, row.candidates.join(' '), row.voters.join(' ')],
     ],
@@ -118,11 +118,15 @@ const electionsTable = computed<ChartTable>(() => ({
 }));
 
 const ballotsTable = computed<ChartTable>(() => ({
-  columns: [{ name: 'proposer' }, { name: 'chosen', read: count }, { name: 'preempted', read: count }],
+  columns: [
+    { name: 'proposer' },
+    { name: 'chosen', read: formatCount },
+    { name: 'preempted', read: formatCount },
+  ],
   rows: (data.value?.ballots ?? []).map(({ node, chosen, outbid }) => ({ cells: [node, chosen, outbid] })),
 }));
 
-const series = computed(() => operationSeries(data.value?.buckets ?? [], data.value?.endNs ?? 0));
+const series = computed(() => buildOperationSeries(data.value?.buckets ?? [], data.value?.endNs ?? 0));
 const marks = computed(() => ({
   faults: data.value?.faults ?? [],
   elections: elections.value,
@@ -142,7 +146,7 @@ const throughputLines = computed(() => [
 const operationsTable = computed<ChartTable>(() => ({
   columns: [
     { name: 'from s', read: (s) => formatTimestamp(s * 1e9) },
-    ...['acknowledged', 'failed', 'unknown'].map((name) => ({ name, read: count })),
+    ...['acknowledged', 'failed', 'unknown'].map((name) => ({ name, read: formatCount })),
     ...['p50 ms', 'p99 ms', 'longest ms'].map((name) => ({ name })),
   ],
   rows: (data.value?.buckets ?? []).map((row) => ({
@@ -156,7 +160,7 @@ const operationsTable = computed<ChartTable>(() => ({
 const throughputTable = computed<ChartTable>(() => ({
   columns: [
     { name: 'from s', read: (s) => formatTimestamp(s * 1e9) },
-    { name: 'acknowledged', read: count },
+    { name: 'acknowledged', read: formatCount },
     { name: 'per second' },
   ],
   rows: series.value.intervals.map(({ fromNs, acknowledged, perSecond }) => ({
@@ -172,7 +176,7 @@ function latencyTick(ms: number): string {
   return rounded >= 1_000 ? `${rounded / 1_000} s` : `${rounded} ms`;
 }
 function rateTick(perSecond: number): string {
-  return perSecond >= 10_000 ? `${Math.round(perSecond / 1_000)}k` : count(perSecond);
+  return perSecond >= 10_000 ? `${Math.round(perSecond / 1_000)}k` : formatCount(perSecond);
 }
 
 const dispose = defineCommands([
@@ -221,7 +225,7 @@ onUnmounted(dispose);
       </p>
       <LatencyFigures :data="data" />
       <p
-        v-if="certaintyOf('detection', run.coverage) === 'at-least'"
+        v-if="measureCertainty('detection', run.coverage) === 'at-least'"
         class="border-b border-line px-3.5 py-2 text-t2"
       >
         This trace does not record every fault. A leader that hung or was partitioned counts as lost only when

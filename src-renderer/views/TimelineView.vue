@@ -6,7 +6,7 @@ import SplitHandle from '../components/SplitHandle.vue';
 import WorkPane from '../components/WorkPane.vue';
 import { useChecksStore } from '../features/checks/checks-store.ts';
 import MomentInspector from '../features/inspector/MomentInspector.vue';
-import { leftOut } from '../features/timeline/left-out.ts';
+import { describeOmittedMessages } from '../features/timeline/left-out.ts';
 import LogsMatrix from '../features/timeline/LogsMatrix.vue';
 import { useTimelineScope } from '../features/timeline/scope.ts';
 import { timelineCommands } from '../features/timeline/timeline-commands.ts';
@@ -19,7 +19,7 @@ import { useRunStore } from '../stores/run.ts';
 import { useSettingsStore } from '../stores/settings.ts';
 import { useTimelineFilterStore } from '../stores/timeline-filter.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
-import { count } from '../wording/figures.ts';
+import { formatCount } from '../wording/figures.ts';
 
 /**
  * The Timeline view: one lane per node with the messages between them, elections, faults, client operations,
@@ -56,12 +56,12 @@ const left = computed(() => {
   const { fromNs, toNs } = timeline.view;
   if (run.info?.forgotten.some((one) => one.fromNs < toNs && one.toNs > fromNs))
     return 'pale ranges have no findings nearby, so only their main events were kept';
-  return data.value && leftOut(data.value, timeline.view, timeline.arrangement, run.words);
+  return data.value && describeOmittedMessages(data.value, timeline.view, timeline.arrangement, run.words);
 });
 /** The number of matching messages and of all messages in the visible range. */
 const passing = computed(() => {
   const given = data.value?.passing;
-  return given && filter.active ? `${count(given.total)} of ${count(given.all)}` : null;
+  return given && filter.active ? `${formatCount(given.total)} of ${formatCount(given.all)}` : null;
 });
 const dispose = defineCommands(timelineCommands(toggleLogs));
 onUnmounted(dispose);

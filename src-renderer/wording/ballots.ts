@@ -1,10 +1,10 @@
 /** Describes basic Paxos ballots: which ballot preempted which, what was chosen, and why. Pure. */
-import type { BallotRow, NodeBallot, NodeState, ProtocolWords } from '../../src-main/api/index.ts';
+import type { BallotRow, NodeBallot, NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { formatDuration, formatMilliseconds } from '../../src-main/api/index.ts';
-import { counted } from './figures.ts';
+import { pluralize } from './figures.ts';
 
 /** Returns a short label for a ballot's outcome or progress: `preempted by 2.n1`, `put lamp on is chosen`. */
-export function ballotOutcome({ end, by, value }: BallotRow, { number }: ProtocolWords): string {
+export function describeBallotOutcome({ end, by, value }: BallotRow, { number }: ProtocolVocabulary): string {
   switch (end) {
     case 'chosen':
       return `${value?.command ?? 'a value'} is chosen`;
@@ -20,7 +20,7 @@ export function ballotOutcome({ end, by, value }: BallotRow, { number }: Protoco
 }
 
 /** Describes a ballot from start to finish, for the ballot table and the inspector. */
-export function ballotSentence(row: BallotRow, words: ProtocolWords): string {
+export function describeBallotHistory(row: BallotRow, words: ProtocolVocabulary): string {
   const { proposer, slot, end, by, pauseMs, value, begunNs, endedNs, reason } = row;
   const took = endedNs === null ? '' : ` after ${formatDuration(endedNs - begunNs)}`;
   const why = words.reason(reason);
@@ -58,7 +58,7 @@ export interface SlotContest {
  * Groups ballots by slot, in time order. Each contest lasts from the slot's first ballot until a value is
  * chosen.
  */
-export function contestsOf(ballots: readonly BallotRow[]): SlotContest[] {
+export function groupBallotsBySlot(ballots: readonly BallotRow[]): SlotContest[] {
   const bySlot = new Map<number, BallotRow[]>();
   for (const row of ballots) {
     const known = bySlot.get(row.slot);
@@ -80,13 +80,13 @@ export function contestsOf(ballots: readonly BallotRow[]): SlotContest[] {
 }
 
 /** Returns alternative titles for a contest, longest first. Callers use the longest one that fits. */
-export function contestTitles(
+export function slotContestTitles(
   { slot, chosen, outbid }: SlotContest,
-  { number }: ProtocolWords,
+  { number }: ProtocolVocabulary,
 ): readonly string[] {
   const name = `slot ${slot}`;
   if (chosen === null) {
-    const so = outbid === 0 ? '' : `, ${counted(outbid, 'ballot')} preempted`;
+    const so = outbid === 0 ? '' : `, ${pluralize(outbid, 'ballot')} preempted`;
     return [`${name}: nothing chosen yet${so}`, name];
   }
   const { value, proposer, ballot } = chosen;
@@ -95,12 +95,12 @@ export function contestTitles(
   const how = isOwn
     ? `${proposer}'s own value, chosen in ${number(ballot)}`
     : `${value.from} proposed it first, so ${proposer} had to adopt it`;
-  const fight = outbid === 0 ? '' : `, after ${counted(outbid, 'preempted ballot')}`;
+  const fight = outbid === 0 ? '' : `, after ${pluralize(outbid, 'preempted ballot')}`;
   return [`${what}; ${how}${fight}`, `${what}; ${how}`, what, name];
 }
 
 /** Describes the stage of a node's latest ballot: `preempted by 5.n1`. */
-export function stageWords({ stage, by }: NodeBallot, { number }: ProtocolWords): string {
+export function describeBallotStage({ stage, by }: NodeBallot, { number }: ProtocolVocabulary): string {
   switch (stage) {
     case 'begun':
       return 'requests promises';
@@ -115,13 +115,13 @@ export function stageWords({ stage, by }: NodeBallot, { number }: ProtocolWords)
   }
 }
 
-/** Like {@link stageWords}, but names a chosen slot, because a node's box shows only the ballot. */
-export function ownBallotWords(own: NodeBallot, words: ProtocolWords): string {
-  return own.stage === 'chosen' ? `slot ${own.slot} chosen` : stageWords(own, words);
+/** Like {@link describeBallotStage}, but names a chosen slot, because a node's box shows only the ballot. */
+export function describeOwnBallot(own: NodeBallot, words: ProtocolVocabulary): string {
+  return own.stage === 'chosen' ? `slot ${own.slot} chosen` : describeBallotStage(own, words);
 }
 
 /** Returns the nodes that are competing for the next undecided slot, or null if there are fewer than two. */
-export function contendersIn(
+export function findCompetingProposers(
   nodes: readonly Pick<NodeState, 'id' | 'status' | 'ownBallot' | 'commit'>[],
 ): { readonly slot: number; readonly nodes: readonly string[]; readonly highest: number } | null {
   const slot = Math.max(0, ...nodes.map(({ commit }) => commit)) + 1;

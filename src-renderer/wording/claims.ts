@@ -1,8 +1,8 @@
-import type { ClaimFigure, ClaimReport, ClaimVerdict } from '../../src-main/api/index.ts';
-import { formatMillisecondsValue, grouped } from '../../src-main/api/index.ts';
+import type { ClaimMetric, ClaimReport, ClaimVerdict } from '../../src-main/api/index.ts';
+import { formatMillisecondsValue, formatInteger } from '../../src-main/api/index.ts';
 
 /** The symbol and colour of each claim verdict. The symbol conveys the verdict without relying on colour. */
-export const CLAIM_VERDICTS: Readonly<Record<ClaimVerdict, { sign: string; tone: string }>> = {
+export const CLAIM_VERDICT_STYLES: Readonly<Record<ClaimVerdict, { sign: string; tone: string }>> = {
   holds: { sign: '✓', tone: 'text-ok' },
   'does not hold': { sign: '✗', tone: 'text-fault' },
   'holds only when': { sign: '≈', tone: 'text-leader' },
@@ -14,7 +14,7 @@ export const CLAIM_VERDICTS: Readonly<Record<ClaimVerdict, { sign: string; tone:
  * Describes a claim's verdict: `holds only when the broadcast takes under 5 ms`,
  * `needs Paxos; the rest holds`.
  */
-export function verdictWords({ verdict, when, waitsFor, measuredAt, measured }: ClaimReport): string {
+export function describeClaimVerdict({ verdict, when, waitsFor, measuredAt, measured }: ClaimReport): string {
   if (measuredAt === null) return 'not measured yet';
   if (verdict === 'holds only when') return `holds only when ${when ?? ''}`.trim();
   if (verdict === 'waits')
@@ -27,7 +27,13 @@ function isMissed(measured: ClaimReport['measured']): boolean {
 }
 
 /** Returns further explanation of a claim's verdict, or null if none is needed. */
-export function verdictReason({ verdict, when, waitsFor, measuredAt, measured }: ClaimReport): string | null {
+export function explainClaimVerdict({
+  verdict,
+  when,
+  waitsFor,
+  measuredAt,
+  measured,
+}: ClaimReport): string | null {
   if (measuredAt === null || verdict === 'holds only when') return null;
   if (verdict !== 'waits') return when === null ? null : `${when}.`;
   const rest = isMissed(measured)
@@ -39,7 +45,7 @@ export function verdictReason({ verdict, when, waitsFor, measuredAt, measured }:
 const NOT_WHOLE_MIN = 1e-6;
 
 /** Returns a warning if the verdict depends on an unreliable measurement, or null otherwise. */
-export function verdictDoubt({ measured }: ClaimReport): string | null {
+export function getVerdictWarning({ measured }: ClaimReport): string | null {
   return measured.some(({ met, warning }) => met === false && warning !== null)
     ? 'This verdict depends on a measurement that machine noise made unreliable. Measure it again on an idle machine.'
     : null;
@@ -48,17 +54,17 @@ export function verdictDoubt({ measured }: ClaimReport): string | null {
 /**
  * Formats a measured value with its unit: `843 ms`, `12 messages`, `3.1 %`, `1.2×`. Counts have no decimals.
  */
-export function claimValue({ value, unit }: Pick<ClaimFigure, 'value' | 'unit'>): string {
+export function formatClaimValue({ value, unit }: Pick<ClaimMetric, 'value' | 'unit'>): string {
   if (value === null) return '–';
   const isWhole = unit !== 'ms' && Math.abs(value - Math.round(value)) < NOT_WHOLE_MIN;
-  const number = isWhole ? grouped(value) : formatMillisecondsValue(value);
+  const number = isWhole ? formatInteger(value) : formatMillisecondsValue(value);
   if (unit === '') return number;
   return unit === 'times' ? `${number}×` : `${number} ${unit}`;
 }
 
 /** Formats the condition that a claim expects: `should be at most 1,500 ms`. */
-export function claimDemand(wanted: string): string {
-  const text = wanted.replace(/\d{4,}/g, (digits) => grouped(Number(digits)));
+export function formatClaimExpectation(wanted: string): string {
+  const text = wanted.replace(/\d{4,}/g, (digits) => formatInteger(Number(digits)));
   return `should be ${text.replace(/ times$/, '×')}`;
 }
 
@@ -71,7 +77,9 @@ const TALLY: readonly (readonly [ClaimVerdict, string, string])[] = [
 ];
 
 /** Counts the claims per verdict, such as `5 hold`. Verdicts with no claims are omitted. */
-export function tallyOf(claims: readonly ClaimReport[]): { verdict: ClaimVerdict; text: string }[] {
+export function countClaimVerdicts(
+  claims: readonly ClaimReport[],
+): { verdict: ClaimVerdict; text: string }[] {
   const measured = claims.filter(({ measuredAt }) => measuredAt !== null);
   const tally = TALLY.flatMap(([verdict, one, many]) => {
     const found = measured.filter((claim) => claim.verdict === verdict).length;
@@ -84,7 +92,7 @@ export function tallyOf(claims: readonly ClaimReport[]): { verdict: ClaimVerdict
 /**
  * Picks the one metric to show in a table row: the first that failed, or else the first with an expectation.
  */
-export function leadingFigure({ measured }: ClaimReport): ClaimFigure | undefined {
+export function pickHeadlineMetric({ measured }: ClaimReport): ClaimMetric | undefined {
   return (
     measured.find(({ met }) => met === false) ?? measured.find(({ wanted }) => wanted !== null) ?? measured[0]
   );

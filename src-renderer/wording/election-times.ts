@@ -3,44 +3,44 @@
  * numbers. Pure.
  */
 import {
-  certaintyOf,
+  measureCertainty,
   formatDuration,
   FULL_COVERAGE,
   getMillisecondsDecimals,
-  grouped,
+  formatInteger,
   leaderlessMs,
-  measureText,
-  qualified,
-  RAFT_WORDS,
-  termText,
+  formatMeasure,
+  qualifyValue,
+  RAFT_VOCABULARY,
+  formatEntryTerm,
 } from '../../src-main/api/index.ts';
-import type { Coverage, ElectionRow, LeaderlessRow, ProtocolWords } from '../../src-main/api/index.ts';
+import type { Coverage, ElectionRow, LeaderlessRow, ProtocolVocabulary } from '../../src-main/api/index.ts';
 
 /** Formats an election's leaderless time: `493 ms`, `at least 59.3 s` or `unknown`. */
-export function leaderlessText(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
-  return measureText('leaderless', coverage, leaderlessMs(election), (ms) => formatDuration(ms * 1e6));
+export function formatLeaderlessTime(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
+  return formatMeasure('leaderless', coverage, leaderlessMs(election), (ms) => formatDuration(ms * 1e6));
 }
 
 /** Returns the headline for an election: `493 ms without a leader`. */
 export function electionHeadline(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
-  if (certaintyOf('leaderless', coverage, leaderlessMs(election)) === 'unknown')
+  if (measureCertainty('leaderless', coverage, leaderlessMs(election)) === 'unknown')
     return 'leaderless time unknown';
-  return `${leaderlessText(election, coverage)} without a leader`;
+  return `${formatLeaderlessTime(election, coverage)} without a leader`;
 }
 
 /**
  * Formats the detection, campaign and first-commit times in milliseconds, without a unit. They are rounded so
  * that they add up to the leaderless time.
  */
-export function electionParts(election: ElectionRow): {
+export function formatElectionPhases(election: ElectionRow): {
   detection: string;
   campaign: string;
   commit: string;
 } {
   const decimals = getMillisecondsDecimals(leaderlessMs(election));
   const parts = [election.detectionMs, election.campaignMs, election.firstCommitMs ?? 0];
-  const [detection = '', campaign = '', commit = ''] = roundParts(parts, decimals).map((ms) =>
-    decimals > 0 ? ms.toFixed(decimals) : grouped(ms),
+  const [detection = '', campaign = '', commit = ''] = roundPreservingSum(parts, decimals).map((ms) =>
+    decimals > 0 ? ms.toFixed(decimals) : formatInteger(ms),
   );
   return { detection, campaign, commit };
 }
@@ -49,14 +49,14 @@ export function electionParts(election: ElectionRow): {
  * Formats the leaderless time as a sum: `493 ms = 231 detect + 255 campaign, 1 split + 7 commit`. If the
  * total is not exact, returns only the headline.
  */
-export function electionSum(
+export function formatElectionBreakdown(
   election: ElectionRow,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,
 ): string {
-  if (certaintyOf('leaderless', coverage) !== 'exact') return electionHeadline(election, coverage);
-  const total = leaderlessText(election);
-  const { detection, campaign, commit } = electionParts(election);
+  if (measureCertainty('leaderless', coverage) !== 'exact') return electionHeadline(election, coverage);
+  const total = formatLeaderlessTime(election);
+  const { detection, campaign, commit } = formatElectionPhases(election);
   const unit = total.endsWith(' ms') ? '' : ' ms';
   const split = election.splitVotes > 0 ? `, ${election.splitVotes} ${words.split}` : '';
   const none = election.firstCommitNs === null ? `, ${words.noCommit}` : `, ${words.nothingToCommit}`;
@@ -69,44 +69,47 @@ export function electionSum(
  *
  * @param time That time, already formatted.
  */
-export function firstCommitText(
+export function formatFirstCommit(
   election: ElectionRow,
   time: string,
-  words: ProtocolWords,
+  words: ProtocolVocabulary,
   coverage: Coverage,
 ): string {
-  if (certaintyOf('firstCommit', coverage) === 'unknown') return 'unknown';
+  if (measureCertainty('firstCommit', coverage) === 'unknown') return 'unknown';
   if (election.firstCommitMs !== null) return time;
   return election.firstCommitNs === null ? 'never' : words.nothingToCommit;
 }
 
 /** Formats an election's term. In an imported trace, term 0 means that no log line gives the term. */
-export function electionTerm({ term }: ElectionRow, words: ProtocolWords): string {
+export function formatElectionTerm({ term }: ElectionRow, words: ProtocolVocabulary): string {
   return term === 0 ? 'unknown' : words.number(term);
 }
 
 /** Formats an election's term with its name: `term 5` or `an unknown term`. */
-export function electionTermName({ term }: ElectionRow, words: ProtocolWords): string {
-  return term === 0 ? termText(term) : words.named(term);
+export function electionTermName({ term }: ElectionRow, words: ProtocolVocabulary): string {
+  return term === 0 ? formatEntryTerm(term) : words.named(term);
 }
 
 /** Lists the nodes that voted for the leader, as far as the trace records them. */
-export function votersText({ voters }: ElectionRow, coverage: Coverage): string {
-  return measureText('voters', coverage, voters.length, () => voters.join(', '));
+export function formatVoters({ voters }: ElectionRow, coverage: Coverage): string {
+  return formatMeasure('voters', coverage, voters.length, () => voters.join(', '));
 }
 
 /** Formats a leaderless period that ended without an election: `812 ms, no election`. */
-export function interruptionSum(
+export function formatInterruption(
   { fromNs, toNs, endedBy }: LeaderlessRow,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,
 ): string {
-  const time = qualified(formatDuration((toNs ?? fromNs) - fromNs), certaintyOf('leaderless', coverage));
+  const time = qualifyValue(
+    formatDuration((toNs ?? fromNs) - fromNs),
+    measureCertainty('leaderless', coverage),
+  );
   return `${time}, no election${endedBy === 'quorum' ? `, ${words.nothingToCommit}` : ''}`;
 }
 
 /** Rounds numbers so that they add up to their rounded total (the largest remainder method). */
-export function roundParts(parts: readonly number[], decimals: number): number[] {
+export function roundPreservingSum(parts: readonly number[], decimals: number): number[] {
   const unit = 10 ** decimals;
   const scaled = parts.map((part) => part * unit);
   const floors = scaled.map(Math.floor);

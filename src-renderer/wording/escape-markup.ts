@@ -9,6 +9,6 @@ const ENTITIES: Readonly<Record<string, string>> = {
 };
 
 /** Escapes text for use in an HTML or SVG element, or in a quoted attribute value. */
-export function escaped(text: string): string {
+export function escapeMarkup(text: string): string {
   return replaceUnprintable(text).replace(/[&<>"']/g, (character) => ENTITIES[character] ?? character);
 }

@@ -4,15 +4,20 @@ import {
   formatDuration,
   formatEventTimestamp,
   formatMilliseconds,
-  RAFT_WORDS,
-  valueInWords,
+  RAFT_VOCABULARY,
+  formatFieldValue,
 } from '../../src-main/api/index.ts';
-import type { EventDetail, ProtocolWords, TraceEvent, Via } from '../../src-main/api/index.ts';
-import type { Fact } from './message-fields.ts';
+import type {
+  EventDetail,
+  ProtocolVocabulary,
+  TraceEvent,
+  EventDerivation,
+} from '../../src-main/api/index.ts';
+import type { LabelledValue } from './message-fields.ts';
 
 const HEAD = new Set(['source', 'incarnation', 'seq', 'atNs', 'step', 'cause', 'kind']);
 /** Describes how an imported event was obtained. */
-const VIA_WORDS: Readonly<Record<Via, string>> = {
+const VIA_LABELS: Readonly<Record<EventDerivation, string>> = {
   log: 'the node’s log',
   derived: 'inferred from other events',
 };
@@ -23,16 +28,19 @@ const LONG = new Set(['body', 'entries', 'log']);
 const TECHNICAL = new Set(['hash', 'message', 'command', 'ids', 'storageId', 'reasonCode', 'snapshot']);
 
 /** Returns the fields of an event that are meaningful to a student. */
-export function eventFacts(event: TraceEvent, words: ProtocolWords = RAFT_WORDS): Fact[] {
+export function eventFacts(event: TraceEvent, words: ProtocolVocabulary = RAFT_VOCABULARY): LabelledValue[] {
   return listFields(event, words, false);
 }
 
 /** Returns the fields that {@link eventFacts} omits because they hold internal values. */
-export function technicalEventFacts(event: TraceEvent, words: ProtocolWords = RAFT_WORDS): Fact[] {
+export function technicalEventFacts(
+  event: TraceEvent,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): LabelledValue[] {
   return listFields(event, words, true);
 }
 
-function listFields(event: TraceEvent, words: ProtocolWords, isTechnical: boolean): Fact[] {
+function listFields(event: TraceEvent, words: ProtocolVocabulary, isTechnical: boolean): LabelledValue[] {
   return Object.entries(event).flatMap(([name, value]: [string, unknown]) => {
     if (HEAD.has(name) || LONG.has(name) || value === undefined) return [];
     if (TECHNICAL.has(name) !== isTechnical) return [];
@@ -40,8 +48,8 @@ function listFields(event: TraceEvent, words: ProtocolWords, isTechnical: boolea
       return [{ name: termName(event, name, words), value: words.number(value) }];
     return [
       {
-        name: words.fields[name] ?? fieldWords(name),
-        value: tellingWords(event, name, words) ?? valueWords(name, value, words),
+        name: words.fields[name] ?? fieldLabel(name),
+        value: formatSpecialField(event, name, words) ?? formatValue(name, value, words),
       },
     ];
   });
@@ -56,14 +64,18 @@ function isTerm({ kind }: TraceEvent, name: string): boolean {
  * Returns the label for a term field. A Paxos value may be accepted in a later ballot than the one in which
  * it was first proposed.
  */
-function termName({ kind }: TraceEvent, name: string, words: ProtocolWords): string {
+function termName({ kind }: TraceEvent, name: string, words: ProtocolVocabulary): string {
   if (name !== 'term') return name;
   return kind === 'accept' || kind === 'choose' ? 'first proposed in' : words.term;
 }
 
 /** Formats the fields that need special treatment. Returns undefined for all others. */
-function tellingWords(event: TraceEvent, name: string, { roles }: ProtocolWords): string | undefined {
-  if (name === 'via') return event.via && VIA_WORDS[event.via];
+function formatSpecialField(
+  event: TraceEvent,
+  name: string,
+  { roles }: ProtocolVocabulary,
+): string | undefined {
+  if (name === 'via') return event.via && VIA_LABELS[event.via];
   if (event.kind === 'role') return name === 'from' || name === 'to' ? roles[event[name]] : undefined;
   if ((event.kind === 'node-started' || event.kind === 'configuration') && name === 'configuration')
     return event.configuration && describeMembers(event.configuration);
@@ -71,7 +83,7 @@ function tellingWords(event: TraceEvent, name: string, { roles }: ProtocolWords)
 }
 
 /** Turns a field name into a label: `tookNs` → `took`, `lastIndex` → `last index`. */
-function fieldWords(name: string): string {
+function fieldLabel(name: string): string {
   if (name === 'via') return 'source';
   return name
     .replace(/(Ns|Ms)$/, '')
@@ -79,7 +91,7 @@ function fieldWords(name: string): string {
     .toLowerCase();
 }
 
-function valueWords(name: string, value: unknown, words: ProtocolWords): string {
+function formatValue(name: string, value: unknown, words: ProtocolVocabulary): string {
   if (value === null) return 'none';
   if (typeof value === 'string' && name === 'reason') return words.reason(value);
   if (typeof value === 'number' && name === 'deadlineNs') return formatEventTimestamp(value);
@@ -87,11 +99,11 @@ function valueWords(name: string, value: unknown, words: ProtocolWords): string 
   if (typeof value === 'number' && name.endsWith('Ms')) return formatMilliseconds(value);
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
     return String(value);
-  if (Array.isArray(value)) return valueInWords(value);
+  if (Array.isArray(value)) return formatFieldValue(value);
   return Object.entries(value as object)
     .map(([field, part]) => {
       if (field === 'term' && typeof part === 'number') return words.named(part);
-      return `${words.fields[field] ?? fieldWords(field)} ${valueInWords(part)}`;
+      return `${words.fields[field] ?? fieldLabel(field)} ${formatFieldValue(part)}`;
     })
     .join(', ');
 }
@@ -100,7 +112,7 @@ function valueWords(name: string, value: unknown, words: ProtocolWords): string 
  * Returns the id of the message that an event belongs to, or null. The inspector shows that message instead
  * of the event.
  */
-export function messageOf({ id, event }: EventDetail): string | null {
+export function getMessageIdOfEvent({ id, event }: EventDetail): string | null {
   if (event.kind === 'send') return id;
   return event.kind === 'arrive' || event.kind === 'deliver' || event.kind === 'drop' ? event.message : null;
 }

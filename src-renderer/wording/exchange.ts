@@ -1,10 +1,10 @@
-import type { TextFormat, Transfer } from '../../src-main/api/index.ts';
+import type { TextFormat, FileTransfer } from '../../src-main/api/index.ts';
 
 /** The ways to export a run. `other` means one of the formats below. */
-export type Way = 'qlab' | 'report' | 'link' | 'other';
+export type ExportMethod = 'qlab' | 'report' | 'link' | 'other';
 
 /** The export options, each with what is needed to open the result. The first is the default. */
-export const WAYS: readonly { way: Way; title: string; needs: string }[] = [
+export const EXPORT_METHODS: readonly { way: ExportMethod; title: string; needs: string }[] = [
   {
     way: 'qlab',
     title: 'The full run (.qlab)',
@@ -26,7 +26,7 @@ export const WAYS: readonly { way: Way; title: string; needs: string }[] = [
 ];
 
 /** Describes each export format and how to open it, in display order. */
-export const FORMAT_WORDS: readonly { format: TextFormat; title: string; purpose: string }[] = [
+export const EXPORT_FORMAT_DESCRIPTIONS: readonly { format: TextFormat; title: string; purpose: string }[] = [
   {
     format: 'ndjson',
     title: 'All events (ndjson)',
@@ -66,13 +66,13 @@ export const FORMAT_WORDS: readonly { format: TextFormat; title: string; purpose
   },
 ];
 
-const PHASES: Readonly<Record<Transfer['phase'], string>> = {
+const PHASES: Readonly<Record<FileTransfer['phase'], string>> = {
   reading: 'reading',
   recording: 'building the trace',
   writing: 'writing',
 };
 
 /** Describes the progress of an import or export. Some phases report no percentage. */
-export function transferWords({ phase, share }: Transfer): string {
+export function describeTransferProgress({ phase, share }: FileTransfer): string {
   return share === 0 ? `${PHASES[phase]}…` : `${PHASES[phase]}, ${Math.floor(share * 100)} %`;
 }

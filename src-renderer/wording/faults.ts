@@ -1,9 +1,9 @@
-import { allLinks, DOWN_TYPES, keepsMessages } from '../../src-main/api/index.ts';
+import { allLinks, NODE_DOWN_FAULT_TYPES, holdsBackMessages } from '../../src-main/api/index.ts';
 import type { ActiveFault, Command, FaultRow, Nanoseconds, NodeState } from '../../src-main/api/index.ts';
-import { targetWords } from './targets.ts';
+import { formatFaultTargets } from './targets.ts';
 
 /** An active fault or unavailable node, with its description and the command that heals it. */
-export interface Breakage {
+export interface ActiveProblem {
   key: string;
   text: string;
   /** When the fault expires, or null if it lasts until it is healed. */
@@ -15,13 +15,13 @@ export interface Breakage {
 }
 
 /** Fault types whose effect is already shown by the node's status. */
-const BY_STATUS: ReadonlySet<string> = new Set([...DOWN_TYPES, 'pause', 'crash']);
+const BY_STATUS: ReadonlySet<string> = new Set([...NODE_DOWN_FAULT_TYPES, 'pause', 'crash']);
 
 /**
  * True if the cluster is in step-by-step mode: every clock is frozen, and all messages between running nodes
  * are held.
  */
-export function isFrozen(
+export function isClusterFrozen(
   nodes: readonly Pick<NodeState, 'id' | 'status'>[],
   faults: readonly Pick<ActiveFault, 'type' | 'targets' | 'parameters'>[],
 ): boolean {
@@ -29,7 +29,7 @@ export function isFrozen(
   const targetsOf = (isOfType: (type: string) => boolean) =>
     new Set(faults.flatMap(({ type, targets }) => (isOfType(type) ? targets : [])));
   const frozen = targetsOf((type) => type === 'clock-freeze');
-  const stopped = targetsOf(keepsMessages);
+  const stopped = targetsOf(holdsBackMessages);
   return (
     up.length > 0 &&
     up.every((id) => frozen.has(id)) &&
@@ -44,9 +44,12 @@ function holdsAll({ type, parameters }: Pick<ActiveFault, 'type' | 'parameters'>
 }
 
 /** Lists the nodes that are down or paused, in order, followed by all other active faults. */
-export function breakages(nodes: readonly NodeState[], faults: readonly ActiveFault[]): Breakage[] {
-  const list: Breakage[] = [];
-  const frozen = isFrozen(nodes, faults);
+export function listActiveProblems(
+  nodes: readonly NodeState[],
+  faults: readonly ActiveFault[],
+): ActiveProblem[] {
+  const list: ActiveProblem[] = [];
+  const frozen = isClusterFrozen(nodes, faults);
   const mentioned = new Set<string>();
   const named = new Set(faults.flatMap((fault) => (BY_STATUS.has(fault.type) ? fault.targets : [])));
   for (const node of nodes) {
@@ -61,7 +64,7 @@ export function breakages(nodes: readonly NodeState[], faults: readonly ActiveFa
     list.push({
       key: node.id,
       text: nodeText(node, cause),
-      untilNs: cause ? untilOf(cause) : null,
+      untilNs: cause ? getFaultExpiry(cause) : null,
       fault: null,
       remedy: paused
         ? { title: `Resume ${node.id}`, command: { kind: 'resume', node: node.id } }
@@ -83,7 +86,7 @@ export function breakages(nodes: readonly NodeState[], faults: readonly ActiveFa
     list.push({
       key: fault.id,
       text: faultTitle(fault),
-      untilNs: untilOf(fault),
+      untilNs: getFaultExpiry(fault),
       fault: fault.id,
       remedy: { title: `Heal ${fault.id}`, command: { kind: 'end-fault', fault: fault.id } },
     });
@@ -97,33 +100,33 @@ export function breakages(nodes: readonly NodeState[], faults: readonly ActiveFa
  */
 function nodeText(node: NodeState, cause: ActiveFault | undefined): string {
   const plain = cause === undefined || ['kill', 'stop', 'pause', 'crash'].includes(cause.type);
-  return plain ? `${node.id} ${node.status}` : `${node.id} down: ${faultWhat(cause)}`;
+  return plain ? `${node.id} ${node.status}` : `${node.id} down: ${describeFaultEffect(cause)}`;
 }
 
-export function untilOf(fault: Pick<ActiveFault, 'startedNs' | 'parameters'>): Nanoseconds | null {
+export function getFaultExpiry(fault: Pick<ActiveFault, 'startedNs' | 'parameters'>): Nanoseconds | null {
   const forMs = (fault.parameters as Record<string, unknown>)['forMs'];
   return typeof forMs === 'number' ? fault.startedNs + forMs * 1e6 : null;
 }
 
-type Told = Pick<FaultRow, 'type' | 'targets' | 'parameters'>;
+type FaultSummary = Pick<FaultRow, 'type' | 'targets' | 'parameters'>;
 
 /**
  * Returns a fault's title, including its targets: `kill n1`, `delay 200 ± 40 ms n1 → n2`,
  * `partition n1 | n2 n3`.
  */
-export function faultTitle(fault: Told): string {
-  const what = faultWhat(fault);
+export function faultTitle(fault: FaultSummary): string {
+  const what = describeFaultEffect(fault);
   // A partition's shape shows which nodes are separated more clearly than its links do.
   if (fault.type === 'partition' && what !== 'partition') return what;
-  return `${what} ${targetWords(fault.targets)}`.trim();
+  return `${what} ${formatFaultTargets(fault.targets)}`.trim();
 }
 
 /** Describes a fault without its targets: `loss 20% of RequestVote`. */
-export function faultWhat({ type, parameters }: Pick<Told, 'type' | 'parameters'>): string {
+export function describeFaultEffect({ type, parameters }: Pick<FaultSummary, 'type' | 'parameters'>): string {
   const of = new Parameters(parameters);
   const words = together(type.replaceAll('-', ' '), measure(type, of));
   const messages = of.names('messages');
-  return messages.length === 0 ? words : `${words} of ${typeWords(messages)}`;
+  return messages.length === 0 ? words : `${words} of ${formatMessageTypes(messages)}`;
 }
 
 function measure(type: string, of: Parameters): string {
@@ -210,12 +213,12 @@ class Parameters {
   }
   distribution(name: string): string {
     const value = this.#of[name];
-    return typeof value === 'object' && value !== null ? spread(new Parameters(value)) : '';
+    return typeof value === 'object' && value !== null ? formatDistribution(new Parameters(value)) : '';
   }
 }
 
 /** Formats a delay distribution: `200 ± 40 ms`. */
-function spread(of: Parameters): string {
+function formatDistribution(of: Parameters): string {
   switch (of.text('kind')) {
     case 'fixed':
       return of.ms('ms');
@@ -234,21 +237,21 @@ function spread(of: Parameters): string {
 
 const TYPES_SHOWN = 2;
 
-function typeWords(types: readonly string[]): string {
+function formatMessageTypes(types: readonly string[]): string {
   const shown = types.slice(0, TYPES_SHOWN).join(', ');
   return types.length > TYPES_SHOWN ? `${shown} and ${types.length - TYPES_SHOWN} more` : shown;
 }
 
 /** Lists each parameter of a fault under the name that scenarios use for it. */
-export function parameterFacts(parameters: object): { name: string; value: string }[] {
+export function faultParameterFacts(parameters: object): { name: string; value: string }[] {
   return Object.entries(parameters as Record<string, unknown>).map(([name, value]) => ({
     name,
     value: plain(value),
   }));
 }
 
-export function parameterLines(parameters: object): string[] {
-  return parameterFacts(parameters).map(({ name, value }) => `${name} ${value}`);
+export function faultParameterLines(parameters: object): string[] {
+  return faultParameterFacts(parameters).map(({ name, value }) => `${name} ${value}`);
 }
 
 /** Formats a parameter value: `normal, meanMs 200, deviationMs 40` or `RequestVote, PreVote`. */

@@ -1,25 +1,25 @@
 /** Formats numbers for the UI, with their units and a stable width for their magnitude. */
-export { capital, sizeText as bytes } from '../../src-main/api/index.ts';
+export { capitalize, formatSize as bytes } from '../../src-main/api/index.ts';
 
 const plain = new Intl.NumberFormat('en');
 
 /** Formats a number with thousands separators: `12,480`. */
-export function count(value: number): string {
+export function formatCount(value: number): string {
   return plain.format(value);
 }
 
 /** Formats a count with a singular or plural noun: `1 node`, `5 nodes`. */
-export function counted(value: number, one: string, many = `${one}s`): string {
-  return `${count(value)} ${value === 1 ? one : many}`;
+export function pluralize(value: number, one: string, many = `${one}s`): string {
+  return `${formatCount(value)} ${value === 1 ? one : many}`;
 }
 
 /** Returns the number of decimal places needed to distinguish timestamps at a given playback speed. */
-export function digitsAtRate(rate: number): number {
+export function decimalsForSpeed(rate: number): number {
   return rate >= 1 ? 3 : rate >= 1 / 50 ? 4 : rate >= 1 / 1_000 ? 5 : 6;
 }
 
 /** Formats a date and time in the local time zone: `23 Nov 2025, 09:13`. */
-export function wallClock(iso: string): string {
+export function formatDateTime(iso: string): string {
   const date = new Date(iso);
   if (Number.isNaN(date.getTime())) return '—';
   return new Intl.DateTimeFormat('en-GB', {
@@ -32,13 +32,13 @@ export function wallClock(iso: string): string {
 }
 
 /** Returns the message of a thrown value. */
-export function sentenceOf(cause: unknown): string {
+export function getErrorMessage(cause: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
 }
 
 const AND = new Intl.ListFormat('en-GB');
 
 /** Joins names into a list: `n1, n3 and n4`. */
-export function listed(names: readonly string[]): string {
+export function formatList(names: readonly string[]): string {
   return AND.format(names);
 }

@@ -2,16 +2,16 @@
  * The symbols that the UI draws. Legends show their short names, and tables in the manual show their full
  * descriptions.
  */
-import type { Command, NodeState, ProtocolWords } from '../../src-main/api/index.ts';
+import type { Command, NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
 
-interface RoleForm {
+interface RoleSymbol {
   readonly role: string;
   readonly cluster: string;
   readonly lane: string;
 }
 
 /** The symbols for each role, and for the statuses that are shown instead of a role. */
-export const ROLE_FORMS: Readonly<Record<NodeState['role'] | 'paused' | 'down', RoleForm>> = {
+export const ROLE_SYMBOLS: Readonly<Record<NodeState['role'] | 'paused' | 'down', RoleSymbol>> = {
   leader: { role: 'leader', cluster: 'star', lane: 'tall bar with a star' },
   candidate: { role: 'candidate', cluster: 'dashed circle', lane: 'hatched bar' },
   'pre-candidate': { role: 'pre-candidate', cluster: 'thin dotted circle', lane: 'lightly hatched bar' },
@@ -22,7 +22,7 @@ export const ROLE_FORMS: Readonly<Record<NodeState['role'] | 'paused' | 'down', 
   down: { role: 'down', cluster: 'cross', lane: 'dotted line after a cross' },
 };
 
-interface Form {
+interface LegendItem {
   /** The label in the legend. */
   readonly word: string;
   readonly looks: string;
@@ -30,7 +30,7 @@ interface Form {
 }
 
 /** A symbol that the legend can draw. */
-export interface DrawnForm extends Form {
+export interface LegendSymbol extends LegendItem {
   readonly tone: string;
   readonly path: string;
   /** The command that produces this mark, which not every protocol supports. */
@@ -38,7 +38,7 @@ export interface DrawnForm extends Form {
 }
 
 /** The symbols for basic Paxos ballots. */
-export const BALLOT_FORMS: readonly DrawnForm[] = [
+export const BALLOT_SYMBOLS: readonly LegendSymbol[] = [
   {
     word: 'ballot (solid once its value is chosen)',
     looks: 'box: pale, marked at the bottom, or solid',
@@ -64,7 +64,7 @@ export const BALLOT_FORMS: readonly DrawnForm[] = [
 ];
 
 /** The symbols drawn between and above the timeline lanes. */
-export const TIMELINE_FORMS: readonly DrawnForm[] = [
+export const TIMELINE_SYMBOLS: readonly LegendSymbol[] = [
   {
     word: 'message',
     looks: 'arrow',
@@ -96,7 +96,7 @@ export const TIMELINE_FORMS: readonly DrawnForm[] = [
 ];
 
 /** Returns the symbols drawn on the line under each timeline lane. */
-export function laneForms(words: Pick<ProtocolWords, 'commitRises'>): readonly DrawnForm[] {
+export function laneSymbols(words: Pick<ProtocolVocabulary, 'commitRises'>): readonly LegendSymbol[] {
   return [
     {
       word: words.commitRises,
@@ -141,7 +141,7 @@ export function laneForms(words: Pick<ProtocolWords, 'commitRises'>): readonly D
 }
 
 /** The cell styles in the slot grid. `mark` is the CSS class that draws each one. */
-export const SLOT_FORMS: readonly (Form & { readonly mark: string })[] = [
+export const SLOT_SYMBOLS: readonly (LegendItem & { readonly mark: string })[] = [
   {
     word: 'accepted',
     looks: 'pale',

@@ -1,15 +1,20 @@
-import type { ConfigurationInForce, NodeState, ProtocolWords, Standing } from '../../src-main/api/index.ts';
-import { RAFT_WORDS, standingOf } from '../../src-main/api/index.ts';
-import { count } from './figures.ts';
+import type {
+  ActiveConfiguration,
+  NodeState,
+  ProtocolVocabulary,
+  MembershipStatus,
+} from '../../src-main/api/index.ts';
+import { RAFT_VOCABULARY, getMembershipStatus } from '../../src-main/api/index.ts';
+import { formatCount } from './figures.ts';
 
 /**
  * Returns the cluster's active configuration, as far as it can be determined. This is the configuration of
  * the leader with the highest term, even if it has crashed. Without a leader, it is the latest configuration
  * that any node knows to be committed.
  */
-export function configurationOf(nodes: readonly NodeState[]): ConfigurationInForce | null {
+export function getClusterConfiguration(nodes: readonly NodeState[]): ActiveConfiguration | null {
   let leader: NodeState | null = null;
-  let newest: ConfigurationInForce | null = null;
+  let newest: ActiveConfiguration | null = null;
   for (const node of nodes) {
     const known = node.configuration;
     if (known === null || known.configuration.voters.length === 0) continue;
@@ -21,11 +26,11 @@ export function configurationOf(nodes: readonly NodeState[]): ConfigurationInFor
 }
 
 /** Ranks configurations: committed ones highest, then by log index. */
-function rank({ index, committed }: ConfigurationInForce): number {
+function rank({ index, committed }: ActiveConfiguration): number {
   return (committed === false ? 0 : Number.MAX_SAFE_INTEGER / 2) + (index ?? 0);
 }
 
-const STANDINGS: Record<Standing, string | null> = {
+const STANDINGS: Record<MembershipStatus, string | null> = {
   voter: null,
   joining: 'joining',
   leaving: 'leaving',
@@ -37,27 +42,27 @@ const STANDINGS: Record<Standing, string | null> = {
  * Returns a label for an unusual membership status: `joining`, `leaving`, `left` or `not a member`. Returns
  * null for ordinary voters and learners.
  */
-export function standingWord(node: NodeState, inForce: ConfigurationInForce | null): string | null {
-  if (inForce === null) return null;
-  const standing = standingOf(inForce.configuration, node.id);
+export function membershipLabel(node: NodeState, active: ActiveConfiguration | null): string | null {
+  if (active === null) return null;
+  const standing = getMembershipStatus(active.configuration, node.id);
   if (standing === 'outsider' && node.lastIndex > 0) return 'left';
   return STANDINGS[standing];
 }
 
-export function isOutsider(node: NodeState, inForce: ConfigurationInForce | null): boolean {
-  return inForce !== null && standingOf(inForce.configuration, node.id) === 'outsider';
+export function isNonMember(node: NodeState, active: ActiveConfiguration | null): boolean {
+  return active !== null && getMembershipStatus(active.configuration, node.id) === 'outsider';
 }
 
 /**
  * Describes where a configuration comes from: `entry 14, committed`, `entry 14, not committed yet` or
  * `the start of the cluster`.
  */
-export function originWords(
-  { index, committed }: ConfigurationInForce,
-  words: ProtocolWords = RAFT_WORDS,
+export function describeConfigurationOrigin(
+  { index, committed }: ActiveConfiguration,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
   if (index === null) return 'before the last restart';
-  const entry = index === 0 ? 'the start of the cluster' : `${words.entry} ${count(index)}`;
+  const entry = index === 0 ? 'the start of the cluster' : `${words.entry} ${formatCount(index)}`;
   if (index === 0 || committed === null) return entry;
   return committed ? `${entry}, ${words.committed}` : `${entry}, not ${words.committed} yet`;
 }

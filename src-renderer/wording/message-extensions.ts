@@ -4,36 +4,36 @@
  */
 import { describeMembers } from '../../src-main/api/index.ts';
 import type { Configuration, EventDetail, MessageDetail } from '../../src-main/api/index.ts';
-import { bytes as size, count } from './figures.ts';
-import { flagOf, numberOf, position, textOf } from './message-fields.ts';
-import type { Explanation, Fact, Fields } from './message-fields.ts';
+import { bytes as size, formatCount } from './figures.ts';
+import { readBooleanField, readNumberField, formatLogPosition, readStringField } from './message-fields.ts';
+import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
 
 /** Returns the labelled fields of an extension message, or undefined for any other type. */
-export function extensionFacts({ type, body }: MessageDetail): Fact[] | undefined {
+export function extensionMessageFacts({ type, body }: MessageDetail): LabelledValue[] | undefined {
   switch (type) {
     case 'PreVote':
       return voteRequestFacts(body);
     case 'PreVoteReply':
-      return [{ name: 'pre-vote', value: flagOf(body, 'granted') ? 'granted' : 'denied' }];
+      return [{ name: 'pre-vote', value: readBooleanField(body, 'granted') ? 'granted' : 'denied' }];
     case 'TimeoutNow':
       return [];
     case 'InstallSnapshot':
       return installFacts(body);
     case 'InstallSnapshotReply':
       return [
-        { name: 'snapshot at', value: `entry ${countOf(body, 'lastIndex')}` },
-        { name: 'installed', value: flagOf(body, 'installed') ? 'yes' : 'not yet' },
-        { name: 'next chunk', value: `from byte ${countOf(body, 'next')}` },
-        { name: 'for round', value: countOf(body, 'round') },
+        { name: 'snapshot at', value: `entry ${formatCountField(body, 'lastIndex')}` },
+        { name: 'installed', value: readBooleanField(body, 'installed') ? 'yes' : 'not yet' },
+        { name: 'next chunk', value: `from byte ${formatCountField(body, 'next')}` },
+        { name: 'for round', value: formatCountField(body, 'round') },
       ];
     case 'ReadIndex':
-      return [{ name: 'request', value: countOf(body, 'context') }];
+      return [{ name: 'request', value: formatCountField(body, 'context') }];
     case 'ReadIndexReply':
       return [
-        { name: 'for request', value: countOf(body, 'context') },
+        { name: 'for request', value: formatCountField(body, 'context') },
         {
           name: 'read index',
-          value: numberOf(body, 'index') === undefined ? 'rejected' : countOf(body, 'index'),
+          value: readNumberField(body, 'index') === undefined ? 'rejected' : formatCountField(body, 'index'),
         },
       ];
     default:
@@ -42,50 +42,57 @@ export function extensionFacts({ type, body }: MessageDetail): Fact[] | undefine
 }
 
 /** Returns the labelled fields of a RequestVote or PreVote. */
-export function voteRequestFacts(body: object): Fact[] {
+export function voteRequestFacts(body: object): LabelledValue[] {
   const facts = [
     {
       name: 'last log entry',
-      value: position(numberOf(body, 'lastLogIndex'), numberOf(body, 'lastLogTerm')),
+      value: formatLogPosition(readNumberField(body, 'lastLogIndex'), readNumberField(body, 'lastLogTerm')),
     },
   ];
-  if (flagOf(body, 'transfer')) facts.push({ name: 'transfer', value: 'the leader asked for this election' });
-  const priority = numberOf(body, 'priority');
+  if (readBooleanField(body, 'transfer'))
+    facts.push({ name: 'transfer', value: 'the leader asked for this election' });
+  const priority = readNumberField(body, 'priority');
   if (priority !== undefined) facts.push({ name: 'priority', value: String(priority) });
-  const disk = textOf(body, 'disk');
+  const disk = readStringField(body, 'disk');
   if (disk !== undefined) facts.push({ name: 'voter’s disk', value: disk });
   return facts;
 }
 
-function installFacts(body: object): Fact[] {
-  const offset = numberOf(body, 'offset') ?? 0;
-  const length = numberOf(body, 'data') ?? 0;
-  const total = numberOf(body, 'total') ?? 0;
-  const configuration = (body as Fields)['configuration'];
+function installFacts(body: object): LabelledValue[] {
+  const offset = readNumberField(body, 'offset') ?? 0;
+  const length = readNumberField(body, 'data') ?? 0;
+  const total = readNumberField(body, 'total') ?? 0;
+  const configuration = (body as MessageBodyFields)['configuration'];
   return [
-    { name: 'snapshot at', value: position(numberOf(body, 'lastIndex'), numberOf(body, 'lastTerm')) },
-    { name: 'bytes', value: `${count(offset)} – ${count(offset + length)} of ${count(total)}` },
+    {
+      name: 'snapshot at',
+      value: formatLogPosition(readNumberField(body, 'lastIndex'), readNumberField(body, 'lastTerm')),
+    },
+    {
+      name: 'bytes',
+      value: `${formatCount(offset)} – ${formatCount(offset + length)} of ${formatCount(total)}`,
+    },
     ...(isConfiguration(configuration) ? [{ name: 'members', value: describeMembers(configuration) }] : []),
-    { name: 'round', value: countOf(body, 'round') },
+    { name: 'round', value: formatCountField(body, 'round') },
   ];
 }
 
 function isConfiguration(value: unknown): value is Configuration {
   if (typeof value !== 'object' || value === null) return false;
-  const { voters, outgoing, learners, learnersNext } = value as Fields;
+  const { voters, outgoing, learners, learnersNext } = value as MessageBodyFields;
   return [voters, outgoing, learners, learnersNext].every(Array.isArray);
 }
 
-function countOf(body: object, field: string): string {
-  const value = numberOf(body, field);
-  return value === undefined ? 'unknown' : count(value);
+function formatCountField(body: object, field: string): string {
+  const value = readNumberField(body, field);
+  return value === undefined ? 'unknown' : formatCount(value);
 }
 
 /** Explains an extension message and its reply. Returns undefined for any other type. */
-export function explainExtension(
+export function explainExtensionMessage(
   message: MessageDetail,
   effects: readonly EventDetail[],
-): Explanation | undefined {
+): MessageExplanation | undefined {
   switch (message.type) {
     case 'PreVote':
       return explainPreVote(message, effects);
@@ -116,7 +123,10 @@ export function explainExtension(
   }
 }
 
-function explainPreVote({ from, to, term }: MessageDetail, effects: readonly EventDetail[]): Explanation {
+function explainPreVote(
+  { from, to, term }: MessageDetail,
+  effects: readonly EventDetail[],
+): MessageExplanation {
   const refusal = effects.find(({ event }) => event.source === to && event.kind === 'refuse');
   if (refusal?.event.kind === 'refuse') {
     return {
@@ -134,9 +144,9 @@ function explainPreVote({ from, to, term }: MessageDetail, effects: readonly Eve
   };
 }
 
-function explainPreVoteReply({ from, to, term, body }: MessageDetail): Explanation {
-  const reason = textOf(body, 'reason');
-  if (flagOf(body, 'granted')) {
+function explainPreVoteReply({ from, to, term, body }: MessageDetail): MessageExplanation {
+  const reason = readStringField(body, 'reason');
+  if (readBooleanField(body, 'granted')) {
     return {
       title: 'What it means',
       text: `${from} would vote for ${to} in term ${term}. Once it has pre-votes from a majority, ${to} enters that term and requests real votes. A pre-vote is not binding.`,
@@ -152,13 +162,13 @@ function explainPreVoteReply({ from, to, term, body }: MessageDetail): Explanati
   };
 }
 
-function explainInstall({ from, to, body }: MessageDetail): Explanation {
-  const lastIndex = countOf(body, 'lastIndex');
-  const length = numberOf(body, 'data') ?? 0;
+function explainInstall({ from, to, body }: MessageDetail): MessageExplanation {
+  const lastIndex = formatCountField(body, 'lastIndex');
+  const length = readNumberField(body, 'data') ?? 0;
   const chunk =
-    length === (numberOf(body, 'total') ?? 0)
+    length === (readNumberField(body, 'total') ?? 0)
       ? 'This message contains the whole snapshot'
-      : `This ${size(length)} chunk starts at byte ${countOf(body, 'offset')}, the offset that ${to} needs next`;
+      : `This ${size(length)} chunk starts at byte ${formatCountField(body, 'offset')}, the offset that ${to} needs next`;
   return {
     title: 'What it says',
     text: `${to} needs entries that ${from} has compacted, so ${from} sends a snapshot with the state and membership as of entry ${lastIndex}. ${chunk}.`,
@@ -167,13 +177,13 @@ function explainInstall({ from, to, body }: MessageDetail): Explanation {
   };
 }
 
-function explainInstallReply({ from, to, body }: MessageDetail): Explanation {
-  const reason = textOf(body, 'reason');
-  const lastIndex = countOf(body, 'lastIndex');
+function explainInstallReply({ from, to, body }: MessageDetail): MessageExplanation {
+  const reason = readStringField(body, 'reason');
+  const lastIndex = formatCountField(body, 'lastIndex');
   const base = { sections: ['7'], dissertation: ['5.1'] };
   if (reason !== undefined)
     return { title: 'Why it was rejected', text: `${from} rejected the snapshot: ${reason}.`, ...base };
-  if (flagOf(body, 'installed')) {
+  if (readBooleanField(body, 'installed')) {
     return {
       title: 'What it means',
       text: `${from} has everything up to entry ${lastIndex} on disk. ${to} continues with the entries after it.`,
@@ -182,15 +192,15 @@ function explainInstallReply({ from, to, body }: MessageDetail): Explanation {
   }
   return {
     title: 'What it means',
-    text: `${from} has received the chunk and needs the data from byte ${countOf(body, 'next')} onwards. An interrupted transfer resumes there, even from a different sender.`,
+    text: `${from} has received the chunk and needs the data from byte ${formatCountField(body, 'next')} onwards. An interrupted transfer resumes there, even from a different sender.`,
     ...base,
   };
 }
 
-function explainReadIndexReply({ from, to, body }: MessageDetail): Explanation {
+function explainReadIndexReply({ from, to, body }: MessageDetail): MessageExplanation {
   const base = { sections: ['8'], dissertation: ['6.4'] };
-  if (numberOf(body, 'index') === undefined) {
-    const reason = textOf(body, 'reason');
+  if (readNumberField(body, 'index') === undefined) {
+    const reason = readStringField(body, 'reason');
     return {
       title: 'Why it was rejected',
       text: `${from} cannot confirm its commit index${reason ? `: ${reason}` : ''}.`,
@@ -199,7 +209,7 @@ function explainReadIndexReply({ from, to, body }: MessageDetail): Explanation {
   }
   return {
     title: 'What it means',
-    text: `When ${to} asked, all entries up to ${countOf(body, 'index')} were committed. ${to} serves its reads once it has applied that entry, so they are as up to date as reads from the leader.`,
+    text: `When ${to} asked, all entries up to ${formatCountField(body, 'index')} were committed. ${to} serves its reads once it has applied that entry, so they are as up to date as reads from the leader.`,
     ...base,
   };
 }

@@ -2,57 +2,66 @@
  * Explains a message and its reply, citing the relevant section of the paper. The messages in Figure 2 of the
  * Raft paper are handled here. Pure.
  */
-import { hasBallots, protocolName, valueInWords, wordsOf } from '../../src-main/api/index.ts';
+import { hasBallots, protocolName, formatFieldValue, getVocabulary } from '../../src-main/api/index.ts';
 import type { EventDetail, MessageDetail } from '../../src-main/api/index.ts';
-import { explainExtension, extensionFacts, voteRequestFacts } from './message-extensions.ts';
-import { flagOf, numberOf, position, textOf } from './message-fields.ts';
-import type { Explanation, Fact, Fields } from './message-fields.ts';
-import { explainPaxos, paxosFacts } from './paxos-messages.ts';
+import { explainExtensionMessage, extensionMessageFacts, voteRequestFacts } from './message-extensions.ts';
+import { readBooleanField, readNumberField, formatLogPosition, readStringField } from './message-fields.ts';
+import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
+import { explainPaxosMessage, paxosMessageFacts } from './paxos-messages.ts';
 
 /** Returns a message's fields, labelled with the terms used in the paper. */
-export function bodyFacts(message: MessageDetail, protocol = 'raft'): Fact[] {
-  if (hasBallots(protocol)) return paxosFacts(message, wordsOf(protocol));
+export function messageBodyFacts(message: MessageDetail, protocol = 'raft'): LabelledValue[] {
+  if (hasBallots(protocol)) return paxosMessageFacts(message, getVocabulary(protocol));
   const { body } = message;
   switch (message.type) {
     case 'RequestVote':
       return voteRequestFacts(body);
     case 'RequestVoteReply':
-      return [{ name: 'vote', value: flagOf(body, 'granted') ? 'granted' : 'denied' }];
+      return [{ name: 'vote', value: readBooleanField(body, 'granted') ? 'granted' : 'denied' }];
     case 'AppendEntries':
       return [
         {
           name: 'previous entry',
-          value: position(numberOf(body, 'prevLogIndex'), numberOf(body, 'prevLogTerm')),
+          value: formatLogPosition(
+            readNumberField(body, 'prevLogIndex'),
+            readNumberField(body, 'prevLogTerm'),
+          ),
         },
         { name: 'entries', value: message.entries === 0 ? 'none (heartbeat)' : String(message.entries) },
-        { name: 'leader commit', value: String(numberOf(body, 'leaderCommit') ?? 'unknown') },
+        { name: 'leader commit', value: String(readNumberField(body, 'leaderCommit') ?? 'unknown') },
         ...roundFact(body),
       ];
     case 'AppendEntriesReply': {
-      const success = flagOf(body, 'success');
+      const success = readBooleanField(body, 'success');
       const facts = [{ name: 'result', value: success ? 'accepted' : 'rejected' }];
       if (success)
-        facts.push({ name: 'matches up to', value: String(numberOf(body, 'matchIndex') ?? 'unknown') });
+        facts.push({
+          name: 'matches up to',
+          value: String(readNumberField(body, 'matchIndex') ?? 'unknown'),
+        });
       facts.push(...roundFact(body));
-      const conflict = numberOf(body, 'conflictIndex');
+      const conflict = readNumberField(body, 'conflictIndex');
       if (conflict !== undefined) facts.push({ name: 'retry from', value: String(conflict) });
-      const conflictTerm = numberOf(body, 'conflictTerm');
+      const conflictTerm = readNumberField(body, 'conflictTerm');
       if (conflictTerm !== undefined) facts.push({ name: 'conflicting term', value: String(conflictTerm) });
       return facts;
     }
     default:
-      return extensionFacts(message) ?? otherFacts(body);
+      return extensionMessageFacts(message) ?? otherFacts(body);
   }
 }
 
 /** Returns the heartbeat round, which confirms reads and renews the leader's lease. */
-function roundFact(body: object): Fact[] {
-  const round = numberOf(body, 'round');
+function roundFact(body: object): LabelledValue[] {
+  const round = readNumberField(body, 'round');
   return round === undefined ? [] : [{ name: 'round', value: String(round) }];
 }
 
-function otherFacts(body: object): Fact[] {
-  return Object.entries(body).map(([name, value]) => ({ name, value: valueInWords(value).slice(0, 200) }));
+function otherFacts(body: object): LabelledValue[] {
+  return Object.entries(body).map(([name, value]) => ({
+    name,
+    value: formatFieldValue(value).slice(0, 200),
+  }));
 }
 
 /** A range of entries with the same term in a message. */
@@ -63,16 +72,16 @@ export interface EntryRun {
 }
 
 /** Returns the ranges of entries in a message. A recorded body holds only their indexes and terms. */
-export function entriesOf(message: MessageDetail): EntryRun[] {
-  const entries = (message.body as Fields)['entries'];
+export function getCarriedEntries(message: MessageDetail): EntryRun[] {
+  const entries = (message.body as MessageBodyFields)['entries'];
   if (typeof entries !== 'object' || entries === null) return [];
-  const runs = (entries as Fields)['terms'];
+  const runs = (entries as MessageBodyFields)['terms'];
   if (!Array.isArray(runs)) return [];
   return runs.flatMap((run: unknown) => {
     if (typeof run !== 'object' || run === null) return [];
-    const first = numberOf(run, 'first');
-    const last = numberOf(run, 'last');
-    const term = numberOf(run, 'term');
+    const first = readNumberField(run, 'first');
+    const last = readNumberField(run, 'last');
+    const term = readNumberField(run, 'term');
     return first === undefined || last === undefined || term === undefined ? [] : [{ first, last, term }];
   });
 }
@@ -82,10 +91,10 @@ export function explainMessage(
   message: MessageDetail,
   effects: readonly EventDetail[],
   protocol = 'raft',
-): Explanation {
+): MessageExplanation {
   const undelivered = explainUndelivered(message, protocol);
   if (undelivered) return undelivered;
-  if (hasBallots(protocol)) return explainPaxos(message, effects, wordsOf(protocol));
+  if (hasBallots(protocol)) return explainPaxosMessage(message, effects, getVocabulary(protocol));
   switch (message.type) {
     case 'RequestVote':
       return explainRequestVote(message, effects);
@@ -97,7 +106,7 @@ export function explainMessage(
       return explainAppendReply(message);
     default:
       return (
-        explainExtension(message, effects) ?? {
+        explainExtensionMessage(message, effects) ?? {
           title: 'What it says',
           text: `A message of type ${message.type}.`,
           sections: [],
@@ -106,11 +115,11 @@ export function explainMessage(
   }
 }
 
-function explainUndelivered(message: MessageDetail, protocol: string): Explanation | null {
+function explainUndelivered(message: MessageDetail, protocol: string): MessageExplanation | null {
   const { from, to, type, reason, fate } = message;
   const because = reason ? `: ${reason}` : '';
   const harmless = `${protocolName(protocol)} tolerates this: the sender retransmits when necessary, and every request is safe to deliver twice.`;
-  const sections = wordsOf(protocol).lossSections;
+  const sections = getVocabulary(protocol).lossSections;
   switch (fate) {
     case 'delivered':
       return null;
@@ -141,7 +150,7 @@ function explainUndelivered(message: MessageDetail, protocol: string): Explanati
   }
 }
 
-function explainRequestVote(message: MessageDetail, effects: readonly EventDetail[]): Explanation {
+function explainRequestVote(message: MessageDetail, effects: readonly EventDetail[]): MessageExplanation {
   const { from, to, term } = message;
   for (const { event } of effects) {
     if (event.source !== to) continue;
@@ -164,8 +173,8 @@ function explainRequestVote(message: MessageDetail, effects: readonly EventDetai
     ({ event }) => event.kind === 'send' && event.source === to && event.to === from,
   );
   if (reply?.event.kind === 'send') {
-    const granted = flagOf(reply.event.body, 'granted');
-    const reason = textOf(reply.event.body, 'reason');
+    const granted = readBooleanField(reply.event.body, 'granted');
+    const reason = readStringField(reply.event.body, 'reason');
     return {
       title: granted ? 'Why it was granted' : 'Why it was denied',
       text: granted
@@ -181,15 +190,15 @@ function explainRequestVote(message: MessageDetail, effects: readonly EventDetai
   };
 }
 
-function explainVoteReply({ from, to, term, body }: MessageDetail): Explanation {
-  if (flagOf(body, 'granted')) {
+function explainVoteReply({ from, to, term, body }: MessageDetail): MessageExplanation {
+  if (readBooleanField(body, 'granted')) {
     return {
       title: 'What it means',
       text: `${from} gives ${to} its only vote in term ${term}. With votes from a majority, ${to} becomes leader for that term.`,
       sections: ['5.2'],
     };
   }
-  const reason = textOf(body, 'reason');
+  const reason = readStringField(body, 'reason');
   return {
     title: 'Why it was denied',
     text: `${from} does not vote for ${to} in term ${term}${reason ? `: ${reason}` : ''}.`,
@@ -197,7 +206,7 @@ function explainVoteReply({ from, to, term, body }: MessageDetail): Explanation 
   };
 }
 
-function explainAppend(message: MessageDetail, effects: readonly EventDetail[]): Explanation {
+function explainAppend(message: MessageDetail, effects: readonly EventDetail[]): MessageExplanation {
   const { from, to, term, body, entries } = message;
   const refusal = effects.find(({ event }) => event.source === to && event.kind === 'refuse');
   if (refusal?.event.kind === 'refuse') {
@@ -207,7 +216,7 @@ function explainAppend(message: MessageDetail, effects: readonly EventDetail[]):
       sections: ['5.1', '5.3'],
     };
   }
-  const commit = numberOf(body, 'leaderCommit') ?? 0;
+  const commit = readNumberField(body, 'leaderCommit') ?? 0;
   if (entries === 0) {
     return {
       title: 'What it says',
@@ -215,9 +224,12 @@ function explainAppend(message: MessageDetail, effects: readonly EventDetail[]):
       sections: ['5.2'],
     };
   }
-  const previous = position(numberOf(body, 'prevLogIndex'), numberOf(body, 'prevLogTerm'));
+  const previous = formatLogPosition(
+    readNumberField(body, 'prevLogIndex'),
+    readNumberField(body, 'prevLogTerm'),
+  );
   const where = previous === 'empty' ? 'at the start of its log' : `after entry ${previous}`;
-  const first = (numberOf(body, 'prevLogIndex') ?? 0) + 1;
+  const first = (readNumberField(body, 'prevLogIndex') ?? 0) + 1;
   const what = entries === 1 ? `entry ${first}` : `entries ${first} to ${first + entries - 1}`;
   return {
     title: 'What it says',
@@ -226,17 +238,17 @@ function explainAppend(message: MessageDetail, effects: readonly EventDetail[]):
   };
 }
 
-function explainAppendReply({ from, to, body }: MessageDetail): Explanation {
-  if (flagOf(body, 'success')) {
-    const match = numberOf(body, 'matchIndex') ?? 0;
+function explainAppendReply({ from, to, body }: MessageDetail): MessageExplanation {
+  if (readBooleanField(body, 'success')) {
+    const match = readNumberField(body, 'matchIndex') ?? 0;
     return {
       title: 'What it means',
       text: `${from} confirms that its log matches ${to}'s up to entry ${match}, and that those entries are on disk. An entry from the leader's current term is committed once a majority has stored it.`,
       sections: ['5.3', '5.4.2'],
     };
   }
-  const reason = textOf(body, 'reason');
-  const next = numberOf(body, 'conflictIndex');
+  const reason = readStringField(body, 'reason');
+  const next = readNumberField(body, 'conflictIndex');
   return {
     title: 'Why it was rejected',
     text: `${from} rejected the request${reason ? `: ${reason}` : ''}.${next === undefined ? '' : ` ${to} can retry from entry ${next}.`}`,

@@ -1,23 +1,23 @@
 import {
-  appliedOf,
+  getAppliedIndex,
   formatDuration,
   formatMilliseconds,
-  RAFT_WORDS,
-  toldIndex,
+  RAFT_VOCABULARY,
+  getRecordedIndex,
 } from '../../src-main/api/index.ts';
-import type { NodeState, ProtocolWords } from '../../src-main/api/index.ts';
-import { stageWords } from './ballots.ts';
-import { count } from './figures.ts';
+import type { NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
+import { describeBallotStage } from './ballots.ts';
+import { formatCount } from './figures.ts';
 
 /** Lists a node's process, vote, log and disk state at a point in time, as pairs of label and value. */
 export function nodeFacts(
   node: NodeState,
   atNs: number,
   failed: boolean,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): [string, string][] {
   const inTerm = `in ${words.named(node.term)}`;
-  const facts: [string, string][] = [['process', processWords(node)]];
+  const facts: [string, string][] = [['process', describeProcess(node)]];
   if (node.votes.length > 0) facts.push([votesName(node, words), node.votes.join(', ')]);
   facts.push([
     words.votedFor,
@@ -27,19 +27,19 @@ export function nodeFacts(
   else if (node.ownBallot)
     facts.push([
       'own ballot',
-      `${words.number(node.ownBallot.ballot)} for slot ${count(node.ownBallot.slot)}, ${stageWords(node.ownBallot, words)}`,
+      `${words.number(node.ownBallot.ballot)} for slot ${formatCount(node.ownBallot.slot)}, ${describeBallotStage(node.ownBallot, words)}`,
     ]);
-  if (node.role === 'leader' && node.status === 'running') facts.push(['lease', leaseWords(node, atNs)]);
+  if (node.role === 'leader' && node.status === 'running') facts.push(['lease', describeLease(node, atNs)]);
   facts.push(
-    ['log', logWords(node, words)],
-    [`${words.commit} / applied`, `${indexText(node, 'commit')} / ${appliedText(node)}`],
+    ['log', describeLog(node, words)],
+    [`${words.commit} / applied`, `${formatLogIndex(node, 'commit')} / ${formatAppliedIndex(node)}`],
     [
       'snapshot',
       node.snapshot
-        ? `at ${words.entry} ${count(node.snapshot.index)} @ ${words.named(node.snapshot.term)}`
+        ? `at ${words.entry} ${formatCount(node.snapshot.index)} @ ${words.named(node.snapshot.term)}`
         : 'none',
     ],
-    ['durable up to', indexText(node, 'durableIndex')],
+    ['durable up to', formatLogIndex(node, 'durableIndex')],
     ['last fsync', node.lastSyncNs === null ? '—' : formatMilliseconds(node.lastSyncNs / 1e6)],
   );
   // A message from the leader resets a follower's timer without a trace event, so the recorded deadline is
@@ -62,45 +62,47 @@ export function nodeFacts(
 }
 
 /** Formats one of a node's log indexes, or returns a dash if the trace does not record it. */
-export function indexText(
-  node: Parameters<typeof toldIndex>[0],
-  name: Parameters<typeof toldIndex>[1],
+export function formatLogIndex(
+  node: Parameters<typeof getRecordedIndex>[0],
+  name: Parameters<typeof getRecordedIndex>[1],
 ): string {
-  const index = toldIndex(node, name);
-  return index === null ? '—' : count(index);
+  const index = getRecordedIndex(node, name);
+  return index === null ? '—' : formatCount(index);
 }
 
 /** Formats a node's applied index, or returns a dash if the trace does not record it. */
-export function appliedText(node: NodeState): string {
-  const applied = appliedOf(node);
-  return applied === null ? '—' : count(applied);
+export function formatAppliedIndex(node: NodeState): string {
+  const applied = getAppliedIndex(node);
+  return applied === null ? '—' : formatCount(applied);
 }
 
-export function processWords({ pid, incarnation, port, status }: NodeState): string {
+export function describeProcess({ pid, incarnation, port, status }: NodeState): string {
   // A running node has a process, even if the trace does not record its pid.
   if (pid === null) return status === 'running' ? `pid unknown, incarnation ${incarnation}` : 'none';
   return `pid ${pid}, incarnation ${incarnation}${port ? `, port ${port}` : ''}`;
 }
 
-function votesName({ role }: NodeState, { votes }: ProtocolWords): string {
+function votesName({ role }: NodeState, { votes }: ProtocolVocabulary): string {
   if (role === 'pre-candidate') return 'pre-votes so far';
   return role === 'candidate' ? `${votes} so far` : 'elected by';
 }
 
 /** Describes the range of entries in a node's log, and whether a snapshot precedes it. */
-export function logWords(
+export function describeLog(
   { lastIndex, compacted, logUntold }: NodeState,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
   if (logUntold === true) return 'unknown';
   if (lastIndex === 0) return 'empty';
   const held =
-    lastIndex > compacted ? `${count(compacted + 1)} – ${count(lastIndex)}` : `no ${words.entries}`;
+    lastIndex > compacted
+      ? `${formatCount(compacted + 1)} – ${formatCount(lastIndex)}`
+      : `no ${words.entries}`;
   return compacted === 0 ? held : `${held}, after a snapshot`;
 }
 
 /** Describes a leader's lease. The trace records when a lease is acquired and lost, but not its renewals. */
-function leaseWords({ lease }: NodeState, atNs: number): string {
+function describeLease({ lease }: NodeState, atNs: number): string {
   if (lease === null) return 'none';
   return `held for ${formatDuration(Math.max(0, atNs - lease.sinceNs))}, ${formatMilliseconds(lease.forMs)} per renewal`;
 }

@@ -1,25 +1,29 @@
-import { formatDuration, RAFT_WORDS } from '../../src-main/api/index.ts';
-import type { NodeState, ProtocolWords } from '../../src-main/api/index.ts';
-import { ownBallotWords } from './ballots.ts';
-import { count, counted } from './figures.ts';
+import { formatDuration, RAFT_VOCABULARY } from '../../src-main/api/index.ts';
+import type { NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
+import { describeOwnBallot } from './ballots.ts';
+import { formatCount, pluralize } from './figures.ts';
 
 const DOWN = new Set(['killed', 'stopped', 'failed']);
 
-export function isDown(node: Pick<NodeState, 'status'>): boolean {
+export function isNodeDown(node: Pick<NodeState, 'status'>): boolean {
   return DOWN.has(node.status);
 }
 
 /** Returns a node's role if it is running, and its status otherwise. */
-export function roleWord(
+export function roleOrStatusLabel(
   node: Pick<NodeState, 'status' | 'role'>,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
   if (node.status === 'running') return words.roles[node.role];
   return node.status === 'absent' ? 'not started' : node.status;
 }
 
 /** Describes a node's state and its duration: `leader of term 5 for 0.4 s`, `killed 0.9 s ago`. */
-export function nodeSentence(node: NodeState, atNs: number, words: ProtocolWords = RAFT_WORDS): string {
+export function describeNodeStatus(
+  node: NodeState,
+  atNs: number,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): string {
   const since = (ns: number): string => formatDuration(Math.max(0, atNs - ns));
   const standing = words.roleIn(node.role, node.term);
   if (node.status === 'running') return `${standing} for ${since(node.roleSinceNs)}`;
@@ -33,12 +37,12 @@ export function nodeSentence(node: NodeState, atNs: number, words: ProtocolWords
 function task(node: NodeState): string | null {
   const { incoming, transfer } = node;
   if (transfer) return `transfer to ${transfer.to}`;
-  if (incoming) return `snapshot ${percent(incoming.bytes, incoming.total)}`;
+  if (incoming) return `snapshot ${formatWholePercent(incoming.bytes, incoming.total)}`;
   return null;
 }
 
 /** Formats a fraction as a percentage, rounded down: `64%`. */
-export function percent(part: number, whole: number): string {
+export function formatWholePercent(part: number, whole: number): string {
   return `${whole > 0 ? Math.floor((100 * part) / whole) : 0}%`;
 }
 
@@ -46,12 +50,12 @@ export function percent(part: number, whole: number): string {
 export const CANNOT_COMMIT = 'cannot commit';
 
 /** Describes a node's uncommitted entries: `8 entries waiting`. Returns null if there are none. */
-export function waitingWords(
+export function describeUncommitted(
   node: Pick<NodeState, 'lastIndex' | 'commit'>,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string | null {
   const waiting = node.lastIndex - node.commit;
-  return waiting > 0 ? `${counted(waiting, words.entry, words.entries)} waiting` : null;
+  return waiting > 0 ? `${pluralize(waiting, words.entry, words.entries)} waiting` : null;
 }
 
 /** Returns the third line of a node's box, which shows the most relevant detail of its current state. */
@@ -59,35 +63,35 @@ export function nodeDetail(
   node: NodeState,
   highestIndex: number,
   atNs: number,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
-  if (isDown(node) || node.status === 'paused') {
+  if (isNodeDown(node) || node.status === 'paused') {
     return `${formatDuration(Math.max(0, atNs - node.statusSinceNs))}${node.status === 'paused' ? '' : ' ago'}`;
   }
   if (node.status !== 'running') return '';
   const doing = task(node);
   if (doing !== null) return doing;
   const behind = highestIndex - node.lastIndex;
-  if (behind > 1 && behind > highestIndex / 50) return `behind by ${count(behind)}`;
+  if (behind > 1 && behind > highestIndex / 50) return `behind by ${formatCount(behind)}`;
   if (node.role === 'leader' && node.logUntold === true) return '';
   if (node.role === 'leader')
-    return `${words.commitShort} ${count(node.commit)}${node.lease ? ' · lease' : ''}`;
-  if (node.role === 'candidate') return counted(node.votes.length, words.vote);
-  if (node.role === 'pre-candidate') return counted(node.votes.length, 'pre-vote');
+    return `${words.commitShort} ${formatCount(node.commit)}${node.lease ? ' · lease' : ''}`;
+  if (node.role === 'candidate') return pluralize(node.votes.length, words.vote);
+  if (node.role === 'pre-candidate') return pluralize(node.votes.length, 'pre-vote');
   if (node.role === 'learner' && words.isLed) return node.leader ? `follows ${node.leader}` : 'no leader';
-  if (!words.isLed) return node.ownBallot ? ownBallotWords(node.ownBallot, words) : '';
+  if (!words.isLed) return node.ownBallot ? describeOwnBallot(node.ownBallot, words) : '';
   return node.votedFor ? `${words.vote} ${node.votedFor}` : words.noVote;
 }
 
 /** Returns the screen reader label for a node's box. */
-export function nodeLabel(
+export function nodeAriaLabel(
   node: NodeState,
   highestIndex: number,
   atNs: number,
   standing: string | null = null,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): string {
   const detail = nodeDetail(node, highestIndex, atNs, words);
   const term = words.isLed ? words.named(node.term) : null;
-  return [node.id, roleWord(node, words), standing, term, detail].filter(Boolean).join(', ');
+  return [node.id, roleOrStatusLabel(node, words), standing, term, detail].filter(Boolean).join(', ');
 }

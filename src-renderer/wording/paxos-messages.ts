@@ -1,14 +1,17 @@
 /** Explains a Paxos message and its effect, citing the relevant section of Paxos Made Simple. Pure. */
-import type { EventDetail, MessageDetail, ProtocolWords } from '../../src-main/api/index.ts';
-import { bytes as size, count } from './figures.ts';
-import { flagOf, numberOf, textOf } from './message-fields.ts';
-import type { Explanation, Fact, Fields } from './message-fields.ts';
+import type { EventDetail, MessageDetail, ProtocolVocabulary } from '../../src-main/api/index.ts';
+import { bytes as size, formatCount } from './figures.ts';
+import { readBooleanField, readNumberField, readStringField } from './message-fields.ts';
+import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
 
 /** Returns the labelled fields of a Paxos message. */
-export function paxosFacts({ type, body }: MessageDetail, { number }: ProtocolWords): Fact[] {
-  const slot = (name: string, field: string): Fact[] => {
-    const value = numberOf(body, field);
-    return value === undefined ? [] : [{ name, value: count(value) }];
+export function paxosMessageFacts(
+  { type, body }: MessageDetail,
+  { number }: ProtocolVocabulary,
+): LabelledValue[] {
+  const slot = (name: string, field: string): LabelledValue[] => {
+    const value = readNumberField(body, field);
+    return value === undefined ? [] : [{ name, value: formatCount(value) }];
   };
   switch (type) {
     case 'Prepare':
@@ -30,8 +33,8 @@ export function paxosFacts({ type, body }: MessageDetail, { number }: ProtocolWo
       return [{ name: 'accepted', value: rangesIn(body) }, ...slot('round', 'round')];
     case 'Reject':
       return [
-        { name: 'rejected', value: textOf(body, 'what') ?? 'unknown' },
-        { name: 'has promised', value: number(numberOf(body, 'promised') ?? 0) },
+        { name: 'rejected', value: readStringField(body, 'what') ?? 'unknown' },
+        { name: 'has promised', value: number(readNumberField(body, 'promised') ?? 0) },
       ];
     case 'Learn':
       return slot('from slot', 'from');
@@ -42,13 +45,13 @@ export function paxosFacts({ type, body }: MessageDetail, { number }: ProtocolWo
         ...slot('snapshot at slot', 'lastIndex'),
         {
           name: 'bytes',
-          value: `${count(numberOf(body, 'data') ?? 0)} of ${count(numberOf(body, 'total') ?? 0)}`,
+          value: `${formatCount(readNumberField(body, 'data') ?? 0)} of ${formatCount(readNumberField(body, 'total') ?? 0)}`,
         },
       ];
     case 'InstallSnapshotReply':
       return [
         ...slot('snapshot at slot', 'lastIndex'),
-        { name: 'installed', value: flagOf(body, 'installed') ? 'yes' : 'not yet' },
+        { name: 'installed', value: readBooleanField(body, 'installed') ? 'yes' : 'not yet' },
       ];
     case 'ReadIndex':
       return slot('request', 'context');
@@ -61,35 +64,37 @@ export function paxosFacts({ type, body }: MessageDetail, { number }: ProtocolWo
 
 /** Formats the slots in a message, such as `slots 5 to 7`. Returns undefined if there are none. */
 function slotsIn(body: object): string | undefined {
-  const entries = (body as Fields)['entries'];
+  const entries = (body as MessageBodyFields)['entries'];
   if (typeof entries !== 'object' || entries === null) return undefined;
-  const first = numberOf(entries, 'first');
-  const last = numberOf(entries, 'last');
-  return first === undefined || last === undefined ? undefined : slotWords(first, last);
+  const first = readNumberField(entries, 'first');
+  const last = readNumberField(entries, 'last');
+  return first === undefined || last === undefined ? undefined : formatSlotRange(first, last);
 }
 
 function rangesIn(body: object): string {
-  const ranges = (body as Fields)['slots'];
+  const ranges = (body as MessageBodyFields)['slots'];
   if (!Array.isArray(ranges) || ranges.length === 0) return 'nothing';
   return ranges
     .flatMap((range: unknown) =>
       Array.isArray(range) && typeof range[0] === 'number' && typeof range[1] === 'number'
-        ? [slotWords(range[0], range[1])]
+        ? [formatSlotRange(range[0], range[1])]
         : [],
     )
     .join(', ');
 }
 
-function slotWords(first: number, last: number): string {
-  return first === last ? `slot ${count(first)}` : `slots ${count(first)} to ${count(last)}`;
+function formatSlotRange(first: number, last: number): string {
+  return first === last
+    ? `slot ${formatCount(first)}`
+    : `slots ${formatCount(first)} to ${formatCount(last)}`;
 }
 
 /** Explains a Paxos message and its reply. `effects` are the events that the message caused. */
-export function explainPaxos(
+export function explainPaxosMessage(
   message: MessageDetail,
   effects: readonly EventDetail[],
-  words: ProtocolWords,
-): Explanation {
+  words: ProtocolVocabulary,
+): MessageExplanation {
   const { to } = message;
   const refusal = effects.find(({ event }) => event.source === to && event.kind === 'refuse');
   if (refusal?.event.kind === 'refuse')
@@ -98,14 +103,18 @@ export function explainPaxos(
       text: `${to} rejected it: ${words.reason(refusal.event.reason)}.`,
       sections: ['2.2'],
     };
-  return explainSaid(message, words);
+  return explainContent(message, words);
 }
 
-function explainSaid({ type, from, to, term, body }: MessageDetail, words: ProtocolWords): Explanation {
+function explainContent(
+  { type, from, to, term, body }: MessageDetail,
+  words: ProtocolVocabulary,
+): MessageExplanation {
   const ballot = `ballot ${words.number(term)}`;
-  const chosenTo = numberOf(body, 'chosenTo') ?? 0;
-  const chosen = chosenTo === 0 ? 'Nothing is chosen yet' : `All slots up to ${count(chosenTo)} are chosen`;
-  const says = (text: string, ...sections: string[]): Explanation => ({
+  const chosenTo = readNumberField(body, 'chosenTo') ?? 0;
+  const chosen =
+    chosenTo === 0 ? 'Nothing is chosen yet' : `All slots up to ${formatCount(chosenTo)} are chosen`;
+  const says = (text: string, ...sections: string[]): MessageExplanation => ({
     title: 'What it says',
     text,
     sections,
@@ -114,8 +123,8 @@ function explainSaid({ type, from, to, term, body }: MessageDetail, words: Proto
     case 'Prepare':
       return says(
         words.isLed
-          ? `${from} wants to lead ${ballot}. It asks ${to} to promise not to accept any lower ballot, and to report the values it has accepted from slot ${count(numberOf(body, 'from') ?? 1)} onwards.`
-          : `${from} wants to propose a value for slot ${count(numberOf(body, 'from') ?? 1)} in ${ballot}. It asks ${to} to promise not to accept any lower ballot for that slot, and to report any value it has accepted.`,
+          ? `${from} wants to lead ${ballot}. It asks ${to} to promise not to accept any lower ballot, and to report the values it has accepted from slot ${formatCount(readNumberField(body, 'from') ?? 1)} onwards.`
+          : `${from} wants to propose a value for slot ${formatCount(readNumberField(body, 'from') ?? 1)} in ${ballot}. It asks ${to} to promise not to accept any lower ballot for that slot, and to report any value it has accepted.`,
         '2.2',
         '3',
       );
@@ -126,7 +135,7 @@ function explainSaid({ type, from, to, term, body }: MessageDetail, words: Proto
         '3',
       );
     case 'Reject': {
-      const reason = textOf(body, 'reason');
+      const reason = readStringField(body, 'reason');
       return {
         title: 'Why it was rejected',
         text: `${from} rejected the request${reason ? `: ${words.reason(reason)}` : ''}. ${to} now knows which ballot it has to exceed.`,
@@ -156,7 +165,7 @@ function explainSaid({ type, from, to, term, body }: MessageDetail, words: Proto
       return says(`${from} can still hear ${to}, and has not promised a higher ballot.`, '2.4');
     case 'Learn':
       return says(
-        `${from} is missing chosen values from slot ${count(numberOf(body, 'from') ?? 1)} onwards, and asks ${to} for them. Any node can help it catch up${words.isLed ? ', not only the leader' : ''}.`,
+        `${from} is missing chosen values from slot ${formatCount(readNumberField(body, 'from') ?? 1)} onwards, and asks ${to} for them. Any node can help it catch up${words.isLed ? ', not only the leader' : ''}.`,
         '2.3',
       );
     case 'Chosen':
@@ -166,12 +175,12 @@ function explainSaid({ type, from, to, term, body }: MessageDetail, words: Proto
       );
     case 'InstallSnapshot':
       return says(
-        `${to} asked for slots that ${from} has compacted, so ${from} sends a snapshot of the state as of slot ${count(numberOf(body, 'lastIndex') ?? 0)}. This message carries ${size(numberOf(body, 'data') ?? 0)} of it.`,
+        `${to} asked for slots that ${from} has compacted, so ${from} sends a snapshot of the state as of slot ${formatCount(readNumberField(body, 'lastIndex') ?? 0)}. This message carries ${size(readNumberField(body, 'data') ?? 0)} of it.`,
         '2.3',
       );
     case 'InstallSnapshotReply':
       return says(
-        flagOf(body, 'installed')
+        readBooleanField(body, 'installed')
           ? `${from} has the snapshot on disk.`
           : `${from} has received this chunk of the snapshot and is waiting for the next.`,
         '2.3',
@@ -182,14 +191,14 @@ function explainSaid({ type, from, to, term, body }: MessageDetail, words: Proto
         '3',
       );
     case 'ReadIndexReply': {
-      const index = numberOf(body, 'index');
-      const reason = textOf(body, 'reason');
+      const index = readNumberField(body, 'index');
+      const reason = readStringField(body, 'reason');
       return index === undefined
         ? says(
             `${from} cannot confirm which slots are chosen${reason ? `: ${words.reason(reason)}` : ''}.`,
             '3',
           )
-        : says(`${to} may serve its reads once it has applied slot ${count(index)}.`, '3');
+        : says(`${to} may serve its reads once it has applied slot ${formatCount(index)}.`, '3');
     }
     default:
       return says(`A message of type ${type}.`);

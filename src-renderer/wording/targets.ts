@@ -6,17 +6,17 @@ const SHOWN = 3;
  * Formats nodes and links compactly: `n1, n2`, `n1 → n2`, `n1 ⇄ n2`, `all links`, or
  * `n1 ⇄ n2, n1 ⇄ n3 and 4 more links`.
  */
-export function targetWords(targets: readonly string[]): string {
+export function formatFaultTargets(targets: readonly string[]): string {
   const links = targets.filter((target) => target.includes('>'));
   const others = targets.filter((target) => !target.includes('>'));
-  return [...others, ...linkWords(links)].join(', ');
+  return [...others, ...formatLinks(links)].join(', ');
 }
 
 /**
  * Formats the links in both directions between one node and several others: `n1 ⇄ n2, n3, n4`. Returns null
  * for any other shape.
  */
-function starWords(links: readonly string[]): string | null {
+function formatStar(links: readonly string[]): string | null {
   const all = new Set(links);
   const ends = [...new Set(links.flatMap((link) => link.split('>')))].sort();
   if (ends.length < 3 || all.size !== 2 * (ends.length - 1)) return null;
@@ -26,8 +26,8 @@ function starWords(links: readonly string[]): string | null {
   return middle === undefined ? null : `${middle} ⇄ ${ends.filter((node) => node !== middle).join(', ')}`;
 }
 
-function linkWords(links: readonly string[]): string[] {
-  const star = starWords(links);
+function formatLinks(links: readonly string[]): string[] {
+  const star = formatStar(links);
   if (star !== null) return [star];
   const all = new Set(links);
   const ends = new Set(links.flatMap((link) => link.split('>')));

@@ -2,38 +2,38 @@
 import type { Verification } from '../../src-main/api/index.ts';
 import { bytes } from './figures.ts';
 
-export interface VerificationWords {
+export interface VerificationNotice {
   text: string;
   title: string;
   tone: string;
   /** True if the status should appear in the run bar. A valid trace needs no notice. */
-  stands: boolean;
+  showInRunBar: boolean;
 }
 
-export function verificationWords(verification: Verification): VerificationWords {
+export function describeVerification(verification: Verification): VerificationNotice {
   switch (verification.state) {
     case 'waiting':
       return {
         text: 'not verified yet',
         title: 'This is an external trace and will be verified shortly. You can use it in the meantime.',
         tone: 'text-t2',
-        stands: true,
+        showInRunBar: true,
       };
     case 'verifying':
       return {
         text: `verifying ${Math.floor(verification.share * 100)}%`,
         title: `Verified ${bytes(verification.bytes)} of ${bytes(verification.ofBytes)}. You can use the trace in the meantime.`,
         tone: 'text-t2',
-        stands: true,
+        showInRunBar: true,
       };
     case 'damaged':
-      return { text: 'damaged', title: verification.text, tone: 'text-fault', stands: true };
+      return { text: 'damaged', title: verification.text, tone: 'text-fault', showInRunBar: true };
     case 'sound':
       return {
         text: 'verified',
         title: 'This external trace has been verified and is intact.',
         tone: 'text-t2',
-        stands: false,
+        showInRunBar: false,
       };
   }
 }

@@ -7,7 +7,7 @@
  * it, and nothing that the page does is left out. Where there is no GPU, canvases are rasterised on this thread too.
  */
 import { readFileSync, rmSync } from 'node:fs';
-import { DRAWN } from '../../src-renderer/features/timeline/frame-log.ts';
+import { FRAME_DRAWN_MARK } from '../../src-renderer/features/timeline/frame-log.ts';
 import type { MainProcess } from '../e2e/harness/main-process.ts';
 import { GESTURE_BEGAN, GESTURE_ENDED } from './frames.ts';
 
@@ -80,7 +80,7 @@ function frameWork(events: readonly TraceEvent[]): FrameWork {
   const ended = events.find(({ name }) => name === GESTURE_ENDED);
   if (!began || !ended) throw new Error('the recording lacks the beginning or the end of the gesture');
   const stretches = events
-    .filter(({ ph, name }) => ph === 'X' || name === DRAWN)
+    .filter(({ ph, name }) => ph === 'X' || name === FRAME_DRAWN_MARK)
     .filter(({ pid, tid, ts }) => pid === began.pid && tid === began.tid && ts >= began.ts)
     .filter(({ ts }) => ts <= ended.ts)
     .map(stretchOf)
@@ -90,7 +90,9 @@ function frameWork(events: readonly TraceEvent[]): FrameWork {
     if (task.some(({ name }) => name === FRAME)) frames.push([]);
     frames.at(-1)?.push(task);
   }
-  const drawn = frames.filter((frame) => frame.some((task) => task.some(({ name }) => name === DRAWN)));
+  const drawn = frames.filter((frame) =>
+    frame.some((task) => task.some(({ name }) => name === FRAME_DRAWN_MARK)),
+  );
   const sums = (of: (task: Stretch) => number) =>
     drawn.map(
       (frame) => frame.flatMap((task) => task.slice(0, 1)).reduce((sum, task) => sum + of(task), 0) / 1000,

@@ -1,8 +1,8 @@
 /** Acknowledged operations of a stretch of a run, counted from its trace. */
-import { ascending, quantile } from '../../src-main/experiments/statistics/quantiles.ts';
-import type { QueryAnswer, QueryName, QueryParams } from '../../src-main/trace/model/queries.ts';
+import { sortAscending, quantile } from '../../src-main/experiments/statistics/quantiles.ts';
+import type { QueryResult, QueryName, QueryParams } from '../../src-main/trace/model/queries.ts';
 
-export type Ask = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryAnswer<Q>>;
+export type Ask = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryResult<Q>>;
 
 /**
  * Marks the beginning and the end of what is measured: a command that changes nothing where nothing is broken, and that the trace
@@ -36,5 +36,5 @@ function isMark(command: object): boolean {
 }
 
 export function median(values: readonly number[]): number {
-  return quantile(ascending(values), 0.5);
+  return quantile(sortAscending(values), 0.5);
 }

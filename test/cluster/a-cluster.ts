@@ -5,8 +5,8 @@ import path from 'node:path';
 import type { ProtocolId } from '../../src-main/consensus/protocols.ts';
 import type { RaftOptions } from '../../src-main/consensus/raft/options.ts';
 import { Cluster, type ClusterConfig, type ClusterEvents } from '../../src-main/cluster/cluster.ts';
-import { runHeader } from '../../src-main/scenarios/header.ts';
-import { leaderOf, LiveState } from '../../src-main/control/live-state.ts';
+import { createRunHeader } from '../../src-main/scenarios/header.ts';
+import { findLeader, LiveState } from '../../src-main/control/live-state.ts';
 import type { LiveSnapshot } from '../../src-main/trace/model/live-snapshot.ts';
 import { readProfile } from '../../src-main/scenarios/profile.ts';
 import type { NodeState } from '../../src-main/trace/model/state.ts';
@@ -31,7 +31,7 @@ export interface TestCluster {
   remove(): void;
 }
 
-interface MoreOfIt extends Pick<ClusterConfig, 'checked' | 'bug' | 'windows' | 'patientClients'> {
+interface MoreOfIt extends Pick<ClusterConfig, 'checked' | 'bug' | 'windows' | 'freezeClientsWhileStepping'> {
   protocol?: ProtocolId;
 }
 
@@ -50,7 +50,7 @@ export async function startCluster(
   const traceFile = path.join(folder, 'run.qlab');
   const cluster = await Cluster.start(
     {
-      header: runHeader({ title: 'test', protocol, profile: 'raft-paper', options, nodes, seed }),
+      header: createRunHeader({ title: 'test', protocol, profile: 'raft-paper', options, nodes, seed }),
       options,
       folder,
       traceFile,
@@ -70,7 +70,7 @@ export async function startCluster(
     live,
     folder,
     traceFile,
-    leader: () => until('a leader', leaderOf),
+    leader: () => until('a leader', findLeader),
     node: (id, is) =>
       until(`the state of ${id}`, ({ state }) => state.nodes.find((node) => node.id === id && is(node))),
     write: async (key, value) => {

@@ -3,9 +3,9 @@ import path from 'node:path';
 import { Cluster } from '../../src-main/cluster/cluster.ts';
 import { ReaderProcess } from '../../src-main/cluster/reader-process.ts';
 import { Reaper } from '../../src-main/cluster/reaper.ts';
-import { leaderOf, LiveState } from '../../src-main/control/live-state.ts';
+import { findLeader, LiveState } from '../../src-main/control/live-state.ts';
 import type { Restoration } from '../../src-main/node/restore/restore-messages.ts';
-import { prepareFork, type Moment } from '../../src-main/scenarios/fork.ts';
+import { prepareFork, type ForkPoint } from '../../src-main/scenarios/fork.ts';
 import type { NodeState } from '../../src-main/trace/model/state.ts';
 
 export const reaper = new Reaper();
@@ -19,7 +19,7 @@ export async function reading<T>(file: string, ask: (reader: ReaderProcess) => P
   }
 }
 
-export const momentAt = async (file: string, atNs: number): Promise<Moment> => ({
+export const momentAt = async (file: string, atNs: number): Promise<ForkPoint> => ({
   traceFile: file,
   info: await reading(file, (reader) => reader.query('info', {})),
   atNs,
@@ -36,7 +36,7 @@ export interface Forked {
 }
 
 /** @param own the folder of the new run */
-export async function fork(moment: Moment, own: string): Promise<Forked> {
+export async function fork(moment: ForkPoint, own: string): Promise<Forked> {
   const prepared = await prepareFork(moment, {}, () => own, reaper);
   const live = new LiveState();
   const file = path.join(own, 'run.qlab');
@@ -58,6 +58,6 @@ export async function fork(moment: Moment, own: string): Promise<Forked> {
     restoration: prepared.fork.restoration,
     node: (id, is) =>
       until(`the state of ${id}`, ({ state }) => state.nodes.find((node) => node.id === id && is(node))),
-    leader: () => until('a leader', leaderOf),
+    leader: () => until('a leader', findLeader),
   };
 }

@@ -1,6 +1,6 @@
 /** What the planted bug `stale-read` shows. */
 import { expect } from 'vitest';
-import { leaderOf } from '../../src-main/control/live-state.ts';
+import { findLeader } from '../../src-main/control/live-state.ts';
 import { linksBetween } from '../../src-main/trace/model/faults/links.ts';
 import type { TestCluster } from './a-cluster.ts';
 
@@ -32,7 +32,7 @@ async function cutOffLeader({ cluster, live, leader }: TestCluster): Promise<str
     const fault = { type: 'partition', links } as const;
     await cluster.inject(fault, cluster.recordOperator({ kind: 'inject', fault }, 'test'));
     const next = await live.until((seen) => {
-      const found = leaderOf(seen);
+      const found = findLeader(seen);
       return found === old ? undefined : found;
     }, WAIT_MS_MAX);
     expect(others).toContain(next);

@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import Database from 'better-sqlite3';
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '../../src-main/cluster/cluster.ts';
-import { runHeader } from '../../src-main/scenarios/header.ts';
+import { createRunHeader } from '../../src-main/scenarios/header.ts';
 import { readProfile } from '../../src-main/scenarios/profile.ts';
 import { startCluster } from './a-cluster.ts';
 
@@ -128,7 +128,7 @@ describe('a cluster that cannot start', () => {
   it('leaves a file that is in its way alone, and nothing of its own behind', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
     const { options } = readProfile('raft-paper');
-    const header = runHeader({ title: 'test', profile: 'raft-paper', options, nodes: 3, seed: 1 });
+    const header = createRunHeader({ title: 'test', profile: 'raft-paper', options, nodes: 3, seed: 1 });
     const notes = path.join(folder, 'notes.txt');
     writeFileSync(notes, 'not a trace, and longer than nothing');
     try {

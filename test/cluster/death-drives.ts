@@ -1,6 +1,6 @@
 /** How to bring a node of a real cluster to each point at which it can be made to die. */
 import type { NodeId, OperatorInput } from '../../src-main/consensus/replica.ts';
-import type { DeathPoint } from '../../src-main/trace/model/faults/death-points.ts';
+import type { FailpointName } from '../../src-main/trace/model/faults/death-points.ts';
 import type { TestCluster } from './a-cluster.ts';
 
 /** The cluster before a death: three voters that are up, one of them leads. */
@@ -15,7 +15,7 @@ export interface Stage {
 /** Arms the point and does what leads there. @returns who is to die */
 type Drive = (stage: Stage) => Promise<NodeId>;
 
-const DRIVES: Readonly<Record<DeathPoint, Drive>> = {
+const DRIVES: Readonly<Record<FailpointName, Drive>> = {
   receive: writing('follower'),
   'vote-before-write': voting,
   'vote-in-write': voting,
@@ -52,7 +52,7 @@ const DRIVES: Readonly<Record<DeathPoint, Drive>> = {
   'configuration-after-write': changing,
 };
 
-export function drive(point: DeathPoint, stage: Stage): Promise<NodeId> {
+export function drive(point: FailpointName, stage: Stage): Promise<NodeId> {
   return DRIVES[point](stage);
 }
 

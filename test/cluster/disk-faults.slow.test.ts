@@ -6,7 +6,7 @@ import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import { auditDisks } from '../../src-main/cluster/audit.ts';
 import type { AuditResult } from '../../src-main/node/audit/audit-messages.ts';
 import { Reaper } from '../../src-main/cluster/reaper.ts';
-import { Operator } from '../../src-main/control/operator.ts';
+import { ClusterOperator } from '../../src-main/control/operator.ts';
 import type { Fault } from '../../src-main/trace/model/faults/fault.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
 import { logsOf } from './disks-compared.ts';
@@ -81,13 +81,13 @@ async function refusesAndIsReplaced(node: string, sentence: RegExp): Promise<voi
   await expect(cluster.restart(node)).rejects.toThrow(sentence);
   await expect(cluster.endFault(fault?.id ?? '')).rejects.toThrow(sentence);
   const healed = await cluster.heal();
-  expect(healed.mended).not.toContain(node);
+  expect(healed.healed).not.toContain(node);
   expect(healed.refused).toEqual([{ node, reason: expect.stringMatching(sentence) as string }]);
   expect(cluster.node(node).alive).toBe(false);
   const { error } = await run.node(node, ({ status }) => status === 'failed');
   expect(error).toMatch(sentence);
   expect(cluster.faults).toEqual([fault]);
-  const operator = new Operator(cluster, run.live);
+  const operator = new ClusterOperator(cluster, run.live);
   const order = () => ({
     cause: cluster.recordOperator({ kind: 'replace-node', node }, 'test'),
     msMax: 30_000,
@@ -144,7 +144,7 @@ describe('A disk of a running cluster', () => {
     await agree(run);
   });
 
-  it('of which a sync fails ends its node, which does not try again, and is mended by a restart', async () => {
+  it('of which a sync fails ends its node, which does not try again, and is healed by a restart', async () => {
     const node = await follower(run);
     await run.cluster.inject({ type: 'failing-sync', node, nth: 2 });
     expect(await writeUntilDown(run, node)).toMatch(
@@ -163,8 +163,8 @@ describe('A disk of a running cluster', () => {
       /log\.db: a write failed \(database or disk is full\).*Free space on that disk/,
     );
     expect(await run.leader()).not.toBe(node);
-    const { mended, refused } = await run.cluster.heal();
-    expect({ mended, refused }).toEqual({ mended: [node], refused: [] });
+    const { healed, refused } = await run.cluster.heal();
+    expect({ healed, refused }).toEqual({ healed: [node], refused: [] });
     await agree(run);
   });
 
@@ -184,7 +184,7 @@ describe('A disk of a running cluster', () => {
     ['snapshot', /snapshot-\d+\.bin is damaged at .*: .*\. The node was stopped/],
   ] as const)('of which a bit rots (%s) is found out', async (file, sentence) => {
     const node = await follower(run);
-    const operator = new Operator(run.cluster, run.live);
+    const operator = new ClusterOperator(run.cluster, run.live);
     const cause = run.cluster.recordOperator({ kind: 'snapshot', node }, 'test');
     await put(run, 'before');
     if (file === 'snapshot') await operator.snapshot(node, { cause, msMax: 30_000 });

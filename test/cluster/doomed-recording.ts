@@ -3,11 +3,11 @@
  * names, as `lab run --trace` does. Prints pids and folder as JSON once operations are acknowledged.
  */
 import { openDataRoot } from '../../src-main/lab/data-root.ts';
-import { Recordings } from '../../src-main/lab/recordings.ts';
+import { RecordingRegistry } from '../../src-main/lab/recordings.ts';
 import { startCluster } from './a-cluster.ts';
 
 const { cluster, leader, acknowledged, folder, traceFile } = await startCluster(3);
-new Recordings(openDataRoot().recordings).begin({
+new RecordingRegistry(openDataRoot().recordings).begin({
   runId: cluster.runId,
   traceFile,
   folder,

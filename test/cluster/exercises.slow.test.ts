@@ -2,8 +2,8 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Graded } from '../../src-main/exercises/model/graded.ts';
-import { resultsText } from '../../src-main/exercises/results-file.ts';
+import type { AttemptGrade } from '../../src-main/exercises/model/graded.ts';
+import { serializeResults } from '../../src-main/exercises/results-file.ts';
 import { itInCampaign } from '../full-size.ts';
 import { ScenarioFolder } from './a-scenario.ts';
 import { lab } from './the-lab.ts';
@@ -22,7 +22,7 @@ async function json<T>(...args: string[]): Promise<{ code: number; said: T }> {
 describe('an exercise on real processes', () => {
   it('is solved by its solution, and its trace says so wherever it is taken', async () => {
     const trace = folder.trace('solved');
-    const run = await json<Graded>('exercise', 'run', EXERCISE, '--trace', trace);
+    const run = await json<AttemptGrade>('exercise', 'run', EXERCISE, '--trace', trace);
     expect(run).toMatchObject({ code: 0, said: { solved: true, played: 'solution' } });
 
     const text = `${trace}.ndjson`;
@@ -30,7 +30,7 @@ describe('an exercise on real processes', () => {
     expect((await lab('trace', 'export', trace, '--format', 'ndjson', '--out', text)).code).toBe(0);
     expect((await lab('trace', 'import', text, '--out', copy)).code).toBe(0);
     for (const file of [trace, copy]) {
-      const { code, said } = await json<{ results: Graded[] }>('exercise', 'grade', file);
+      const { code, said } = await json<{ results: AttemptGrade[] }>('exercise', 'grade', file);
       expect(code).toBe(0);
       expect(said.results[0]?.objectives).toEqual(run.said.objectives);
     }
@@ -47,7 +47,7 @@ describe('an exercise on real processes', () => {
   itInCampaign(
     'is not solved by doing nothing, and every objective says why',
     async () => {
-      const { code, said } = await json<Graded>(
+      const { code, said } = await json<AttemptGrade>(
         ...['exercise', 'run', EXERCISE, '--play', 'nothing', '--trace', folder.trace('nothing')],
       );
       expect(code).toBe(1);
@@ -62,12 +62,12 @@ it('a folder of traces and results is one table, without a path', async () => {
   const own = path.join(folder.path, 'handed-in');
   mkdirSync(own);
   const trace = folder.trace('handed-in/solved');
-  const run = await json<Graded & { runId: string }>(
+  const run = await json<AttemptGrade & { runId: string }>(
     ...['exercise', 'run', EXERCISE, '--engine', 'simulation', '--trace', trace],
   );
   const attempts = [{ ...run.said, solved: false }];
   const handedIn = { seat: 'K7QM', name: '@Ada', lab: '1.0.0', attempts };
-  folder.write('handed-in/ada.json', resultsText(handedIn));
+  folder.write('handed-in/ada.json', serializeResults(handedIn));
   folder.write('handed-in/other.json', '{"format": "something"}');
   const table = path.join(folder.path, 'table.csv');
   const { stderr } = await lab('exercise', 'grade', own, '--csv', table);

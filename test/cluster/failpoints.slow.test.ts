@@ -3,8 +3,8 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { auditDisks } from '../../src-main/cluster/audit.ts';
 import { Reaper } from '../../src-main/cluster/reaper.ts';
-import { DEATH_POINTS } from '../../src-main/trace/model/faults/death-points.ts';
-import type { DeathPoint } from '../../src-main/trace/model/faults/death-points.ts';
+import { FAILPOINT_NAMES } from '../../src-main/trace/model/faults/death-points.ts';
+import type { FailpointName } from '../../src-main/trace/model/faults/death-points.ts';
 import { sized } from '../full-size.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
 import { drive, promoteAll } from './death-drives.ts';
@@ -34,7 +34,7 @@ afterAll(() => {
 
 describe('A node that dies at a point of its work', () => {
   // `test/unit/simulation/death-points.test.ts` covers every point with the same host loop.
-  it.each(DEATH_POINTS.filter((_, at) => at % sized(3, 1) === 0))(
+  it.each(FAILPOINT_NAMES.filter((_, at) => at % sized(3, 1) === 0))(
     'comes back from %s, and the cluster agrees',
     async (point) => {
       for (let round = 0; round < rounds; round++) await dieAt(point);
@@ -61,7 +61,7 @@ describe('A node that dies at a point of its work', () => {
   }, 120_000);
 });
 
-async function dieAt(point: DeathPoint): Promise<void> {
+async function dieAt(point: FailpointName): Promise<void> {
   const { cluster } = run;
   const leader = await run.leader();
   const [one = 'n1', other = 'n2'] = NODES.filter((node) => node !== leader);

@@ -207,7 +207,7 @@ describe('the book of faults', () => {
     const healed = test.cluster.heal(ask(test, { kind: 'heal' }));
     await expect(begun).rejects.toThrow(`${hung} did not hear of it: no answer for 5 s, so it hangs`);
     expect(await healed).toEqual({
-      mended: [],
+      healed: [],
       refused: [{ node: hung, reason: expect.stringContaining('it hangs') as string }],
     });
     // Nobody knows yet whether it goes by them, so both are on record as acting.

@@ -5,16 +5,16 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { ForkAnswer } from '../../src-main/api/contract.ts';
+import type { ForkResponse } from '../../src-main/api/contract.ts';
 import { createLab } from '../../src-main/lab/lab.ts';
 import { idleScenario } from '../../src-main/scenarios/fork.ts';
-import { runHeader } from '../../src-main/scenarios/header.ts';
+import { createRunHeader } from '../../src-main/scenarios/header.ts';
 import { readProfile } from '../../src-main/scenarios/profile.ts';
 import { recordSimulated } from '../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../src-main/scenarios/scenario.ts';
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
-import { faultAt, MS, plainSchedule } from '../unit/simulation/plain-schedule.ts';
+import { createFaultAction, MS, plainSchedule } from '../unit/simulation/plain-schedule.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -36,7 +36,7 @@ afterEach(() => {
 async function recordScenario(claimedMs: number): Promise<void> {
   const text = (ms: number): string => idleScenario('Idle', { clients: 1, perSecond: 50 }, ms);
   const { options } = readProfile('raft-paper');
-  const header = runHeader({
+  const header = createRunHeader({
     title: 'Idle',
     profile: 'raft-paper',
     options,
@@ -68,7 +68,7 @@ it('lab fork restores a scenario whose replay ends before the moment', async () 
 it('lab fork restores a schedule with its planted bug and a node that is down, and performs the given actions on the processes', async () => {
   const schedule = plainSchedule({
     untilMs: 1_500,
-    actions: [faultAt(900 * MS, { type: 'kill', node: '@1' }, 5_000 * MS)],
+    actions: [createFaultAction(900 * MS, { type: 'kill', node: '@1' }, 5_000 * MS)],
   });
   const scenario = JSON.stringify({ ...schedule, seed: 2, bug: 'commit-old-term' });
   const plan = {
@@ -79,9 +79,12 @@ it('lab fork restores a schedule with its planted bug and a node that is down, a
     seed: 1,
     scenario,
   };
-  await writeSimulatedTrace(schedule, traceFile, runHeader(plan));
+  await writeSimulatedTrace(schedule, traceFile, createRunHeader(plan));
   const actions = path.join(folder, 'actions.json');
-  writeFileSync(actions, JSON.stringify([faultAt(1_100 * MS, { type: 'kill', node: '@0' }, 100 * MS)]));
+  writeFileSync(
+    actions,
+    JSON.stringify([createFaultAction(1_100 * MS, { type: 'kill', node: '@0' }, 100 * MS)]),
+  );
   const report = await fork('--scenario', actions);
   const trace = openDatabase(String(report['trace']), { readonly: true });
   const faults = trace.prepare('SELECT type, targets FROM fault WHERE to_ns IS NOT NULL').all();
@@ -96,7 +99,7 @@ it('the window gets a live cluster, and the reason', async () => {
   const lab = createLab({ kind: 'browser', log: () => undefined });
   try {
     const runId = await lab.openFile(traceFile);
-    const answer = (await lab.call('forkRun', { runId, atNs: 1_000 * MS })) as ForkAnswer;
+    const answer = (await lab.call('forkRun', { runId, atNs: 1_000 * MS })) as ForkResponse;
     expect(answer.live).toBe(true);
     expect(answer.replayMismatch).toMatch(/^The replay differs from the trace at event /);
     expect(answer.same).toContain('the same on n1');

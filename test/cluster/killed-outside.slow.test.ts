@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { resultInWords } from '../../src-main/cli/result-words.ts';
-import { beginningOf } from '../../src-main/scenarios/beginning.ts';
-import { runHeader } from '../../src-main/scenarios/header.ts';
+import { formatScenarioResult } from '../../src-main/cli/result-words.ts';
+import { resolveClusterSetup } from '../../src-main/scenarios/beginning.ts';
+import { createRunHeader } from '../../src-main/scenarios/header.ts';
 import { runScenario } from '../../src-main/scenarios/run-scenario.ts';
 import { parseScenario } from '../../src-main/scenarios/scenario.ts';
 
@@ -21,9 +21,9 @@ it('what came out names it, and says that nothing in the run asked for it', asyn
   const folder = mkdtempSync(path.join(tmpdir(), 'killed-outside-'));
   try {
     const scenario = parseScenario('quiet.yaml', TEXT);
-    const { protocol, options } = beginningOf(scenario);
+    const { protocol, options } = resolveClusterSetup(scenario);
     const { title, cluster } = scenario;
-    const header = runHeader({ ...cluster, title, protocol, options, seed: 1, scenario: TEXT });
+    const header = createRunHeader({ ...cluster, title, protocol, options, seed: 1, scenario: TEXT });
     const traceFile = path.join(folder, 'run.qlab');
     const onStarted = ({ nodes }: { nodes: readonly { id: string; pid: number | undefined }[] }): void => {
       process.kill(nodes.find(({ id }) => id === 'n2')?.pid ?? NaN, 'SIGKILL');
@@ -32,7 +32,7 @@ it('what came out names it, and says that nothing in the run asked for it', asyn
     expect(result.downUnasked).toEqual([
       { node: 'n2', how: 'kill', atMs: expect.any(Number) as number, error: null },
     ]);
-    expect(resultInWords(scenario, result)).toMatch(
+    expect(formatScenarioResult(scenario, result)).toMatch(
       /^node down {3}n2 was killed at \d+\.\d{3} s: nothing in this run asked for it$/m,
     );
   } finally {

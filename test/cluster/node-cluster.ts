@@ -5,22 +5,22 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { childEntry } from '../../src-main/cluster/children.ts';
+import { childEntryPath } from '../../src-main/cluster/children.ts';
 import { ClusterPorts } from '../../src-main/cluster/ports.ts';
-import { votersOnly } from '../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../src-main/consensus/configuration.ts';
 import { RAFT_DEFAULTS } from '../../src-main/consensus/raft/options.ts';
 import type { RaftOptions } from '../../src-main/consensus/raft/options.ts';
 import type {
   CallResult,
   ClientCall,
-  FromLoad,
-  FromNode,
-  NodeStart,
+  MessageFromLoad,
+  MessageFromNode,
+  NodeStartMessage,
   PeerAddress,
-  ToLoad,
-  ToNode,
+  MessageToLoad,
+  MessageToNode,
 } from '../../src-main/node/node-messages.ts';
-import type { Self } from '../../src-main/node/transport/handshake.ts';
+import type { LocalIdentity } from '../../src-main/node/transport/handshake.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { SpoolReader } from '../../src-main/trace/spool/reader.ts';
 import type { Configuration, OperatorInput } from '../../src-main/consensus/replica.ts';
@@ -73,7 +73,10 @@ export class NodeCluster {
     this.#ports = ports;
     this.members = members;
     const ids = members.map(({ id }) => id);
-    this.configuration = votersOnly(ids, Object.fromEntries(ids.map((id) => [id, storageOf(id)])));
+    this.configuration = createVoterConfiguration(
+      ids,
+      Object.fromEntries(ids.map((id) => [id, storageOf(id)])),
+    );
     this.#options = options;
     mkdirSync(this.spoolFolder);
   }
@@ -83,7 +86,7 @@ export class NodeCluster {
   }
 
   /** What a client of the test's own proves itself with. */
-  client(incarnation: number): Self {
+  client(incarnation: number): LocalIdentity {
     return { runId: 'test-run', secret: this.#secret, id: 'load', incarnation };
   }
 
@@ -96,11 +99,14 @@ export class NodeCluster {
   }
 
   /** Forks a node without waiting. `failure` resolves with its sentence if it fails. */
-  launch(id: string, changes: Partial<NodeStart> = {}): { ready: Promise<void>; failure: Promise<string> } {
+  launch(
+    id: string,
+    changes: Partial<NodeStartMessage> = {},
+  ): { ready: Promise<void>; failure: Promise<string> } {
     const incarnation = (this.#incarnations.get(id) ?? 0) + 1;
     this.#incarnations.set(id, incarnation);
     const child = forkEntry('node');
-    const start: ToNode = {
+    const start: MessageToNode = {
       kind: 'start',
       runId: 'test-run',
       id,
@@ -120,7 +126,7 @@ export class NodeCluster {
     let failed: (sentence: string) => void = () => undefined;
     const failure = new Promise<string>((resolve) => (failed = resolve));
     const ready = new Promise<void>((resolve) => {
-      child.on('message', (message: FromNode) => {
+      child.on('message', (message: MessageFromNode) => {
         if (message.kind === 'ready') resolve();
         else if (message.kind === 'failed') failed(message.error);
       });
@@ -140,7 +146,7 @@ export class NodeCluster {
     await Promise.all(this.members.map(({ id }) => this.start(id)));
     this.#load = forkEntry('load');
     const ready = new Promise<void>((resolve) => {
-      this.#load?.on('message', (message: FromLoad) => {
+      this.#load?.on('message', (message: MessageFromLoad) => {
         if (message.kind === 'ready') resolve();
         if (message.kind === 'result') this.#calls.get(message.id)?.(message.result);
       });
@@ -162,7 +168,7 @@ export class NodeCluster {
     await ready;
   }
 
-  tellLoad(message: ToLoad): void {
+  tellLoad(message: MessageToLoad): void {
     this.#load?.send(message);
   }
 
@@ -198,7 +204,9 @@ export class NodeCluster {
   }
 
   operate(id: string, command: OperatorInput): void {
-    this.#running.get(id)?.child.send({ kind: 'operator', command, cause: 'lab/1/1' } satisfies ToNode);
+    this.#running
+      .get(id)
+      ?.child.send({ kind: 'operator', command, cause: 'lab/1/1' } satisfies MessageToNode);
   }
 
   async kill(id: string): Promise<void> {
@@ -206,7 +214,7 @@ export class NodeCluster {
   }
 
   async stop(id: string): Promise<void> {
-    await this.#endNode(id, (child) => child.send({ kind: 'stop' } satisfies ToNode));
+    await this.#endNode(id, (child) => child.send({ kind: 'stop' } satisfies MessageToNode));
   }
 
   /** Kills whatever runs and removes the folder. */
@@ -300,7 +308,7 @@ export async function until<T>(
 }
 
 function forkEntry(kind: 'node' | 'load'): ChildProcess {
-  return fork(childEntry(kind), [], {
+  return fork(childEntryPath(kind), [], {
     serialization: 'advanced',
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });

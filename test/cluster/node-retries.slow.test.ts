@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { Completion } from '../../src-main/node/client/operation.ts';
+import type { OperationCompletion } from '../../src-main/node/client/operation.ts';
 import { ProcessClock } from '../../src-main/node/client/process-clock.ts';
 import { ClientSession } from '../../src-main/node/client/session.ts';
-import { overTcp } from '../../src-main/node/client/tcp-line.ts';
+import { createTcpConnectionFactory } from '../../src-main/node/client/tcp-line.ts';
 import type { ClientCall } from '../../src-main/node/node-messages.ts';
 import { JournalRecorder } from '../unit/node/fake-ports.ts';
 import { ClientProxy } from './client-proxy.ts';
@@ -19,7 +19,7 @@ afterEach(async () => {
   cluster = proxy = session = undefined;
 });
 
-interface Ended extends Completion {
+interface Ended extends OperationCompletion {
   readonly attempts: number;
 }
 
@@ -32,7 +32,7 @@ async function behindProxy(): Promise<{ nodes: NodeCluster; wire: ClientProxy; c
   const wire = (proxy = await ClientProxy.to(nodes.members));
   const client = (session = new ClientSession({
     clock: new ProcessClock(),
-    connect: overTcp(nodes.client(7)),
+    connect: createTcpConnectionFactory(nodes.client(7)),
     members: wire.members,
     recorder: new JournalRecorder([]),
     timeoutMs: 15_000,

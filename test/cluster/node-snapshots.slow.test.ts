@@ -4,8 +4,8 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { RaftOptions } from '../../src-main/consensus/raft/options.ts';
 import { ProcessClock } from '../../src-main/node/client/process-clock.ts';
 import { ClientSession } from '../../src-main/node/client/session.ts';
-import { overTcp } from '../../src-main/node/client/tcp-line.ts';
-import type { Completion } from '../../src-main/node/client/operation.ts';
+import { createTcpConnectionFactory } from '../../src-main/node/client/tcp-line.ts';
+import type { OperationCompletion } from '../../src-main/node/client/operation.ts';
 import type { ClientCall } from '../../src-main/node/node-messages.ts';
 import { JournalRecorder } from '../unit/node/fake-ports.ts';
 import { NodeCluster, calmOptions, until } from './node-cluster.ts';
@@ -40,10 +40,12 @@ async function compactingCluster(options: RaftOptions = compacting): Promise<Nod
 }
 
 /** Calls under ids of the test's own choice. */
-async function clientOf(nodes: NodeCluster): Promise<(id: string, call: ClientCall) => Promise<Completion>> {
+async function clientOf(
+  nodes: NodeCluster,
+): Promise<(id: string, call: ClientCall) => Promise<OperationCompletion>> {
   const client = (session = new ClientSession({
     clock: new ProcessClock(),
-    connect: overTcp(nodes.client(9)),
+    connect: createTcpConnectionFactory(nodes.client(9)),
     members: nodes.members,
     recorder: new JournalRecorder([]),
     timeoutMs: 15_000,

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import { auditDisks } from '../../src-main/cluster/audit.ts';
 import { LogStore } from '../../src-main/node/disk/log-store.ts';
-import { leaderOf } from '../../src-main/control/live-state.ts';
+import { findLeader } from '../../src-main/control/live-state.ts';
 import type { RestoredNode } from '../../src-main/node/restore/restore-messages.ts';
 import { prepareFork } from '../../src-main/scenarios/fork.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';
@@ -50,7 +50,7 @@ describe.each(['paxos', 'basic-paxos'] as const)(
       // What it acknowledged may still be told after its death: only what comes under the next leader counts.
       let before: number | undefined;
       const busy = await live.until((seen) => {
-        const leader = leaderOf(seen);
+        const leader = findLeader(seen);
         if (isLed && (leader === undefined || leader === first)) return undefined;
         if (seen.state.nodes.find(({ id }) => id === first)?.status === 'running') return undefined;
         const { acknowledged } = seen.state.operations;

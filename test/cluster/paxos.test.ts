@@ -1,13 +1,13 @@
 /** Paxos on real processes: the same scenarios, disks and traces as Raft's, and sentences for what it does not have. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import { pauseObstacle } from '../../src-main/runtime/platform.ts';
+import { explainPauseUnsupported } from '../../src-main/runtime/platform.ts';
 import { complaints, ScenarioFolder, type RanScenario } from './a-scenario.ts';
 import { lab } from './the-lab.ts';
 
 /** Windows cannot pause a node to copy its disk, so the node is stopped there. */
 const COPY_DISK = (
-  pauseObstacle() === undefined ? ['copyDisk: n3'] : ['stop: n3', 'copyDisk: n3', 'restart: n3']
+  explainPauseUnsupported() === undefined ? ['copyDisk: n3'] : ['stop: n3', 'copyDisk: n3', 'restart: n3']
 )
   .map((step) => `  - ${step}`)
   .join('\n');

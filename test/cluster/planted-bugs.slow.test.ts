@@ -4,12 +4,12 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import type { ProtocolId } from '../../src-main/consensus/protocols.ts';
-import { beginningOf, protocolsOf } from '../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup, applicableProtocols } from '../../src-main/scenarios/beginning.ts';
 import type { ScenarioResult } from '../../src-main/scenarios/judge.ts';
-import { runHeader } from '../../src-main/scenarios/header.ts';
+import { createRunHeader } from '../../src-main/scenarios/header.ts';
 import { runScenario, type ScenarioRun } from '../../src-main/scenarios/run-scenario.ts';
 import { runSimulated } from '../../src-main/scenarios/run-simulated.ts';
-import { isExpectedUnder } from '../../src-main/scenarios/language/expectation.ts';
+import { appliesToProtocol } from '../../src-main/scenarios/language/expectation.ts';
 import { bugScenarios, type Scenario } from '../../src-main/scenarios/scenario.ts';
 import { withBug } from '../../src-main/scenarios/with-bug.ts';
 import { isFullSize, sized } from '../full-size.ts';
@@ -30,8 +30,8 @@ interface BugRun {
 }
 
 const bugs = bugScenarios().flatMap(({ name, scenario, text }): BugRun[] => {
-  return protocolsOf(scenario).map((protocol) => {
-    const [told] = scenario.expect.filter((expectation) => isExpectedUnder(expectation, protocol));
+  return applicableProtocols(scenario).map((protocol) => {
+    const [told] = scenario.expect.filter((expectation) => appliesToProtocol(expectation, protocol));
     return { name, protocol, scenario, text, rule: told?.finding?.[0] ?? '' };
   });
 });
@@ -43,10 +43,10 @@ type Engine = (run: ScenarioRun) => Promise<ScenarioResult>;
 
 /** As `lab run` does it, without a process of its own. What came of it, as far as it matters here. */
 async function run(engine: Engine, scenario: Scenario, { protocol, text, rule }: BugRun): Promise<object> {
-  const { options } = beginningOf(scenario, { protocol });
+  const { options } = resolveClusterSetup(scenario, { protocol });
   const { profile, nodes } = scenario.cluster;
   const bug = scenario.bug === undefined ? {} : { bug: scenario.bug };
-  const header = runHeader({
+  const header = createRunHeader({
     ...{ title: scenario.title, protocol, profile, options, nodes, seed: 5, scenario: text },
     ...bug,
   });

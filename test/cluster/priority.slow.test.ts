@@ -5,7 +5,7 @@ import { getPriority } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { giveWay } from '../../src-main/cluster/priority.ts';
+import { setIdlePriority } from '../../src-main/cluster/priority.ts';
 
 describe('a process that gives way', () => {
   it('is left what the others do not want', async () => {
@@ -13,7 +13,7 @@ describe('a process that gives way', () => {
     try {
       await once(child, 'message');
       const pid = child.pid ?? 0;
-      giveWay(pid);
+      setIdlePriority(pid);
       while (!isLow(pid)) await wait(10);
       expect(isLow(process.pid)).toBe(false);
     } finally {

@@ -167,7 +167,7 @@ describe('a cluster that goes step by step', () => {
   });
 
   it('has clients wait for as long as it stands still, whatever time an operation has', async () => {
-    running = await startCluster(3, 1, {}, {}, { patientClients: true });
+    running = await startCluster(3, 1, {}, {}, { freezeClientsWhileStepping: true });
     const test = running;
     const { cluster } = test;
     await test.leader();

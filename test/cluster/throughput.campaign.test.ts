@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { measureThroughput, type Mode } from '../../src-main/bench/throughput.ts';
+import { measureThroughput, type TracingMode } from '../../src-main/bench/throughput.ts';
 
 const plan = { nodes: 3, clients: [1, 4], seconds: 1, warmUpSeconds: 0.1, profile: 'raft-paper' };
 
@@ -11,7 +11,7 @@ describe('measuring throughput', () => {
   it('measures real clusters with every number of clients, traced and not, and leaves nothing behind', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-throughput-'));
     try {
-      const told: [Mode, number][] = [];
+      const told: [TracingMode, number][] = [];
       const result = await measureThroughput({ ...plan, folder }, (mode, { clients }) =>
         told.push([mode, clients]),
       );

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { TraceBench } from '../../src-main/bench/traces.ts';
+import type { TraceBenchResult } from '../../src-main/bench/traces.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import { lab } from './the-lab.ts';
 
@@ -20,7 +20,7 @@ describe('lab bench trace', () => {
     const file = path.join(folder, 'kept.qlab');
     const ran = await lab('bench', 'trace', '--events', '20000', '--keep', file, '--json');
     expect(ran).toMatchObject({ code: 0 });
-    const result = JSON.parse(ran.stdout) as TraceBench;
+    const result = JSON.parse(ran.stdout) as TraceBenchResult;
     expect(result.events).toBeGreaterThanOrEqual(20_000);
     expect(result.bytesPerEvent).toBe(Math.round(result.fileBytes / result.events));
     const { recordEventsPerSecond, openMs, stateAtMsP95, verifyMBPerSecond } = result;

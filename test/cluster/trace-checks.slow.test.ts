@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { CheckSnapshot } from '../../src-main/api/contract.ts';
 import type { TraceCheck } from '../../src-main/checks/model/verdict.ts';
 import { Reaper } from '../../src-main/cluster/reaper.ts';
-import { TraceChecks, type Checkable } from '../../src-main/lab/trace-checks.ts';
+import { TraceChecks, type CheckableTrace } from '../../src-main/lab/trace-checks.ts';
 import { Folder } from '../unit/trace/exchange/exchanged.ts';
 import { brokenTrace } from '../e2e/harness/broken-trace.ts';
 
@@ -23,14 +23,14 @@ afterAll(() => {
 
 const found =
   (of = file) =>
-  (): Promise<Checkable> =>
+  (): Promise<CheckableTrace> =>
     Promise.resolve({ file: of, name: 'a trace', foreign: false });
 
 /** Resolves with what the check says. */
 function answer(checks: TraceChecks, find = found(), initial?: string): Promise<TraceCheck> {
   return new Promise((resolve, reject) => {
     const watcher = {
-      tell({ check }: CheckSnapshot) {
+      update({ check }: CheckSnapshot) {
         if (check === null) return;
         resolve(check);
         queueMicrotask(() => leave());
@@ -78,7 +78,7 @@ describe('a check that a window asks for', () => {
   it('ends with the last one who looks, and tells the others why it came to nothing', async () => {
     const checks = new TraceChecks(reaper);
     const told: string[] = [];
-    const watcher = { tell: () => undefined, failed: (reason: string) => told.push(reason) };
+    const watcher = { update: () => undefined, failed: (reason: string) => told.push(reason) };
     const leave = checks.watch(RUN, found(), watcher);
     leave();
     checks.watch(RUN, found(), watcher);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import type { GradedRun } from '../../src-main/exercises/model/graded.ts';
-import { readResults, resultsText } from '../../src-main/exercises/results-file.ts';
+import { readResults, serializeResults } from '../../src-main/exercises/results-file.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow, inEveryWindow } from './harness/every-window.ts';
 import { keepHandedOut } from './harness/handed-out.ts';
@@ -104,8 +104,8 @@ inEveryWindow('an exercise', (open) => {
     const saved = readResults(name, readFileSync(own, 'utf8'));
     expect(saved.name).toBe('Ada');
     // Somebody else has done what Ada has.
-    await give(name, resultsText({ ...saved, attempts: [SOLVED] }));
-    await give('b.json', resultsText({ ...saved, seat: 'B', name: '<b>Bo</b>', attempts: [SOLVED] }));
+    await give(name, serializeResults({ ...saved, attempts: [SOLVED] }));
+    await give('b.json', serializeResults({ ...saved, seat: 'B', name: '<b>Bo</b>', attempts: [SOLVED] }));
     const table = page.getByRole('region', { name: 'Results of the group' });
     await table.getByRole('cell', { name: '<b>Bo</b>' }).waitFor();
     await table.getByText('was handed in at several seats').waitFor();

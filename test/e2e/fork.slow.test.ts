@@ -4,10 +4,10 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { runHeader } from '../../src-main/scenarios/header.ts';
+import { createRunHeader } from '../../src-main/scenarios/header.ts';
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { itInCampaign } from '../full-size.ts';
-import { faultAt, MS, plainSchedule } from '../unit/simulation/plain-schedule.ts';
+import { createFaultAction, MS, plainSchedule } from '../unit/simulation/plain-schedule.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
@@ -21,12 +21,12 @@ beforeAll(async () => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-fork-'));
   simulated = path.join(folder, 'simulated.qlab');
   const schedule = plainSchedule({
-    actions: [faultAt(2_500 * MS, { type: 'kill', node: '@0' }, 800 * MS)],
+    actions: [createFaultAction(2_500 * MS, { type: 'kill', node: '@0' }, 800 * MS)],
     untilMs: 4_000,
   });
   const { options } = schedule;
   const plan = { title: 'A leader dies', profile: 'simulation', options, nodes: 3, seed: 1 };
-  await writeSimulatedTrace(schedule, simulated, runHeader(plan));
+  await writeSimulatedTrace(schedule, simulated, createRunHeader(plan));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

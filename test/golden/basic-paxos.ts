@@ -1,5 +1,5 @@
 /** Basic Paxos as golden transcripts tell it: as Multi-Paxos, with ballots for single slots. */
-import type { BasicPaxosOptionsGiven } from '../../src-main/consensus/basic-paxos/options.ts';
+import type { BasicPaxosOptionsInput } from '../../src-main/consensus/basic-paxos/options.ts';
 import { BASIC_PAXOS_BUGS } from '../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { createBasicPaxos } from '../../src-main/consensus/basic-paxos/replica.ts';
 import type { GoldenProtocol } from './golden-protocol.ts';
@@ -11,7 +11,7 @@ export const GOLDEN_BASIC_PAXOS: GoldenProtocol = {
     const planted = BASIC_PAXOS_BUGS.find((known) => known === bug);
     return createBasicPaxos({
       ...found,
-      options: options as BasicPaxosOptionsGiven,
+      options: options as BasicPaxosOptionsInput,
       ...(planted && { bug: planted }),
     });
   },

@@ -1,7 +1,7 @@
 /** The cluster of a golden transcript: servers, messages under way, cut links, one clock; and what happens, in lines. */
 import { InvariantBroken } from '../../src-main/consensus/invariant.ts';
-import { EMPTY_CONFIGURATION, votersOnly } from '../../src-main/consensus/configuration.ts';
-import type { ReplicaStatus, WatchedReplica } from '../../src-main/consensus/status.ts';
+import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../src-main/consensus/configuration.ts';
+import type { ReplicaStatus, InspectableReplica } from '../../src-main/consensus/status.ts';
 import type { Effects, Input, Message, NodeId, Reply } from '../../src-main/consensus/replica.ts';
 import { Server, type World, type Write } from '../unit/consensus/server.ts';
 import type { GoldenProtocol, Settings } from './golden-protocol.ts';
@@ -50,7 +50,7 @@ export class GoldenCluster implements World {
     const members = [...setup.voters, ...setup.learners];
     const storage = Object.fromEntries(members.map((id) => [id, diskOf(id, 0)]));
     const configuration = {
-      ...votersOnly(setup.voters, setup.disks ? storage : {}),
+      ...createVoterConfiguration(setup.voters, setup.disks ? storage : {}),
       learners: setup.learners,
     };
     for (const id of members) this.#add(id, configuration).start();
@@ -86,7 +86,7 @@ export class GoldenCluster implements World {
     return server;
   }
 
-  replica(id: NodeId): WatchedReplica {
+  replica(id: NodeId): InspectableReplica {
     const { replica } = this.server(id);
     if (replica === undefined) throw new Error(`${id} is down`);
     return replica;

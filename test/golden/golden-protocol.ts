@@ -1,6 +1,6 @@
 /** What a golden transcript must know of a protocol: how its replicas are made, and how what they do reads. */
-import type { Effects, Message, Persist, Row, Transition } from '../../src-main/consensus/replica.ts';
-import type { LogView, ReplicaStatus, WatchedReplica } from '../../src-main/consensus/status.ts';
+import type { Effects, Message, PersistRequest, Row, Transition } from '../../src-main/consensus/replica.ts';
+import type { LogView, ReplicaStatus, InspectableReplica } from '../../src-main/consensus/status.ts';
 import type { Telling } from './raft-lines.ts';
 import type { Found } from '../unit/consensus/server.ts';
 
@@ -11,7 +11,7 @@ export interface Settings {
 }
 
 export interface GoldenProtocol {
-  create(found: Found, settings: Settings): WatchedReplica;
+  create(found: Found, settings: Settings): InspectableReplica;
   /** Where everybody begins: `term 0`. */
   readonly beginning: string;
   /** Options by the words of a transcript: those that are said or not, and those with a number. */
@@ -23,9 +23,9 @@ export interface GoldenProtocol {
   rowsOf(words: readonly string[]): Row[];
 
   messageText(message: Message): string;
-  persistText(persist: Persist, log: LogView): string;
+  persistText(persist: PersistRequest, log: LogView): string;
   /** What changed, one line each. */
-  transitionTexts(effects: Effects, replica: WatchedReplica): string[];
+  transitionTexts(effects: Effects, replica: InspectableReplica): string[];
   /** One of these lines; undefined for what is left out. */
   transitionText(each: Transition, telling: Telling): string | undefined;
   /** Whether the message, which was just delivered, has said as much. */

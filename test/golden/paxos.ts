@@ -1,10 +1,10 @@
 /** Paxos as golden transcripts tell it: ballots by their numbers, 203 for round 2 of n3. */
 import { proposerOf } from '../../src-main/consensus/paxos/ballots.ts';
 import type { AcceptedEntry, PaxosMessage, SlotRange } from '../../src-main/consensus/paxos/messages.ts';
-import type { PaxosOptionsGiven } from '../../src-main/consensus/paxos/options.ts';
+import type { PaxosOptionsInput } from '../../src-main/consensus/paxos/options.ts';
 import { PAXOS_BUGS } from '../../src-main/consensus/paxos/planted-bugs.ts';
 import { createPaxos } from '../../src-main/consensus/paxos/replica.ts';
-import type { Entry, Message, Persist, Row, Transition } from '../../src-main/consensus/replica.ts';
+import type { Entry, Message, PersistRequest, Row, Transition } from '../../src-main/consensus/replica.ts';
 import type { LogView, ReplicaStatus } from '../../src-main/consensus/status.ts';
 import type { GoldenProtocol } from './golden-protocol.ts';
 import { entryText, rangeText, transitionText, type Telling } from './raft-lines.ts';
@@ -12,7 +12,7 @@ import { entryText, rangeText, transitionText, type Telling } from './raft-lines
 export const GOLDEN_PAXOS: GoldenProtocol = {
   create(found, { options, bug }) {
     const planted = PAXOS_BUGS.find((known) => known === bug);
-    return createPaxos({ ...found, options: options as PaxosOptionsGiven, ...(planted && { bug: planted }) });
+    return createPaxos({ ...found, options: options as PaxosOptionsInput, ...(planted && { bug: planted }) });
   },
   beginning: 'nothing is promised',
   switches: {
@@ -144,7 +144,7 @@ function slotsText(slots: readonly SlotRange[]): string {
 }
 
 /** `slot 3; promise 203`. */
-function persistText({ deletes, puts }: Persist, _log: LogView): string {
+function persistText({ deletes, puts }: PersistRequest, _log: LogView): string {
   const removed = deletes.filter(({ space }) => space === 'log');
   const parts = removed.map(({ from, to }) => `the removal of ${rangeText(from, to)}`);
   for (const { space, value } of puts)

@@ -2,14 +2,14 @@
 import { describeConfiguration, readConfiguration } from '../../src-main/consensus/configuration.ts';
 import type { LogView } from '../../src-main/consensus/status.ts';
 import type { RaftMessage } from '../../src-main/consensus/raft/messages.ts';
-import type { Progress } from '../../src-main/consensus/raft/progress.ts';
+import type { ReplicationProgress } from '../../src-main/consensus/raft/progress.ts';
 import type { RaftReplica, RaftStatus } from '../../src-main/consensus/raft/replica.ts';
 import type {
   Effects,
   Entry,
   Message,
   NodeId,
-  Persist,
+  PersistRequest,
   Transition,
 } from '../../src-main/consensus/replica.ts';
 
@@ -77,7 +77,7 @@ export function messageText(unread: Message): string {
 }
 
 /** `term 2, vote n1; entries 3@2–4@2`. */
-export function persistText({ deletes, puts }: Persist, log: LogView): string {
+export function persistText({ deletes, puts }: PersistRequest, log: LogView): string {
   const parts: string[] = [];
   for (const { from, to } of deletes) parts.push(`the removal of ${rangeText(from, to)}`);
   for (const { space, value } of puts) {
@@ -239,7 +239,7 @@ export function statusText(status: RaftStatus): string {
   return parts.filter((part) => part !== '').join(', ');
 }
 
-export function progressText(progress: Readonly<Progress>, maxMessages: number): string {
+export function progressText(progress: Readonly<ReplicationProgress>, maxMessages: number): string {
   const { peer, state, match, next, inFlight, probeSent, sending } = progress;
   const window =
     inFlight.length === 0

@@ -1,7 +1,7 @@
 /** Raft as golden transcripts tell it. */
 import { chainHash } from '../../src-main/consensus/chain-hash.ts';
 import { RAFT_BUGS } from '../../src-main/consensus/raft/planted-bugs.ts';
-import type { RaftOptionsGiven } from '../../src-main/consensus/raft/options.ts';
+import type { RaftOptionsInput } from '../../src-main/consensus/raft/options.ts';
 import { createRaft, type RaftReplica, type RaftStatus } from '../../src-main/consensus/raft/replica.ts';
 import type { NodeId, Row } from '../../src-main/consensus/replica.ts';
 import type { ReplicaStatus } from '../../src-main/consensus/status.ts';
@@ -18,7 +18,7 @@ import {
 export const GOLDEN_RAFT: GoldenProtocol = {
   create(found, { options, bug }) {
     const planted = RAFT_BUGS.find((known) => known === bug);
-    return createRaft({ ...found, options: options as RaftOptionsGiven, ...(planted && { bug: planted }) });
+    return createRaft({ ...found, options: options as RaftOptionsInput, ...(planted && { bug: planted }) });
   },
   beginning: 'term 0',
   switches: {
@@ -55,7 +55,7 @@ export const GOLDEN_RAFT: GoldenProtocol = {
   },
   statusText: (status) => statusText(status as RaftStatus),
   moreTexts(status, { options }) {
-    const window = (options as RaftOptionsGiven).maxInflightMessages ?? Infinity;
+    const window = (options as RaftOptionsInput).maxInflightMessages ?? Infinity;
     return progressOf(status).map((progress) => progressText(progress, window));
   },
 };

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { packDeb } from '../../src-main/desktop/packaging/deb.ts';
 import { packLinuxApp } from '../../src-main/desktop/packaging/linux-app.ts';
-import { stage } from '../../src-main/desktop/packaging/stage.ts';
+import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
 import { startDisplay } from '../e2e/harness/display.ts';
 import { provisionRuntime } from '../e2e/runtime/provision.ts';
 import { missingTools, skipIfMissing, type Missing } from '../runner/missing.ts';
@@ -47,7 +47,7 @@ beforeAll(async () => {
   }
   folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'quorum-lab-deb-')));
   const staged = path.join(folder, 'stage');
-  stage(root, staged);
+  stagePackageFiles(root, staged);
   const app = await packLinuxApp(root, staged, folder, await electronForPackages(runtime));
   const file = await packDeb(root, app, folder, 'zstd');
   rmSync(app, { recursive: true });

@@ -1,14 +1,14 @@
 /** The Electron of the tests as the archive that a packager wants, where the official one cannot be had. */
 import { cp, mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { GivenElectron } from '../../src-main/desktop/packaging/given-electron.ts';
+import type { LocalElectronArchive } from '../../src-main/desktop/packaging/given-electron.ts';
 import { cached } from '../e2e/runtime/cache.ts';
 import { runCommand } from '../e2e/runtime/command.ts';
 import { PACKAGED_ELECTRON_VERSION } from '../e2e/runtime/packaged-electron.ts';
 import type { Electron } from '../e2e/runtime/provision.ts';
 
 /** Returns undefined for the official Electron, which the packager downloads itself. */
-export async function electronForPackages(runtime: Electron): Promise<GivenElectron | undefined> {
+export async function electronForPackages(runtime: Electron): Promise<LocalElectronArchive | undefined> {
   const sqliteBinding = runtime.environment['QUORUM_LAB_SQLITE_BINDING'];
   if (sqliteBinding === undefined) return undefined;
   const version = PACKAGED_ELECTRON_VERSION;

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { stage } from '../../src-main/desktop/packaging/stage.ts';
+import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
 import { packInstaller, packWindowsApp } from '../../src-main/desktop/packaging/windows.ts';
 import { demand, until } from '../installed/machine.ts';
 import { windowsElectron } from './stand-ins.ts';
@@ -15,7 +15,7 @@ const root = path.resolve(import.meta.dirname, '../..');
 async function main(wine: Wine): Promise<void> {
   const { folder } = wine;
   const staged = path.join(folder, 'stage');
-  stage(root, staged);
+  stagePackageFiles(root, staged);
   const app = await packWindowsApp(root, staged, folder, windowsElectron(folder));
   // Wine alone runs no programs of 32 bits, which is what an installer commonly is.
   const installer = packInstaller(root, app, '1.2.3', folder, ['-XTarget amd64-unicode']);

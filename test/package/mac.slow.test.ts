@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { packMacApp } from '../../src-main/desktop/packaging/mac.ts';
-import { stage } from '../../src-main/desktop/packaging/stage.ts';
+import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
 import { missingTools, skipIfMissing } from '../runner/missing.ts';
 import { wrongFuses } from './fuses.ts';
 import { macElectron } from './stand-ins.ts';
@@ -22,7 +22,7 @@ beforeAll(async () => {
   if (missing !== undefined) return;
   folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'quorum-lab-mac-')));
   const staged = path.join(folder, 'stage');
-  stage(root, staged);
+  stagePackageFiles(root, staged);
   const electron = path.join(folder, 'electron');
   mkdirSync(electron);
   bundle = path.join(await packMacApp(root, staged, folder, {}, macElectron(electron)), 'Quorum Lab.app');

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packNpm } from '../../src-main/desktop/packaging/npm.ts';
-import { stage } from '../../src-main/desktop/packaging/stage.ts';
+import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
 
 const run = promisify(execFile);
 const root = path.resolve(import.meta.dirname, '../..');
@@ -30,7 +30,7 @@ beforeAll(async () => {
   empty = path.join(folder, 'empty');
   mkdirSync(empty);
   const staged = path.join(folder, 'stage');
-  stage(root, staged);
+  stagePackageFiles(root, staged);
   tarball = packNpm(staged, folder);
   const prefix = path.join(folder, 'prefix');
   // npm passes the checkout's `ignore-scripts` on to this process, but users do not have it.

@@ -8,7 +8,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { packApp } from '../../src-main/desktop/packaging/app.ts';
 import { packNpm } from '../../src-main/desktop/packaging/npm.ts';
-import { stage } from '../../src-main/desktop/packaging/stage.ts';
+import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
 
 const checkout = path.resolve(import.meta.dirname, '../..');
 
@@ -27,7 +27,7 @@ afterEach(() => {
 });
 
 function stagedRepository(): unknown {
-  stage(project, staged);
+  stagePackageFiles(project, staged);
   return (JSON.parse(readFileSync(path.join(staged, 'package.json'), 'utf8')) as { repository?: unknown })
     .repository;
 }
@@ -41,7 +41,7 @@ it('the manifest names the repository in which a workflow runs, and none elsewhe
 });
 
 it('the npm package is written to a path with spaces', () => {
-  stage(project, staged);
+  stagePackageFiles(project, staged);
   const file = packNpm(staged, project);
   expect(path.dirname(file)).toBe(project);
   expect(existsSync(file)).toBe(true);
@@ -61,7 +61,7 @@ it.each<[string, RequestListener]>([
       cacheRoot: path.join(project, 'cache'),
       mirrorOptions: { resolveAssetURL: () => Promise.resolve(url) },
     };
-    stage(project, staged);
+    stagePackageFiles(project, staged);
     const packed = packApp(checkout, staged, project, {
       ...{ platform: 'linux', arch: 'x64', executable: 'app', resources: 'resources' },
       options: { download, tmpdir: path.join(project, 'temporary') },

@@ -1,7 +1,7 @@
 /** Archives in the form of Electron's for Windows and macOS, with programs that only say how they were started. */
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { GivenElectron } from '../../src-main/desktop/packaging/given-electron.ts';
+import type { LocalElectronArchive } from '../../src-main/desktop/packaging/given-electron.ts';
 import { runTool } from '../../src-main/desktop/packaging/tool.ts';
 
 const VERSION = '33.2.1';
@@ -25,7 +25,7 @@ function archive(folder: string, platform: string, files: Readonly<Record<string
 }
 
 /** Its program is an installer that installs nothing: it notes its command line in `started.txt` beside itself, and stays a while where there is a `stay.txt`. */
-export function windowsElectron(folder: string): GivenElectron {
+export function windowsElectron(folder: string): LocalElectronArchive {
   const script = path.join(folder, 'electron.nsi');
   const program = path.join(folder, 'electron.exe');
   const lines = [
@@ -57,7 +57,7 @@ export function windowsElectron(folder: string): GivenElectron {
   });
 }
 
-export function macElectron(folder: string): GivenElectron {
+export function macElectron(folder: string): LocalElectronArchive {
   const list = (name: string) => `<?xml version="1.0" encoding="UTF-8"?>
 <plist version="1.0"><dict><key>CFBundleExecutable</key><string>${name}</string><key>CFBundleIconFile</key><string>electron.icns</string></dict></plist>`;
   const frameworks = 'Electron.app/Contents/Frameworks';

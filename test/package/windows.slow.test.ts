@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, realpathSync, rmSync
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { stage } from '../../src-main/desktop/packaging/stage.ts';
+import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
 import { packInstaller, packWindowsApp, packWindowsZip } from '../../src-main/desktop/packaging/windows.ts';
 import { missingTools, skipIfMissing } from '../runner/missing.ts';
 import { wrongFuses } from './fuses.ts';
@@ -44,7 +44,7 @@ beforeAll(async () => {
   if (missing !== undefined) return;
   folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'quorum-lab-windows-')));
   const staged = path.join(folder, 'stage');
-  stage(root, staged);
+  stagePackageFiles(root, staged);
   const electron = path.join(folder, 'electron');
   mkdirSync(electron);
   app = await packWindowsApp(root, staged, folder, windowsElectron(electron));

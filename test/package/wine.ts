@@ -3,7 +3,7 @@ import { spawn, spawnSync, type ChildProcess, type SpawnOptions } from 'node:chi
 import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { reasonOf } from '../../src-main/runtime/reason.ts';
+import { getErrorMessage } from '../../src-main/runtime/reason.ts';
 
 const WINE = '/usr/lib/wine/wine64';
 const WINE_SERVER = '/usr/lib/wine/wineserver64';
@@ -79,7 +79,7 @@ export async function inWine(main: (wine: Wine) => Promise<void>): Promise<void>
     wine.run('winecfg', '-v', 'win10');
     await main(wine);
   } catch (error) {
-    console.error(reasonOf(error));
+    console.error(getErrorMessage(error));
     process.exitCode = 1;
   } finally {
     wine.remove();

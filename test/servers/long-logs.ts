@@ -1,8 +1,8 @@
 /** Whether the lab reads logs of any length in the same memory. */
 import { closeSync, copyFileSync, openSync, readFileSync, writeSync } from 'node:fs';
 import path from 'node:path';
-import { LogLines } from '../../src-main/trace/exchange/server-logs/log-line.ts';
-import { factsOf, systemOf } from '../../src-main/trace/exchange/server-logs/log-system.ts';
+import { LogLineParser } from '../../src-main/trace/exchange/server-logs/log-line.ts';
+import { parseLogFacts, detectLogSystem } from '../../src-main/trace/exchange/server-logs/log-system.ts';
 import { demand } from './checks.ts';
 import { Cluster } from './cluster.ts';
 import { importedLogs, type Imported } from './imported.ts';
@@ -35,15 +35,15 @@ export async function checkLongLogs(cluster: Cluster, folder: string): Promise<v
 /** The logs go on with those lines of the servers that say nothing of Raft. */
 async function importedMib(mib: number, { members, lastedMs }: Cluster, folder: string): Promise<Imported> {
   const texts = members.map((member) => readFileSync(Cluster.logOf(member), 'utf8').split(/(?<=\n)/));
-  const system = systemOf(texts.flat().map((text) => text.trim()));
+  const system = detectLogSystem(texts.flat().map((text) => text.trim()));
   const logs = members.map((member, at) => {
     const log = Cluster.logOf(member);
     const file = log.replace(/\.log$/, '.long.log');
     copyFileSync(log, file);
-    const reading = new LogLines(new Date().getUTCFullYear());
+    const reading = new LogLineParser(new Date().getUTCFullYear());
     const idle = (texts[at] ?? []).filter((text) => {
       const line = reading.read(text.trim());
-      return line?.atUs !== undefined && system !== undefined && factsOf(system, line).length === 0;
+      return line?.atUs !== undefined && system !== undefined && parseLogFacts(system, line).length === 0;
     });
     if (idle.length === 0) throw new Error(`${log} has no line that says nothing of Raft.`);
     const out = openSync(file, 'a');

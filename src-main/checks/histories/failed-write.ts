@@ -1,11 +1,11 @@
 /** Explains an operation that saw the value of a write which was reported as failed. */
 import type { Explanation } from '../model/linearizability/explain.ts';
-import { registerByRegister } from '../model/linearizability/models/rw-register.ts';
+import { splitByRegister } from '../model/linearizability/models/rw-register.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';
-import { named } from '../model/linearizability/story.ts';
-import { valueText } from '../model/linearizability/value-text.ts';
-import { Unfit, type HistoryCall } from './history-call.ts';
-import { interpret, type Interpretation } from './interpret.ts';
+import { formatOperationWithClient } from '../model/linearizability/story.ts';
+import { formatValue } from '../model/linearizability/value-text.ts';
+import { UnsupportedCallError, type HistoryCall } from './history-call.ts';
+import { interpretHistory, type ModelOptions } from './interpret.ts';
 
 /**
  * Returns the last failed write of a value that `stuck` observed and that no other operation had written by
@@ -13,11 +13,11 @@ import { interpret, type Interpretation } from './interpret.ts';
  *
  * @param judged The checked operations on the same object. They include no failed writes.
  */
-export function failedWriteSeenBy(
+export function findObservedFailedWrite(
   stuck: Operation,
   judged: readonly Operation[],
   calls: readonly HistoryCall[],
-  asked: Interpretation,
+  asked: ModelOptions,
 ): Operation | undefined {
   const unexplained = new Set(valuesSeenBy(stuck));
   const writesInTime = ({ key, value, result, invoked }: Operation): boolean =>
@@ -30,13 +30,13 @@ export function failedWriteSeenBy(
 }
 
 /** Appends a hint about the failed write to the explanation. */
-export function withFailedWrite(
+export function addFailedWriteHint(
   explanation: Explanation,
   write: Operation,
-  moment: (at: number) => string,
+  formatTime: (at: number) => string,
 ): Explanation {
-  const when = write.completed === null ? '' : ` at ${moment(write.completed)}`;
-  const hint = `${valueText(write.value ?? null)} was written by ${named(write)} [${write.id}], which returned :fail${when}. A failed operation must have no effect. If its outcome was unknown, record it as :info.`;
+  const when = write.completed === null ? '' : ` at ${formatTime(write.completed)}`;
+  const hint = `${formatValue(write.value ?? null)} was written by ${formatOperationWithClient(write)} [${write.id}], which returned :fail${when}. A failed operation must have no effect. If its outcome was unknown, record it as :info.`;
   return { ...explanation, story: [...explanation.story, hint], text: `${explanation.text}\n${hint}` };
 }
 
@@ -47,23 +47,23 @@ function valuesSeenBy({ call, result, expected, elements }: Operation): readonly
 }
 
 /** Returns the operations that the failed calls attempted. */
-function failedOperations(calls: readonly HistoryCall[], asked: Interpretation): readonly Operation[] {
+function failedOperations(calls: readonly HistoryCall[], asked: ModelOptions): readonly Operation[] {
   const failedAt = new Map(
     calls.flatMap((call) => (call.outcome === 'fail' ? [[call.id, call.completed]] : [])),
   );
   if (failedAt.size === 0) return [];
   try {
-    const { model, operations } = interpret(
+    const { model, operations } = interpretHistory(
       calls.map((call) => (failedAt.has(call.id) ? { ...call, outcome: 'unknown' } : call)),
       asked,
     );
     const failed = operations
       .filter(({ id }) => failedAt.has(id))
       .map((operation) => ({ ...operation, completed: failedAt.get(operation.id) ?? null }));
-    return model.name === 'rw-register' ? registerByRegister(failed) : failed;
+    return model.name === 'rw-register' ? splitByRegister(failed) : failed;
   } catch (error) {
     // The verdict does not depend on the arguments of failed calls, so they may be malformed.
-    if (error instanceof Unfit) return [];
+    if (error instanceof UnsupportedCallError) return [];
     throw error;
   }
 }

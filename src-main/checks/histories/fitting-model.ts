@@ -1,7 +1,7 @@
 /** Infers the model of a history from the calls that its clients made and the results they received. */
-import { modelOf } from '../model/linearizability/models/index.ts';
-import { callOf, Unfit, type HistoryCall } from './history-call.ts';
-import { isTransactional, stepCallOf, stepsIn } from './transactions.ts';
+import { findModel } from '../model/linearizability/models/index.ts';
+import { canonicalCallName, UnsupportedCallError, type HistoryCall } from './history-call.ts';
+import { isTransactional, parseStepCall, transactionSteps } from './transactions.ts';
 import { elementsOf } from './values.ts';
 
 /**
@@ -15,31 +15,35 @@ const KINDS = ['cas-register', 'kv', 'append-kv', 'mutex', 'queue', 'set'] as co
  * @param calls The calls, with keys already separated from values.
  * @throws Unfit for the first call that no model supports, either alone or together with the earlier calls.
  */
-export function fittingModel(calls: readonly HistoryCall[]): string {
-  if (isTransactional(calls)) return transactionalModel(calls);
+export function inferModel(calls: readonly HistoryCall[]): string {
+  if (isTransactional(calls)) return inferTransactionalModel(calls);
   let kinds: readonly string[] = KINDS;
   for (const call of firstOfEachName(calls)) {
-    const knowing = kinds.filter((kind) => modelOf(kind)?.calls.includes(callOf(call)));
-    if (knowing.length === 0) throw new Unfit(call, `calls ${call.f}, which ${nobodyKnows(call)}`);
-    kinds = knowing;
+    const supporting = kinds.filter((kind) => findModel(kind)?.calls.includes(canonicalCallName(call)));
+    if (supporting.length === 0)
+      throw new UnsupportedCallError(call, `calls ${call.f}, which ${describeUnsupported(call)}`);
+    kinds = supporting;
   }
   const [kind = 'cas-register'] = kinds;
-  if (kind === 'set') return growingModel(calls);
+  if (kind === 'set') return inferSetOrCounter(calls);
   return kind === 'cas-register' && calls.some(({ key }) => key !== undefined) ? 'kv' : kind;
 }
 
 /** Returns the model for a history of transactions: `rw-register` or `list-append`. */
-export function transactionalModel(calls: readonly HistoryCall[]): string {
+export function inferTransactionalModel(calls: readonly HistoryCall[]): string {
   let model: string | undefined;
   for (const call of calls) {
-    for (const [f = null, , value = null] of stepsIn(call)) {
-      const does = stepCallOf(f);
+    for (const [f = null, , value = null] of transactionSteps(call)) {
+      const does = parseStepCall(f);
       // A read that returns nil could be from a register or a list.
       if (does === undefined || (does === 'read' && value === null)) continue;
       const isOfList = does === 'append' || (does === 'read' && Array.isArray(value));
       const kind = isOfList ? 'list-append' : 'rw-register';
       if (model !== undefined && model !== kind)
-        throw new Unfit(call, 'mixes registers and lists in one history, which no model supports');
+        throw new UnsupportedCallError(
+          call,
+          'mixes registers and lists in one history, which no model supports',
+        );
       model = kind;
     }
   }
@@ -48,24 +52,27 @@ export function transactionalModel(calls: readonly HistoryCall[]): string {
 
 function firstOfEachName(calls: readonly HistoryCall[]): Iterable<HistoryCall> {
   const first = new Map<string, HistoryCall>();
-  for (const call of calls) if (!first.has(callOf(call))) first.set(callOf(call), call);
+  for (const call of calls) if (!first.has(canonicalCallName(call))) first.set(canonicalCallName(call), call);
   return first.values();
 }
 
-function nobodyKnows(call: HistoryCall): string {
-  return KINDS.some((kind) => modelOf(kind)?.calls.includes(callOf(call)))
+function describeUnsupported(call: HistoryCall): string {
+  return KINDS.some((kind) => findModel(kind)?.calls.includes(canonicalCallName(call)))
     ? 'no model supports together with the earlier calls'
     : 'no model supports';
 }
 
 /** Chooses between `set` and `counter`. Both use `add`, so only their reads distinguish them. */
-function growingModel(calls: readonly HistoryCall[]): string {
+function inferSetOrCounter(calls: readonly HistoryCall[]): string {
   const reads = calls.filter(
-    (call) => callOf(call) === 'read' && call.outcome === 'ok' && call.gave !== null,
+    (call) => canonicalCallName(call) === 'read' && call.outcome === 'ok' && call.gave !== null,
   );
   const number = reads.find(({ gave }) => typeof gave === 'number');
   if (number === undefined) return 'set';
   if (reads.some(({ gave }) => elementsOf(gave) !== undefined))
-    throw new Unfit(number, 'reads a number while other operations read a set, and no model supports both');
+    throw new UnsupportedCallError(
+      number,
+      'reads a number while other operations read a set, and no model supports both',
+    );
   return 'counter';
 }

@@ -25,7 +25,7 @@ export interface HistoryCall {
 }
 
 /** Thrown when a history contains a call that the model cannot check. */
-export class Unfit extends Error {
+export class UnsupportedCallError extends Error {
   readonly call: HistoryCall;
 
   /**
@@ -38,7 +38,7 @@ export class Unfit extends Error {
 }
 
 /** Thrown for a call that is invalid under every model. */
-export class Malformed extends Unfit {}
+export class MalformedCallError extends UnsupportedCallError {}
 
 /** Maps the call names that other tools record to the names that the models use. */
 const CALLS: Readonly<Record<string, string>> = {
@@ -54,6 +54,6 @@ const CALLS: Readonly<Record<string, string>> = {
   recv: 'dequeue',
 };
 
-export function callOf({ f }: Pick<HistoryCall, 'f'>): string {
+export function canonicalCallName({ f }: Pick<HistoryCall, 'f'>): string {
   return Object.hasOwn(CALLS, f) ? (CALLS[f] ?? f) : f;
 }

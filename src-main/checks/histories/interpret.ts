@@ -1,24 +1,29 @@
 /** Converts the calls of a history into operations on a model. */
 import { commandText } from '../../runtime/started-as.ts';
 import { canonicalEdn } from '../../trace/exchange/edn.ts';
-import { isPair, namesKey, plain, withKey } from '../../trace/exchange/history-line.ts';
+import { isPair, hasKeyInValue, ednToPlainText, extractKey } from '../../trace/exchange/history-line.ts';
 import type { Model } from '../model/linearizability/model.ts';
-import { modelOf } from '../model/linearizability/models/index.ts';
+import { findModel } from '../model/linearizability/models/index.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';
-import { valueText } from '../model/linearizability/value-text.ts';
-import { fittingModel, transactionalModel } from './fitting-model.ts';
-import { callOf, Malformed, Unfit, type HistoryCall } from './history-call.ts';
-import { isTransactional, transactionOf } from './transactions.ts';
-import { elementsOf, valueOf } from './values.ts';
+import { formatValue } from '../model/linearizability/value-text.ts';
+import { inferModel, inferTransactionalModel } from './fitting-model.ts';
+import {
+  canonicalCallName,
+  MalformedCallError,
+  UnsupportedCallError,
+  type HistoryCall,
+} from './history-call.ts';
+import { isTransactional, parseTransaction } from './transactions.ts';
+import { elementsOf, toModelValue } from './values.ts';
 
-export interface Interpreted {
+export interface InterpretedHistory {
   readonly model: Model;
   /** True if the model was inferred rather than specified by the user. */
   readonly isFitted: boolean;
   readonly operations: readonly Operation[];
 }
 
-export interface Interpretation {
+export interface ModelOptions {
   /** The name of the model. If absent, the model is inferred. */
   readonly model?: string;
   /** The initial value of every object. */
@@ -32,31 +37,33 @@ export interface Interpretation {
 const REGISTERS: ReadonlySet<string> = new Set(['register', 'cas-register', 'kv']);
 
 /** Thrown when the model does not accept the given initial value. The message is shown to the user. */
-export class NoBeginning extends Error {}
+export class InitialValueError extends Error {}
 
 /**
  * Selects the model and converts the calls into its operations.
  *
  * @throws Unfit for an unsupported call, and NoBeginning if `initial` is invalid for the model.
  */
-export function interpret(
+export function interpretHistory(
   written: readonly HistoryCall[],
-  { model: asked, initial }: Interpretation,
-): Interpreted {
+  { model: asked, initial }: ModelOptions,
+): InterpretedHistory {
   const lost = written.find(({ isKept }) => !isKept);
   if (lost !== undefined)
-    throw new Unfit(
+    throw new UnsupportedCallError(
       lost,
       `has values that are too long to store in a trace; run "${commandText('check-history')}" on the original file`,
     );
-  const calls = withKeys(written, asked !== undefined && modelOf(asked)?.isKeyed === true);
-  const isOfSteps = isTransactional(calls) && (asked === undefined || REGISTERS.has(asked));
-  const name = isOfSteps ? transactionalModel(calls) : (asked ?? fittingModel(calls));
+  const calls = withKeys(written, asked !== undefined && findModel(asked)?.isKeyed === true);
+  const hasTransactions = isTransactional(calls) && (asked === undefined || REGISTERS.has(asked));
+  const name = hasTransactions ? inferTransactionalModel(calls) : (asked ?? inferModel(calls));
   if (name === 'counter' && initial !== undefined && !Number.isSafeInteger(initial))
-    throw new NoBeginning(`The initial value of a counter must be an integer, not ${valueText(initial)}.`);
-  const model = modelOf(name, initial);
+    throw new InitialValueError(
+      `The initial value of a counter must be an integer, not ${formatValue(initial)}.`,
+    );
+  const model = findModel(name, initial);
   if (model === undefined)
-    throw new NoBeginning(`The ${name} model has a fixed initial state. Remove --initial.`);
+    throw new InitialValueError(`The ${name} model has a fixed initial state. Remove --initial.`);
   const operations = calls.flatMap((call) => operationOf(call, model) ?? []);
   return { model, isFitted: name !== asked, operations };
 }
@@ -67,17 +74,18 @@ export function interpret(
  * always a key, with or without a value.
  */
 function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly HistoryCall[] {
-  const isDelete = (call: HistoryCall): boolean => callOf(call) === 'delete';
+  const isDelete = (call: HistoryCall): boolean => canonicalCallName(call) === 'delete';
   const hasKeys =
-    isKeyed || calls.every((call) => isDelete(call) || namesKey({ f: callOf(call), value: call.asked }));
+    isKeyed ||
+    calls.every((call) => isDelete(call) || hasKeyInValue({ f: canonicalCallName(call), value: call.asked }));
   if (!hasKeys) return calls;
   return calls.map((call) => {
     const { key, asked, gave } = call;
-    const before = withKey({ key, value: asked });
-    const after = withKey({ key, value: gave });
+    const before = extractKey({ key, value: asked });
+    const after = extractKey({ key, value: gave });
     const named = after.key ?? before.key;
     if (named !== undefined) return { ...call, key: named, asked: before.value, gave: after.value };
-    return isDelete(call) && asked !== null ? { ...call, key: plain(asked) } : call;
+    return isDelete(call) && asked !== null ? { ...call, key: ednToPlainText(asked) } : call;
   });
 }
 
@@ -87,10 +95,10 @@ function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly His
  */
 function operationOf(call: HistoryCall, model: Model): Operation | undefined {
   const { id, process, key, outcome, isUnequal, invoked, completed } = call;
-  const isOfSteps = model.calls.includes('txn');
-  const name = isOfSteps ? 'txn' : callOf(call);
+  const hasTransactions = model.calls.includes('txn');
+  const name = hasTransactions ? 'txn' : canonicalCallName(call);
   if (!model.calls.includes(name))
-    throw new Unfit(
+    throw new UnsupportedCallError(
       call,
       `calls ${call.f}, which the ${model.name} model does not support; it supports ${model.calls.join(', ')}`,
     );
@@ -100,8 +108,10 @@ function operationOf(call: HistoryCall, model: Model): Operation | undefined {
     id,
     process,
     call: name,
-    ...(key === undefined || isOfSteps ? {} : { key }),
-    ...(isOfSteps ? { steps: transactionOf(call, model.name === 'list-append') } : argumentsOf(call, model)),
+    ...(key === undefined || hasTransactions ? {} : { key }),
+    ...(hasTransactions
+      ? { steps: parseTransaction(call, model.name === 'list-append') }
+      : argumentsOf(call, model)),
     result: isKnown ? null : undefined,
     invoked,
     completed: isKnown ? completed : null,
@@ -111,19 +121,22 @@ function operationOf(call: HistoryCall, model: Model): Operation | undefined {
 }
 
 function argumentsOf(call: HistoryCall, model: Model): Partial<Pick<Operation, 'value' | 'expected'>> {
-  switch (callOf(call)) {
+  switch (canonicalCallName(call)) {
     case 'cas': {
       const [expected, value] = pairOf(call);
       return { expected, value };
     }
     case 'add':
       if (model.name === 'counter' && !Number.isSafeInteger(call.asked))
-        throw new Unfit(call, `adds ${canonicalEdn(call.asked)}, but a counter accepts only integers`);
-      return { value: valueOf(call.asked) };
+        throw new UnsupportedCallError(
+          call,
+          `adds ${canonicalEdn(call.asked)}, but a counter accepts only integers`,
+        );
+      return { value: toModelValue(call.asked) };
     case 'write':
     case 'append':
     case 'enqueue':
-      return { value: valueOf(call.asked) };
+      return { value: toModelValue(call.asked) };
     default:
       return {};
   }
@@ -131,28 +144,31 @@ function argumentsOf(call: HistoryCall, model: Model): Partial<Pick<Operation, '
 
 function pairOf(call: HistoryCall): readonly [Value, Value] {
   const { asked } = call;
-  if (!isPair(asked)) throw new Malformed(call, 'a cas needs an [old new] pair as its value');
-  return [valueOf(asked[0]), valueOf(asked[1])];
+  if (!isPair(asked)) throw new MalformedCallError(call, 'a cas needs an [old new] pair as its value');
+  return [toModelValue(asked[0]), toModelValue(asked[1])];
 }
 
 function resultOf(call: HistoryCall, model: Model): Partial<Pick<Operation, 'result' | 'elements'>> {
-  const name = callOf(call);
+  const name = canonicalCallName(call);
   if (name === 'cas') return { result: call.outcome === 'ok' };
   if (name !== 'read' && name !== 'dequeue') return {};
-  return model.name === 'set' ? { elements: demandSet(call) } : { result: demandResult(call, model) };
+  return model.name === 'set' ? { elements: requireSet(call) } : { result: requireResult(call, model) };
 }
 
-function demandSet(call: HistoryCall): readonly Value[] {
+function requireSet(call: HistoryCall): readonly Value[] {
   const elements = elementsOf(call.gave);
-  if (elements === undefined) throw new Unfit(call, 'reads a value that is not a set');
+  if (elements === undefined) throw new UnsupportedCallError(call, 'reads a value that is not a set');
   return elements;
 }
 
-function demandResult(call: HistoryCall, model: Model): Value {
-  const result = valueOf(call.gave);
+function requireResult(call: HistoryCall, model: Model): Value {
+  const result = toModelValue(call.gave);
   // Like an empty set, a counter may not exist until the first add.
   if (model.name === 'counter' && result === null) return 0;
   if (model.name === 'append-kv' && result !== null && typeof result !== 'string')
-    throw new Unfit(call, 'reads a value that is not a string, but reads in this model return strings');
+    throw new UnsupportedCallError(
+      call,
+      'reads a value that is not a string, but reads in this model return strings',
+    );
   return result;
 }

@@ -1,10 +1,10 @@
 /** Reads the calls of a history file in any supported format. */
-import { comparedUnequal } from '../../trace/exchange/history-line.ts';
+import { isCasMismatch } from '../../trace/exchange/history-line.ts';
 import type { HistoryOp } from '../../trace/exchange/history-line.ts';
-import { givenBy, readHistoryOps } from '../../trace/exchange/history-source.ts';
-import { ExchangeRefused } from '../../trace/exchange/output-file.ts';
-import { isClient, ProcessOrder, type Begun } from '../../trace/exchange/process-order.ts';
-import { historyFormatOf } from '../../trace/exchange/recognition.ts';
+import { resolveHistoryFiles, readHistoryOps } from '../../trace/exchange/history-source.ts';
+import { ExchangeError } from '../../trace/exchange/output-file.ts';
+import { isClientOp, InvocationMatcher, type OpenInvocation } from '../../trace/exchange/process-order.ts';
+import { detectHistoryFormat } from '../../trace/exchange/recognition.ts';
 import type { HistoryFormat as ReadFormat } from '../../trace/model/exchange-formats.ts';
 import type { HistoryCall } from './history-call.ts';
 
@@ -20,7 +20,7 @@ export type HistoryFormat = keyof typeof FORMATS;
 export const HISTORY_FORMATS = Object.keys(FORMATS) as readonly HistoryFormat[];
 
 /** A description of each format, for the manual. */
-export const HISTORY_FORMAT_WORDS: Readonly<Record<HistoryFormat, string>> = {
+export const HISTORY_FORMAT_DESCRIPTIONS: Readonly<Record<HistoryFormat, string>> = {
   jepsen:
     'Jepsen’s log as text (`INFO jepsen.print - 3 :invoke :cas [1 2]`, any version) or as JSON lines, and Jepsen’s `history.txt`',
   edn: 'one EDN map per operation: `{:process 0, :type :invoke, :f :read, :value nil}`',
@@ -45,7 +45,7 @@ export interface History {
 const ON_LINE_MAX = 2 ** 21;
 
 /** The position of a call in its file, as an id and as a timestamp. */
-interface Place {
+interface CallPosition {
   readonly id: string;
   readonly at: number;
 }
@@ -59,19 +59,19 @@ interface Place {
  * @throws ExchangeRefused with the file, the line and a suggested fix.
  */
 export function openHistory(named: string, format?: HistoryFormat): History {
-  const { files, taken } = givenBy(named);
+  const { files, taken } = resolveHistoryFiles(named);
   const [file] = files;
-  const read = historyFormatOf(file, format === undefined ? undefined : FORMATS[format]);
+  const read = detectHistoryFormat(file, format === undefined ? undefined : FORMATS[format]);
   const isTimed = read === 'etcd-operations';
-  const reading = new Reading(file, read === 'jepsen');
+  const reading = new CallCollector(file, read === 'jepsen');
   let others = 0;
   for (const { op, line, id } of readHistoryOps(files, read))
-    if (!isClient(op)) others++;
+    if (!isClientOp(op)) others++;
     else if (op.isStale !== true)
       reading.take(op, line.number, id === undefined ? undefined : { id, at: op.timeNs ?? 0 });
   const calls = reading.finish();
   if (calls.length > 0) return { calls, file, taken: taken?.text, isTimed };
-  throw new ExchangeRefused(
+  throw new ExchangeError(
     others === 0
       ? `${file} contains no client operations. Specify its format with --format, or choose another file.`
       : `${file} contains only nemesis operations, so there is nothing to check. Choose a file with client operations.`,
@@ -83,26 +83,26 @@ export function readHistory(file: string, format?: HistoryFormat): readonly Hist
   return openHistory(file, format).calls;
 }
 
-class Reading {
+class CallCollector {
   /**
    * True for text logs, in which a failure can mean that a compare-and-set found a different value. In other
    * formats a failure means only that the call had no effect, as in Knossos.
    */
-  readonly #tellsUnequal: boolean;
-  readonly #processes: ProcessOrder<Place>;
+  readonly #reportsUnequal: boolean;
+  readonly #processes: InvocationMatcher<CallPosition>;
   readonly #calls: HistoryCall[] = [];
   #now = 0;
   #lastLine = 0;
   /** The number of calls seen on `#lastLine`. */
   #onLine = 0;
 
-  constructor(file: string, tellsUnequal: boolean) {
-    this.#tellsUnequal = tellsUnequal;
-    this.#processes = new ProcessOrder(file);
+  constructor(file: string, reportsUnequal: boolean) {
+    this.#reportsUnequal = reportsUnequal;
+    this.#processes = new InvocationMatcher(file);
   }
 
   /** @param place If undefined, the position is derived from the line number. */
-  take(op: HistoryOp, line: number, place?: Place): void {
+  take(op: HistoryOp, line: number, place?: CallPosition): void {
     const at = place?.at ?? Math.max(line, this.#now + 1 / ON_LINE_MAX);
     this.#now = at;
     if (op.type === 'invoke') {
@@ -119,7 +119,7 @@ class Reading {
   }
 
   #callOf(
-    { op, line, note }: Begun<Place>,
+    { op, line, note }: OpenInvocation<CallPosition>,
     end: HistoryOp | undefined,
     completed: number | null,
   ): HistoryCall {
@@ -133,7 +133,7 @@ class Reading {
       asked: value,
       outcome: end === undefined || end.type === 'info' ? 'unknown' : end.type === 'ok' ? 'ok' : 'fail',
       gave: end?.value ?? null,
-      isUnequal: this.#tellsUnequal && end !== undefined && comparedUnequal(end),
+      isUnequal: this.#reportsUnequal && end !== undefined && isCasMismatch(end),
       isKept: true,
       invoked: note.at,
       completed,

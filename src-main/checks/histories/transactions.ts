@@ -1,11 +1,11 @@
 /** Parses transactions in Elle's format, which is a list of steps: `[[:r 9 nil] [:append 8 1]]`. */
 import type { Edn } from '../../trace/exchange/edn.ts';
-import { isTransaction, plain } from '../../trace/exchange/history-line.ts';
-import type { Step } from '../model/linearizability/operation.ts';
-import { Unfit, type HistoryCall } from './history-call.ts';
-import { elementsOf, valueOf } from './values.ts';
+import { isTransaction, ednToPlainText } from '../../trace/exchange/history-line.ts';
+import type { TransactionStep } from '../model/linearizability/operation.ts';
+import { UnsupportedCallError, type HistoryCall } from './history-call.ts';
+import { elementsOf, toModelValue } from './values.ts';
 
-const STEPS: Readonly<Record<string, Step['call']>> = {
+const STEPS: Readonly<Record<string, TransactionStep['call']>> = {
   r: 'read',
   read: 'read',
   w: 'write',
@@ -13,8 +13,8 @@ const STEPS: Readonly<Record<string, Step['call']>> = {
   append: 'append',
 };
 
-export function stepCallOf(f: Edn): Step['call'] | undefined {
-  const name = plain(f);
+export function parseStepCall(f: Edn): TransactionStep['call'] | undefined {
+  const name = ednToPlainText(f);
   return Object.hasOwn(STEPS, name) ? STEPS[name] : undefined;
 }
 
@@ -27,7 +27,7 @@ export function isTransactional(calls: readonly HistoryCall[]): boolean {
 }
 
 /** Returns the steps of a transaction, including the values read if the call succeeded. */
-export function stepsIn({ asked, gave, outcome }: HistoryCall): readonly (readonly Edn[])[] {
+export function transactionSteps({ asked, gave, outcome }: HistoryCall): readonly (readonly Edn[])[] {
   if (outcome === 'ok' && isTransaction(gave)) return gave;
   return isTransaction(asked) ? asked : [];
 }
@@ -37,20 +37,26 @@ export function stepsIn({ asked, gave, outcome }: HistoryCall): readonly (readon
  *
  * @throws Unfit if the call is not a transaction or contains an unsupported step.
  */
-export function transactionOf(call: HistoryCall, isOfLists: boolean): readonly Step[] {
+export function parseTransaction(call: HistoryCall, usesLists: boolean): readonly TransactionStep[] {
   const { asked, key: of, f } = call;
   if (!isTransaction(asked) && !(Array.isArray(asked) && asked.length === 0) && asked !== null)
-    throw new Unfit(call, `calls ${f} without steps, but the other operations are transactions`);
-  return stepsIn(call).map((step): Step => {
+    throw new UnsupportedCallError(
+      call,
+      `calls ${f} without steps, but the other operations are transactions`,
+    );
+  return transactionSteps(call).map((step): TransactionStep => {
     const [what = null, object = null, value = null] = step;
-    const does = stepCallOf(what);
+    const does = parseStepCall(what);
     if (does === undefined || step.length > 3)
-      throw new Unfit(call, `has a ${plain(what)} step, which no model supports`);
-    const key = of === undefined ? plain(object) : `${of}/${plain(object)}`;
-    if (does !== 'read' || !isOfLists) return { call: does, key, value: valueOf(value) };
+      throw new UnsupportedCallError(call, `has a ${ednToPlainText(what)} step, which no model supports`);
+    const key = of === undefined ? ednToPlainText(object) : `${of}/${ednToPlainText(object)}`;
+    if (does !== 'read' || !usesLists) return { call: does, key, value: toModelValue(value) };
     const list = elementsOf(value);
     if (list === undefined)
-      throw new Unfit(call, 'reads a value that is not a list, but other operations append to lists');
+      throw new UnsupportedCallError(
+        call,
+        'reads a value that is not a list, but other operations append to lists',
+      );
     return { call: does, key, list };
   });
 }

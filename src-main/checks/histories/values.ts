@@ -1,36 +1,36 @@
 /** Converts the EDN values of a history to the primitive values that models compare. */
-import { canonicalEdn, EdnSet, Keyword, Numeral, readEdn } from '../../trace/exchange/edn.ts';
+import { canonicalEdn, EdnSet, EdnKeyword, EdnNumeral, readEdn } from '../../trace/exchange/edn.ts';
 import type { Edn } from '../../trace/exchange/edn.ts';
 import type { Value } from '../model/linearizability/operation.ts';
 
 /** Matches a string that starts like the EDN text of another type of value. */
-const LIKE_ANOTHER = /^(?:[:"#[{(\\]|[+-]?\d|(?:nil|true|false)$)/;
+const LOOKS_LIKE_EDN = /^(?:[:"#[{(\\]|[+-]?\d|(?:nil|true|false)$)/;
 
 /**
  * Converts an EDN value to a comparable value. Composite values become their canonical text. A string that
  * could be mistaken for such a text or for a number is quoted.
  */
-export function valueOf(value: Edn): Value {
+export function toModelValue(value: Edn): Value {
   if (value === null || typeof value === 'number' || typeof value === 'boolean') return value;
-  if (typeof value === 'string') return LIKE_ANOTHER.test(value) ? canonicalEdn(value) : value;
-  if (value instanceof Keyword) return `:${value.name}`;
-  return value instanceof Numeral ? value.text : canonicalEdn(value);
+  if (typeof value === 'string') return LOOKS_LIKE_EDN.test(value) ? canonicalEdn(value) : value;
+  if (value instanceof EdnKeyword) return `:${value.name}`;
+  return value instanceof EdnNumeral ? value.text : canonicalEdn(value);
 }
 
 /** Returns the elements of a list or set, or undefined for other values. `nil` counts as empty. */
 export function elementsOf(value: Edn): readonly Value[] | undefined {
   if (value === null) return [];
-  if (value instanceof EdnSet) return value.items.map(valueOf);
-  return Array.isArray(value) ? value.map(valueOf) : undefined;
+  if (value instanceof EdnSet) return value.items.map(toModelValue);
+  return Array.isArray(value) ? value.map(toModelValue) : undefined;
 }
 
 /** Parses a value typed by the user: either an EDN value or an unquoted string. */
 export function parseValue(text: string): Value {
   try {
     const { value, end } = readEdn(text);
-    if (text.slice(end).trim() === '') return valueOf(value);
+    if (text.slice(end).trim() === '') return toModelValue(value);
   } catch {
     // An unquoted string may start like EDN without being valid EDN.
   }
-  return valueOf(text);
+  return toModelValue(text);
 }

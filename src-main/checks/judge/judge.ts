@@ -7,10 +7,10 @@ import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Model } from '../model/linearizability/model.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
-import { searchOrder, type SearchResult, type SearchVerdict } from '../model/linearizability/search.ts';
+import { findLinearization, type SearchResult, type SearchVerdict } from '../model/linearizability/search.ts';
 import type { SearchDone, SearchTask } from './search-messages.ts';
 
-export interface JudgeLimits {
+export interface SearchLimits {
   /** The total time limit. Objects that are still undecided when it expires are reported as unknown. */
   readonly msMax: number;
   /** The size of each thread's cache of tried configurations. */
@@ -18,7 +18,7 @@ export interface JudgeLimits {
   readonly threads: number;
 }
 
-export const JUDGE_LIMITS: JudgeLimits = {
+export const DEFAULT_SEARCH_LIMITS: SearchLimits = {
   msMax: 60_000,
   cacheBytesMax: 768 * 1024 * 1024,
   threads: Math.max(1, Math.min(8, availableParallelism())),
@@ -28,22 +28,22 @@ export const JUDGE_LIMITS: JudgeLimits = {
  * How long to search on the calling thread first. Most histories take less time to check than a worker takes
  * to start.
  */
-const AT_ONCE_MS = 100;
+const INLINE_SEARCH_MS = 100;
 
-export interface JudgedObject {
+export interface CheckedObject {
   /** Undefined if the history has only one object. */
   readonly key: string | undefined;
   readonly operations: readonly Operation[];
   readonly result: SearchResult;
 }
 
-export interface Judgement {
+export interface LinearizabilityResult {
   readonly verdict: SearchVerdict;
   readonly keys: number;
   readonly operations: number;
   readonly ms: number;
   /** The object that decides the verdict: the first non-linearizable one, or else the first unknown one. */
-  readonly telling: JudgedObject | undefined;
+  readonly telling: CheckedObject | undefined;
   /** A description of why the verdict is unknown. */
   readonly reason: string | undefined;
 }
@@ -51,26 +51,26 @@ export interface Judgement {
 /**
  * Checks the operations for linearizability. Returns as soon as one object is found to be non-linearizable.
  *
- * @param tell Receives the number of objects checked so far and the total.
+ * @param onProgress Receives the number of objects checked so far and the total.
  */
-export async function judge(
+export async function checkLinearizability(
   model: Model,
   operations: readonly Operation[],
-  limits: JudgeLimits = JUDGE_LIMITS,
-  tell: (judged: number, of: number) => void = () => undefined,
-): Promise<Judgement> {
+  limits: SearchLimits = DEFAULT_SEARCH_LIMITS,
+  onProgress: (judged: number, of: number) => void = () => undefined,
+): Promise<LinearizabilityResult> {
   const startedMs = Date.now();
-  const objects = [...objectsOf(operations)].sort((a, b) => a.operations.length - b.operations.length);
+  const objects = [...groupByKey(operations)].sort((a, b) => a.operations.length - b.operations.length);
   const untilMs = startedMs + limits.msMax;
-  const atOnce = searchAtOnce(model, objects, limits, Math.min(untilMs, startedMs + AT_ONCE_MS));
+  const atOnce = searchInline(model, objects, limits, Math.min(untilMs, startedMs + INLINE_SEARCH_MS));
   const isDecided = atOnce.some(({ result }) => result.verdict === 'not-linearizable');
   const left = isDecided ? [] : objects.slice(atOnce.length);
   const judged = [
     ...atOnce,
     ...(left.length === 0
       ? []
-      : await searchAll(model, left, limits, untilMs, (count) =>
-          tell(atOnce.length + count, objects.length),
+      : await searchInWorkers(model, left, limits, untilMs, (count) =>
+          onProgress(atOnce.length + count, objects.length),
         )),
   ];
   const bad = judged.find(({ result }) => result.verdict === 'not-linearizable');
@@ -87,17 +87,17 @@ export async function judge(
 }
 
 /** Checks objects on the calling thread, smallest first, until the deadline. */
-function searchAtOnce(
+function searchInline(
   model: Model,
-  objects: readonly Omit<JudgedObject, 'result'>[],
-  { cacheBytesMax }: JudgeLimits,
+  objects: readonly Omit<CheckedObject, 'result'>[],
+  { cacheBytesMax }: SearchLimits,
   untilMs: number,
-): JudgedObject[] {
-  const judged: JudgedObject[] = [];
+): CheckedObject[] {
+  const judged: CheckedObject[] = [];
   const isOver = (): boolean => Date.now() > untilMs;
   for (const object of objects) {
     if (isOver()) break;
-    const result = searchOrder(model, object.operations, { isOver, cacheBytesMax });
+    const result = findLinearization(model, object.operations, { isOver, cacheBytesMax });
     if (result.verdict === 'unknown') break;
     judged.push({ ...object, result });
     if (result.verdict === 'not-linearizable') break;
@@ -109,7 +109,7 @@ function searchAtOnce(
  * Groups operations by key. Linearizability is a local property, so each key can be checked independently
  * (Herlihy and Wing §3.3).
  */
-function objectsOf(operations: readonly Operation[]): Omit<JudgedObject, 'result'>[] {
+function groupByKey(operations: readonly Operation[]): Omit<CheckedObject, 'result'>[] {
   const objects = new Map<string | undefined, Operation[]>();
   for (const operation of operations) {
     const of = objects.get(operation.key);
@@ -119,17 +119,17 @@ function objectsOf(operations: readonly Operation[]): Omit<JudgedObject, 'result
   return [...objects].map(([key, of]) => ({ key, operations: of }));
 }
 
-function searchAll(
+function searchInWorkers(
   model: Model,
-  objects: readonly Omit<JudgedObject, 'result'>[],
-  { cacheBytesMax, threads }: JudgeLimits,
+  objects: readonly Omit<CheckedObject, 'result'>[],
+  { cacheBytesMax, threads }: SearchLimits,
   untilMs: number,
-  tell: (judged: number) => void,
-): Promise<JudgedObject[]> {
-  const judged: JudgedObject[] = [];
+  onProgress: (judged: number) => void,
+): Promise<CheckedObject[]> {
+  const judged: CheckedObject[] = [];
   const waiting = [...objects.keys()];
   const workers: Worker[] = [];
-  return new Promise<JudgedObject[]>((resolve, reject) => {
+  return new Promise<CheckedObject[]>((resolve, reject) => {
     let running = 0;
     const give = (worker: Worker): void => {
       const task = waiting.pop();
@@ -143,7 +143,7 @@ function searchAll(
       worker.postMessage({
         task,
         model: model.name,
-        ...(model.begunWith === undefined ? {} : { initial: model.begunWith }),
+        ...(model.initialValue === undefined ? {} : { initial: model.initialValue }),
         operations,
         untilMs,
         cacheBytesMax,
@@ -157,7 +157,7 @@ function searchAll(
         running--;
         const object = objects[task];
         if (object !== undefined) judged.push({ ...object, result });
-        tell(judged.length);
+        onProgress(judged.length);
         if (result.verdict === 'not-linearizable') resolve(judged);
         else give(worker);
       });
@@ -167,7 +167,7 @@ function searchAll(
   }).finally(() => Promise.all(workers.map((worker) => worker.terminate())));
 }
 
-function reasonOf({ key, result }: JudgedObject, { msMax, cacheBytesMax }: JudgeLimits): string {
+function reasonOf({ key, result }: CheckedObject, { msMax, cacheBytesMax }: SearchLimits): string {
   const of = key === undefined ? 'the history' : `key ${key}`;
   return result.reason === 'memory'
     ? `checking ${of} needs more than the memory limit of ${Math.round(cacheBytesMax / 2 ** 20)} MiB`

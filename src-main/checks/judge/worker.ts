@@ -1,15 +1,18 @@
 /** The entry point of a worker thread that searches for linearizations, one object at a time. */
 import { parentPort } from 'node:worker_threads';
-import { modelOf } from '../model/linearizability/models/index.ts';
-import { searchOrder } from '../model/linearizability/search.ts';
+import { findModel } from '../model/linearizability/models/index.ts';
+import { findLinearization } from '../model/linearizability/search.ts';
 import type { SearchDone, SearchTask } from './search-messages.ts';
 
 parentPort?.on(
   'message',
   ({ task, model: name, initial, operations, untilMs, cacheBytesMax }: SearchTask) => {
-    const model = modelOf(name, initial);
+    const model = findModel(name, initial);
     if (model === undefined) throw new Error(`Unknown model: ${name}.`);
-    const result = searchOrder(model, operations, { isOver: () => Date.now() > untilMs, cacheBytesMax });
+    const result = findLinearization(model, operations, {
+      isOver: () => Date.now() > untilMs,
+      cacheBytesMax,
+    });
     parentPort?.postMessage({ task, result } satisfies SearchDone);
   },
 );

@@ -2,9 +2,9 @@
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { NewFinding } from '../../trace/model/rows.ts';
 import type { ProtocolFacts } from '../model/rule.ts';
-import type { RuleStanding } from './run-checks.ts';
+import type { RuleStatus } from './run-checks.ts';
 
-export interface FollowRequest {
+export interface LiveCheckRequest {
   kind: 'follow';
   /**
    * The run's spool folder. It is read from the beginning, so a restarted checker recovers its full state. If
@@ -15,14 +15,14 @@ export interface FollowRequest {
   facts: ProtocolFacts;
 }
 
-export type ToFollower =
-  | FollowRequest
+export type ToLiveChecker =
+  | LiveCheckRequest
   /** All sources have ended. The checker reads the remaining events, sends `finished` and exits. */
   | { kind: 'finish' };
 
 /** The current status of every rule, and how far the checker lags behind the run. */
-export interface RunStanding {
-  rules: readonly RuleStanding[];
+export interface LiveCheckStatus {
+  rules: readonly RuleStatus[];
   /** The number of keys that clients have accessed. */
   keys: number;
   /** All events up to this time in the run have been checked. */
@@ -30,9 +30,9 @@ export interface RunStanding {
   behindMs: number;
 }
 
-export type FromFollower =
+export type FromLiveChecker =
   /** Sent at least once per second, and sooner if there is a new finding. */
-  | { kind: 'standing'; standing: RunStanding; findings: readonly NewFinding[] }
+  | { kind: 'standing'; standing: LiveCheckStatus; findings: readonly NewFinding[] }
   /** The last message before the checker exits. */
-  | { kind: 'finished'; standing: RunStanding; findings: readonly NewFinding[] }
+  | { kind: 'finished'; standing: LiveCheckStatus; findings: readonly NewFinding[] }
   | { kind: 'failed'; error: string };

@@ -2,9 +2,9 @@
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { InheritedEntries } from '../../trace/inherited-entries.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
-import { operationsBefore } from '../trace/inherited-operations.ts';
+import { toInitialOperations } from '../trace/inherited-operations.ts';
 
-export class FoundBefore {
+export class InheritedState {
   readonly #clientSessions: boolean;
   #entries: InheritedEntries | undefined = new InheritedEntries();
 
@@ -24,6 +24,6 @@ export class FoundBefore {
     const entries = this.#entries;
     this.#entries = undefined;
     if (entries?.committed === undefined) return [];
-    return operationsBefore(entries, entries.committed, this.#clientSessions);
+    return toInitialOperations(entries, entries.committed, this.#clientSessions);
   }
 }

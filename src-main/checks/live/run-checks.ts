@@ -9,14 +9,14 @@ import type { NewFinding } from '../../trace/model/rows.ts';
 import { createChecks, type Checks, type RuleReport } from '../model/checks.ts';
 import type { EventRef } from '../model/finding.ts';
 import { LINEARIZABILITY } from '../model/rule-book.ts';
-import { coverageDoubt } from '../model/rule-needs.ts';
+import { explainCoverageGap } from '../model/rule-needs.ts';
 import type { ProtocolFacts } from '../model/rule.ts';
 import { WindowedHistory, type HistoryFinding } from '../model/linearizability/windowed-history.ts';
-import { FoundBefore } from './found-before.ts';
-import type { Wanted } from './spooled-events.ts';
+import { InheritedState } from './found-before.ts';
+import type { WantedEvents } from './spooled-events.ts';
 
 /** The current status of a rule. `rule` is an id from {@link RULE_BOOK}, or `linearizability`. */
-export type RuleStanding = Omit<RuleReport, 'rule'> & { readonly rule: string };
+export type RuleStatus = Omit<RuleReport, 'rule'> & { readonly rule: string };
 
 const WINDOW = { callsAtOnce: 1_000, callsMax: 50_000, openMax: 256 };
 const SEARCH_MS_MAX = 2_000;
@@ -24,15 +24,15 @@ const SEARCH_BYTES_MAX = 64 * 1024 * 1024;
 /** The maximum number of linearizability findings to keep. Further findings add little. */
 const FINDINGS_MAX = 16;
 
-export class RunChecks implements Wanted {
+export class RunChecks implements WantedEvents {
   readonly kinds: ReadonlySet<EventKind>;
   readonly evidence: readonly string[];
   readonly #checks: Checks;
   readonly #history: WindowedHistory;
-  readonly #before: FoundBefore;
+  readonly #before: InheritedState;
   readonly #coverage: Coverage;
   #historyFindings: NewFinding[] = [];
-  #told = 0;
+  #reportedCount = 0;
 
   constructor(facts: ProtocolFacts) {
     const { clientSessions, coverage = FULL_COVERAGE } = facts;
@@ -40,7 +40,7 @@ export class RunChecks implements Wanted {
     this.#checks = createChecks({ facts });
     this.evidence = this.#checks.evidence;
     this.kinds = new Set<EventKind>([...this.#checks.kinds, 'invoke', 'complete', 'inherited', 'operator']);
-    this.#before = new FoundBefore(clientSessions);
+    this.#before = new InheritedState(clientSessions);
     const budget = () => {
       const untilMs = performance.now() + SEARCH_MS_MAX;
       return { isOver: () => performance.now() > untilMs, cacheBytesMax: SEARCH_BYTES_MAX };
@@ -77,9 +77,9 @@ export class RunChecks implements Wanted {
   }
 
   /** The current status of every rule. */
-  get standings(): readonly RuleStanding[] {
+  get standings(): readonly RuleStatus[] {
     const { checked, violations } = this.#history;
-    const doubt = this.#history.doubt ?? coverageDoubt(LINEARIZABILITY, this.#coverage, checked);
+    const doubt = this.#history.doubt ?? explainCoverageGap(LINEARIZABILITY, this.#coverage, checked);
     const verdict = violations > 0 ? 'violated' : doubt === undefined ? 'holds' : 'unknown';
     const reason = verdict === 'unknown' && doubt !== undefined ? { reason: doubt } : {};
     return [...this.#checks.reports, { rule: LINEARIZABILITY, verdict, checked, violations, ...reason }];
@@ -91,8 +91,8 @@ export class RunChecks implements Wanted {
 
   /** Returns the findings that are new since the previous call. */
   takeFindings(): NewFinding[] {
-    const found = [...this.#checks.findings.slice(this.#told), ...this.#historyFindings];
-    this.#told = this.#checks.findings.length;
+    const found = [...this.#checks.findings.slice(this.#reportedCount), ...this.#historyFindings];
+    this.#reportedCount = this.#checks.findings.length;
     this.#historyFindings = [];
     return found;
   }

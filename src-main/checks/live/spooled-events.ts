@@ -12,7 +12,7 @@ import type { SpooledEvent } from '../../trace/spool/reader.ts';
  * Selects the events to parse. Most events are irrelevant to the rules, and parsing an event costs more than
  * reading it.
  */
-export interface Wanted {
+export interface WantedEvents {
   readonly kinds: ReadonlySet<EventKind>;
   /** The message types that the rules inspect. */
   readonly evidence: readonly string[];
@@ -23,7 +23,7 @@ const KIND = '{"kind":"';
 
 export class SpooledEvents {
   readonly #spools: SpoolFolder;
-  readonly #wanted: Wanted;
+  readonly #wanted: WantedEvents;
   /** The message types that the rules inspect, as JSON strings. */
   readonly #evidence: readonly string[];
   /**
@@ -32,7 +32,7 @@ export class SpooledEvents {
   readonly #newestNs = new Map<string, Nanoseconds>();
   #gaps = 0;
 
-  constructor(folder: string, wanted: Wanted) {
+  constructor(folder: string, wanted: WantedEvents) {
     this.#spools = new SpoolFolder(folder, new Map());
     this.#wanted = wanted;
     this.#evidence = wanted.evidence.map((type) => JSON.stringify(type));

@@ -10,8 +10,8 @@ import type {
   Nanoseconds,
   TraceEvent,
 } from '../../trace/model/events.ts';
-import type { ProtocolWords } from '../../trace/model/protocol-words.ts';
-import { wordsOf } from '../../trace/model/protocols.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocol-words.ts';
+import { getVocabulary } from '../../trace/model/protocols.ts';
 import { KnownNodes } from './known-nodes.ts';
 import { CommittedSequence } from './committed-sequence.ts';
 import { CreatedEntries } from './created-entries.ts';
@@ -24,8 +24,8 @@ import { PROTOCOL_RULES } from './protocol-rules.ts';
 import { ReplayedValues } from './replayed-values.ts';
 import { RULE_IDS } from './rule-book.ts';
 import type { RuleId } from './rule-book.ts';
-import { coverageDoubt, missingEvidence } from './rule-needs.ts';
-import type { Handlers, ProtocolFacts, Rule, Watch } from './rule.ts';
+import { explainCoverageGap, describeMissingEvidence } from './rule-needs.ts';
+import type { RuleHandlers, ProtocolFacts, Rule, RuleContext } from './rule.ts';
 import type { Staleness } from './staleness.ts';
 
 export interface ChecksOptions {
@@ -63,7 +63,7 @@ export function createChecks(options: ChecksOptions): Checks {
 }
 
 export class Checks {
-  readonly #watch: Watched;
+  readonly #watch: CheckContext;
   readonly #rules: readonly Rule[];
   /** The rules for which the trace has evidence. The others see no event. */
   readonly #judged: readonly Rule[];
@@ -80,7 +80,7 @@ export class Checks {
   constructor({ facts, rules }: ChecksOptions) {
     if (rules?.includes('exactly-once') === true && !facts.clientSessions)
       throw new RangeError('The exactly-once rule requires client sessions, which are disabled');
-    this.#watch = new Watched(facts);
+    this.#watch = new CheckContext(facts);
     const values = new ReplayedValues(this.#watch);
     this.#staleReads = new StaleReads(this.#watch, values);
     this.#liveness = new Liveness(this.#watch);
@@ -92,10 +92,12 @@ export class Checks {
       ({ id }) => wanted.has(id),
     );
     const { cluster, sequence, created, coverage } = this.#watch;
-    this.#judged = this.#rules.filter(({ id }) => missingEvidence(id, coverage) === undefined);
+    this.#judged = this.#rules.filter(({ id }) => describeMissingEvidence(id, coverage) === undefined);
     const followed = new Set(this.#judged.flatMap(({ follows = [] }) => follows));
     // The shared state is updated first, so rules see a state that includes the current event.
-    this.#handlers = tableOf([cluster, sequence, created, ...followed, ...this.#judged].map(({ on }) => on));
+    this.#handlers = groupHandlers(
+      [cluster, sequence, created, ...followed, ...this.#judged].map(({ on }) => on),
+    );
     this.kinds = new Set<EventKind>([...this.#handlers.keys(), 'gap']);
   }
 
@@ -132,7 +134,7 @@ export class Checks {
     watch.lastEvent = at;
     const handlers = this.#handlers.get(event.kind);
     if (handlers !== undefined) for (const handler of handlers) handler(event, at);
-    if (event.kind === 'gap') this.#miss(event.of, event.fromSeq, event.toSeq);
+    if (event.kind === 'gap') this.#handleGap(event.of, event.fromSeq, event.toSeq);
   }
 
   /** Declares a stable phase. Call this before feeding the first event of the phase. */
@@ -151,22 +153,22 @@ export class Checks {
     this.#watch.settle();
     const end = Math.max(endNs ?? 0, this.#watch.lastEvent?.atNs ?? 0);
     for (const rule of this.#judged) {
-      if (this.#isInPlay(rule)) rule.finish?.(end);
+      if (this.#isActive(rule)) rule.finish?.(end);
     }
   }
 
   /** The status of every active rule. End-of-run checks are included only after `finish`. */
   get reports(): readonly RuleReport[] {
-    return this.#rules.filter((rule) => this.#isInPlay(rule)).map((rule) => this.#report(rule));
+    return this.#rules.filter((rule) => this.#isActive(rule)).map((rule) => this.#report(rule));
   }
 
-  #isInPlay(rule: Rule): boolean {
+  #isActive(rule: Rule): boolean {
     return rule !== this.#liveness || this.#livenessWanted || this.#liveness.isAsked;
   }
 
   #report({ id, checked, lostWrites }: Rule): RuleReport {
     const violations = this.#watch.findings.count(id);
-    const reason = this.#watch.doubts.get(id) ?? coverageDoubt(id, this.#watch.coverage, checked);
+    const reason = this.#watch.doubts.get(id) ?? explainCoverageGap(id, this.#watch.coverage, checked);
     const lost = lostWrites === undefined ? undefined : { lostWrites };
     if (violations > 0) return { rule: id, verdict: 'violated', checked, violations, ...lost };
     if (reason !== undefined) return { rule: id, verdict: 'unknown', checked, violations, reason };
@@ -174,23 +176,23 @@ export class Checks {
   }
 
   /** Handles a gap: the missing events could have violated any rule that depends on their source. */
-  #miss(source: string, fromSeq: number, toSeq: number): void {
+  #handleGap(source: string, fromSeq: number, toSeq: number): void {
     if (source === 'lab' || source === 'recorder') return;
     const clients = source === 'load';
     if (!clients) this.#watch.hasGaps = true;
     const missing = fromSeq === toSeq ? '1 event' : `${toSeq - fromSeq + 1} events`;
     const verb = fromSeq === toSeq ? 'is' : 'are';
-    for (const { id, hearsClients } of this.#judged) {
-      if (!clients || hearsClients === true)
-        this.#watch.unsure(id, `${missing} from ${clients ? 'the clients' : source} ${verb} missing`);
+    for (const { id, usesClientEvents } of this.#judged) {
+      if (!clients || usesClientEvents === true)
+        this.#watch.markUnknown(id, `${missing} from ${clients ? 'the clients' : source} ${verb} missing`);
     }
   }
 }
 
-class Watched implements Watch {
+class CheckContext implements RuleContext {
   readonly facts: ProtocolFacts;
   readonly coverage: Coverage;
-  readonly words: ProtocolWords;
+  readonly words: ProtocolVocabulary;
   readonly cluster = new KnownNodes();
   readonly sequence = new CommittedSequence(this.cluster);
   readonly created = new CreatedEntries();
@@ -204,7 +206,7 @@ class Watched implements Watch {
     const { protocol = 'raft', coverage = FULL_COVERAGE } = facts;
     this.facts = facts;
     this.coverage = coverage;
-    this.words = wordsOf(protocol);
+    this.words = getVocabulary(protocol);
     this.findings = new Findings(protocol);
   }
 
@@ -217,13 +219,13 @@ class Watched implements Watch {
     this.unsettled.length = 0;
   }
 
-  unsure(rule: RuleId, reason: string): void {
+  markUnknown(rule: RuleId, reason: string): void {
     if (!this.doubts.has(rule)) this.doubts.set(rule, reason);
   }
 }
 
 /** Groups the handlers by event kind. */
-function tableOf(all: readonly Handlers[]): Map<EventKind, Handler[]> {
+function groupHandlers(all: readonly RuleHandlers[]): Map<EventKind, Handler[]> {
   const table = new Map<EventKind, Handler[]>();
   for (const on of all) {
     for (const kind of Object.keys(on) as EventKind[]) {

@@ -6,12 +6,12 @@ import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { KnownNodes } from './known-nodes.ts';
 import type { EventRef } from './finding.ts';
 import type { EventHead } from '../../trace/model/events.ts';
-import { refOf } from './finding.ts';
-import { LogRuns, UNKNOWN_TERM, firstDifference } from './log-runs.ts';
-import type { PayloadOf, Handlers } from './rule.ts';
+import { toEventRef } from './finding.ts';
+import { LogRuns, UNKNOWN_TERM, findFirstTermMismatch } from './log-runs.ts';
+import type { PayloadOf, RuleHandlers } from './rule.ts';
 
 /** Two different entries committed at one index. */
-export interface Conflict {
+export interface CommitConflict {
   readonly index: LogIndex;
   /** The term of the entry that was committed first. `otherTerm` is the term of the conflicting entry. */
   readonly term: Term;
@@ -36,7 +36,7 @@ export class CommittedSequence {
   #extensions: Extension[] = [];
   /** The index of the last entry whose commit event has been discarded. */
   #forgottenTo: LogIndex = 0;
-  readonly conflicts: Conflict[] = [];
+  readonly conflicts: CommitConflict[] = [];
   /** True if a node committed entries that could not be identified because its log is unknown. */
   hasMissed = false;
   /**
@@ -49,7 +49,7 @@ export class CommittedSequence {
     this.#cluster = cluster;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     commit: (event, at) => this.#commit(event, at),
     apply: (event) => {
       if (event.skipped !== undefined) for (const index of event.skipped) this.skipped.add(index);
@@ -102,10 +102,10 @@ export class CommittedSequence {
   }
 
   #compare(at: EventHead, log: LogRuns, from: LogIndex, to: LogIndex): void {
-    const index = firstDifference(this.#terms, log, from, to);
+    const index = findFirstTermMismatch(this.#terms, log, from, to);
     if (index === undefined) return;
     const term = this.#terms.termAt(index);
-    this.conflicts.push({ index, term, otherTerm: log.termAt(index), to, other: refOf(at) });
+    this.conflicts.push({ index, term, otherTerm: log.termAt(index), to, other: toEventRef(at) });
   }
 
   #extend(event: PayloadOf<'commit'>, at: EventHead, log: LogRuns, first: LogIndex): void {
@@ -116,7 +116,7 @@ export class CommittedSequence {
       this.#terms.append(index, last, term > 0 ? term : UNKNOWN_TERM);
       index = last + 1;
     }
-    this.#extensions.push({ to, by: refOf(at) });
+    this.#extensions.push({ to, by: toEventRef(at) });
     if (this.#extensions.length <= 2 * EXTENSIONS_MAX) return;
     this.#forgottenTo = this.#extensions[EXTENSIONS_MAX - 1]?.to ?? 0;
     this.#extensions = this.#extensions.slice(EXTENSIONS_MAX);

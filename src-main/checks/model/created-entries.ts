@@ -2,8 +2,8 @@
 import type { LogIndex, OperationId, Term } from '../../consensus/replica.ts';
 import type { EventRef } from './finding.ts';
 import type { EventHead } from '../../trace/model/events.ts';
-import { refOf } from './finding.ts';
-import type { PayloadOf, Handlers } from './rule.ts';
+import { toEventRef } from './finding.ts';
+import type { PayloadOf, RuleHandlers } from './rule.ts';
 
 export interface CreatedEntry {
   readonly id?: OperationId;
@@ -11,7 +11,7 @@ export interface CreatedEntry {
 }
 
 /** A batch of entries created by one event. */
-export interface Creation {
+export interface EntryBatch {
   readonly first: LogIndex;
   readonly last: LogIndex;
   readonly term: Term;
@@ -28,7 +28,7 @@ const ENTRIES_MAX = 32_768;
  * newest entries are kept.
  */
 export class CreatedEntries {
-  readonly #byTerm = new Map<Term, Creation[]>();
+  readonly #byTerm = new Map<Term, EntryBatch[]>();
   /** The configuration entries, in creation order. */
   readonly configurations: { readonly index: LogIndex; readonly term: Term; readonly by: EventRef }[] = [];
   readonly #max: number;
@@ -39,14 +39,14 @@ export class CreatedEntries {
     this.#max = max;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     append: (event, at) => this.#take(event, at),
     accept: (event, at) => this.#take(event, at),
     inherited: (event, at) => this.#take(event, at),
   };
 
   /** Returns the batch that contains this entry. */
-  creationOf(index: LogIndex, term: Term): Creation | undefined {
+  creationOf(index: LogIndex, term: Term): EntryBatch | undefined {
     const creations = this.#byTerm.get(term);
     if (creations === undefined) return undefined;
     let low = 0;
@@ -70,7 +70,7 @@ export class CreatedEntries {
   #take(event: PayloadOf<'append' | 'accept' | 'inherited'>, at: EventHead): void {
     const { first, last, term, entries } = event;
     if (entries === undefined) return;
-    const by = refOf(at);
+    const by = toEventRef(at);
     const creation = { first, last, term, entries, by };
     const creations = this.#byTerm.get(term);
     if (creations === undefined) this.#byTerm.set(term, [creation]);

@@ -2,7 +2,7 @@
 import { eventId } from '../../trace/model/events.ts';
 import type { EventHead, EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
-import { ruleIn } from './rule-book.ts';
+import { describeRule } from './rule-book.ts';
 import type { RuleId } from './rule-book.ts';
 
 /** A rule violation, with the events that prove it. */
@@ -21,7 +21,7 @@ export interface Finding {
 export type EventRef = Pick<EventHead, 'source' | 'incarnation' | 'seq' | 'atNs'>;
 
 /** Copies the identifying fields, so that holding the reference does not retain the whole event. */
-export function refOf({ source, incarnation, seq, atNs }: EventHead): EventRef {
+export function toEventRef({ source, incarnation, seq, atNs }: EventHead): EventRef {
   return { source, incarnation, seq, atNs };
 }
 
@@ -59,7 +59,7 @@ export class Findings {
       if (id !== event && !events.includes(id)) events.push(id);
     }
     events.push(event);
-    const text = `${sentence} (${ruleIn(rule, this.#protocol).source}).`;
+    const text = `${sentence} (${describeRule(rule, this.#protocol).source}).`;
     this.all.push({ rule, atNs: at.atNs, event, text, events });
   }
 }

@@ -2,9 +2,9 @@
 import type { Configuration, LogIndex, NodeId, Role, StorageId, Term } from '../../consensus/replica.ts';
 import type { EventHead } from '../../trace/model/events.ts';
 import type { EventRef } from './finding.ts';
-import { refOf } from './finding.ts';
+import { toEventRef } from './finding.ts';
 import { LogRuns, loadRuns } from './log-runs.ts';
-import type { PayloadOf, Handlers } from './rule.ts';
+import type { PayloadOf, RuleHandlers } from './rule.ts';
 
 export interface NodeFacts {
   readonly id: NodeId;
@@ -35,7 +35,7 @@ export interface NodeFacts {
   /**
    * False until the disk contents are known. An external trace reveals them only through the node's replies.
    */
-  isDiskTold: boolean;
+  isDiskKnown: boolean;
   /** The latest event that reported the disk contents. */
   syncedBy: EventRef | undefined;
   /** The synced log on the node's previous disk, if the disk was replaced. */
@@ -49,7 +49,7 @@ export interface NodeFacts {
 export class KnownNodes {
   readonly #nodes = new Map<NodeId, NodeFacts>();
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     'node-started': (event, at) => this.#start(event, at),
     role: (event, at) => this.#enterRole(event, at),
     append: (event, at) => {
@@ -72,9 +72,9 @@ export class KnownNodes {
     'persist-begun': (_event, at) => this.#write(this.node(at.source)),
     'persist-completed': (event, at) => {
       const node = this.node(at.source);
-      node.syncedBy = refOf(at);
+      node.syncedBy = toEventRef(at);
       // A reply may prove only that a vote was persisted, and reveal nothing about the log.
-      node.isDiskTold ||= event.untold === undefined || event.lastIndex > node.disk.lastIndex;
+      node.isDiskKnown ||= event.untold === undefined || event.lastIndex > node.disk.lastIndex;
       this.#written(node, event.lastIndex);
     },
     gap: (event) => {
@@ -113,7 +113,7 @@ export class KnownNodes {
     node.incarnation = at.incarnation;
     node.role = 'follower';
     node.term = event.term;
-    node.roleSince = refOf(at);
+    node.roleSince = toEventRef(at);
     node.commit = Math.max(event.applied, snapshot?.index ?? 0);
     node.configuration = configuration;
     node.configurationSince = node.roleSince;
@@ -122,7 +122,7 @@ export class KnownNodes {
     loadRuns(node.log, event.log, snapshot, event.applied);
     node.overwritten = 0;
     node.disk.copy(node.log);
-    node.isDiskTold = event.untold === undefined;
+    node.isDiskKnown = event.untold === undefined;
     node.syncedBy = node.roleSince;
     node.writingVersion = -1;
   }
@@ -131,7 +131,7 @@ export class KnownNodes {
     const node = this.node(at.source);
     node.role = event.to;
     node.term = event.term;
-    node.roleSince = refOf(at);
+    node.roleSince = toEventRef(at);
   }
 
   #install({ index, term, keepsBehind }: PayloadOf<'snapshot'>, at: EventHead): void {
@@ -146,7 +146,7 @@ export class KnownNodes {
     node.formerConfiguration = node.configuration;
     node.formerConfigurationSince = node.configurationSince;
     node.configuration = event.configuration;
-    node.configurationSince = refOf(at);
+    node.configurationSince = toEventRef(at);
   }
 
   /** Starts a write. One transaction persists all changes that were made before it began. */
@@ -186,7 +186,7 @@ function unknownNode(id: NodeId): NodeFacts {
     log: new LogRuns(),
     overwritten: 0,
     disk: new LogRuns(),
-    isDiskTold: true,
+    isDiskKnown: true,
     syncedBy: undefined,
     formerDisk: undefined,
     writing: new LogRuns(),

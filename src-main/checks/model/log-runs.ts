@@ -164,7 +164,7 @@ export class LogRuns {
  * Returns the first index in the range at which both logs have a known term and the terms differ, or
  * undefined if there is none.
  */
-export function firstDifference(
+export function findFirstTermMismatch(
   left: LogRuns,
   right: LogRuns,
   from: LogIndex,

@@ -15,18 +15,18 @@ import { VoteDurability } from './raft/vote-durability.ts';
 import { Acceptors } from './paxos/acceptors.ts';
 import { ChosenOnce } from './paxos/chosen-once.ts';
 import { LearnedWasChosen } from './paxos/learned-was-chosen.ts';
-import { OneValueABallot } from './paxos/one-value-a-ballot.ts';
+import { OneValuePerBallot } from './paxos/one-value-a-ballot.ts';
 import { PromisesKept, slotOfPromise } from './paxos/promises-kept.ts';
 import { SafeValue } from './paxos/safe-value.ts';
 import type { ReplayedValues } from './replayed-values.ts';
-import type { Rule, Watch } from './rule.ts';
+import type { Rule, RuleContext } from './rule.ts';
 
 export interface ProtocolRules {
   /**
    * Creates the protocol's safety rules. The stale-read and liveness rules apply to every protocol and are
    * not included.
    */
-  safety(watch: Watch, values: ReplayedValues): readonly Rule[];
+  safety(watch: RuleContext, values: ReplayedValues): readonly Rule[];
   /** The message types that the rules use as evidence. Other messages need not be fed. */
   readonly evidence: readonly string[];
 }
@@ -53,7 +53,7 @@ export const PROTOCOL_RULES: Readonly<Record<ProtocolId, ProtocolRules>> = {
     safety: (watch, values) => {
       const acceptors = new Acceptors(watch);
       return [
-        new OneValueABallot(watch),
+        new OneValuePerBallot(watch),
         new PromisesKept(watch, acceptors),
         new SafeValue(watch, acceptors),
         new ChosenOnce(watch, acceptors),
@@ -72,7 +72,7 @@ export const PROTOCOL_RULES: Readonly<Record<ProtocolId, ProtocolRules>> = {
     safety: (watch) => {
       const acceptors = new Acceptors(watch);
       return [
-        new OneValueABallot(watch),
+        new OneValuePerBallot(watch),
         new PromisesKept(watch, acceptors, slotOfPromise),
         new SafeValue(watch, acceptors),
         new ChosenOnce(watch, acceptors),

@@ -7,7 +7,7 @@ import type { CommittedSequence } from './committed-sequence.ts';
 import type { CreatedEntries } from './created-entries.ts';
 import { UNKNOWN_TERM } from './log-runs.ts';
 import { RecentMap } from './recent-map.ts';
-import type { Watch } from './rule.ts';
+import type { RuleContext } from './rule.ts';
 
 /** Undefined means that the value is unknown, and null that the key does not exist. */
 type Value = string | null | undefined;
@@ -32,7 +32,7 @@ export class ReplayedValues {
   #blindAt: LogIndex = 0;
   #replayed: LogIndex = 0;
 
-  constructor({ sequence, created, facts }: Pick<Watch, 'sequence' | 'created' | 'facts'>) {
+  constructor({ sequence, created, facts }: Pick<RuleContext, 'sequence' | 'created' | 'facts'>) {
     this.#sequence = sequence;
     this.#created = created;
     this.#sessions = facts.clientSessions;
@@ -122,6 +122,6 @@ export class ReplayedValues {
 }
 
 /** Formats a value for a finding. */
-export function quoted(value: string | null): string {
+export function quoteValue(value: string | null): string {
   return value === null ? 'nothing' : `"${value}"`;
 }

@@ -115,8 +115,8 @@ export const LINEARIZABILITY = 'linearizability';
 
 export const RULE_IDS = Object.keys(RULE_BOOK) as readonly RuleId[];
 
-const UNDER_LEADERS = ['election-safety', 'lease-and-read-index'] as const satisfies readonly RuleId[];
-const OF_SLOTS = [
+const LEADER_RULES = ['election-safety', 'lease-and-read-index'] as const satisfies readonly RuleId[];
+const SLOT_RULES = [
   'one-value-a-ballot',
   'promises-kept',
   'safe-value',
@@ -125,9 +125,9 @@ const OF_SLOTS = [
 ] as const satisfies readonly RuleId[];
 
 /** The protocol-specific rules of each protocol. Rules that are not listed here apply to all protocols. */
-export const OWN_RULES: Readonly<Record<ProtocolId, readonly RuleId[]>> = {
+export const PROTOCOL_SPECIFIC_RULES: Readonly<Record<ProtocolId, readonly RuleId[]>> = {
   raft: [
-    ...UNDER_LEADERS,
+    ...LEADER_RULES,
     'leader-append-only',
     'log-matching',
     'leader-completeness',
@@ -135,22 +135,22 @@ export const OWN_RULES: Readonly<Record<ProtocolId, readonly RuleId[]>> = {
     'committed-is-durable',
     'configuration',
   ],
-  paxos: [...UNDER_LEADERS, ...OF_SLOTS],
-  'basic-paxos': OF_SLOTS,
+  paxos: [...LEADER_RULES, ...SLOT_RULES],
+  'basic-paxos': SLOT_RULES,
 };
 
 /**
  * Returns the rules that apply to a protocol, in documentation order. An unknown protocol is treated as Raft.
  */
-export function rulesOf(protocol: string): readonly RuleId[] {
-  const ran = Object.hasOwn(OWN_RULES, protocol) ? protocol : 'raft';
-  const own = OWN_RULES[ran as ProtocolId];
-  const notOfAll = Object.values(OWN_RULES).flat();
-  return RULE_IDS.filter((id) => own.includes(id) || !notOfAll.includes(id));
+export function rulesForProtocol(protocol: string): readonly RuleId[] {
+  const ran = Object.hasOwn(PROTOCOL_SPECIFIC_RULES, protocol) ? protocol : 'raft';
+  const own = PROTOCOL_SPECIFIC_RULES[ran as ProtocolId];
+  const protocolSpecific = Object.values(PROTOCOL_SPECIFIC_RULES).flat();
+  return RULE_IDS.filter((id) => own.includes(id) || !protocolSpecific.includes(id));
 }
 
 /** The Paxos wording and sources for rules that Paxos shares with Raft. */
-const IN_PAXOS: Readonly<Partial<Record<RuleId, Omit<RuleText, 'name'>>>> = {
+const PAXOS_RULE_TEXTS: Readonly<Partial<Record<RuleId, Omit<RuleText, 'name'>>>> = {
   'election-safety': { says: 'Each ballot has at most one leader.', source: 'Paxos Made Simple §2.5' },
   'state-machine-safety': {
     says: 'No two nodes apply different values in the same slot, even across restarts.',
@@ -175,7 +175,7 @@ const IN_PAXOS: Readonly<Partial<Record<RuleId, Omit<RuleText, 'name'>>>> = {
 };
 
 /** Returns the text of a rule in the terminology of the given protocol. */
-export function ruleIn(id: RuleId, protocol: string): RuleText {
-  const text = hasBallots(protocol) ? IN_PAXOS[id] : undefined;
+export function describeRule(id: RuleId, protocol: string): RuleText {
+  const text = hasBallots(protocol) ? PAXOS_RULE_TEXTS[id] : undefined;
   return text === undefined ? RULE_BOOK[id] : { name: RULE_BOOK[id].name, ...text };
 }

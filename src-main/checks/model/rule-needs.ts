@@ -1,10 +1,10 @@
 /** The evidence that each rule needs from a trace. Without it, the verdict of the rule is unknown. */
-import { aspectList, type Aspect, type Coverage } from '../../trace/model/coverage.ts';
+import { formatAspectList, type CoverageAspect, type Coverage } from '../../trace/model/coverage.ts';
 import type { LINEARIZABILITY, RuleId } from './rule-book.ts';
 
 type CheckId = RuleId | typeof LINEARIZABILITY;
 
-export const RULE_NEEDS: Readonly<Record<CheckId, readonly Aspect[]>> = {
+export const REQUIRED_EVIDENCE: Readonly<Record<CheckId, readonly CoverageAspect[]>> = {
   'election-safety': ['roles', 'terms'],
   'leader-append-only': ['roles', 'logs'],
   'log-matching': ['logs'],
@@ -28,9 +28,9 @@ export const RULE_NEEDS: Readonly<Record<CheckId, readonly Aspect[]>> = {
 };
 
 /** Returns why the rule cannot be checked on a trace with this coverage, or undefined if it can. */
-export function missingEvidence(rule: CheckId, coverage: Coverage): string | undefined {
-  const missing = RULE_NEEDS[rule].filter((aspect) => coverage[aspect] === 'none');
-  return missing.length === 0 ? undefined : `the trace does not record ${aspectList(missing, 'or')}`;
+export function describeMissingEvidence(rule: CheckId, coverage: Coverage): string | undefined {
+  const missing = REQUIRED_EVIDENCE[rule].filter((aspect) => coverage[aspect] === 'none');
+  return missing.length === 0 ? undefined : `the trace does not record ${formatAspectList(missing, 'or')}`;
 }
 
 /**
@@ -40,10 +40,10 @@ export function missingEvidence(rule: CheckId, coverage: Coverage): string | und
  *
  * @param checked The number of comparisons that the rule made.
  */
-export function coverageDoubt(rule: CheckId, coverage: Coverage, checked: number): string | undefined {
-  const missing = missingEvidence(rule, coverage);
+export function explainCoverageGap(rule: CheckId, coverage: Coverage, checked: number): string | undefined {
+  const missing = describeMissingEvidence(rule, coverage);
   if (missing !== undefined || checked > 0) return missing;
-  const partial = RULE_NEEDS[rule].filter((aspect) => coverage[aspect] === 'partial');
+  const partial = REQUIRED_EVIDENCE[rule].filter((aspect) => coverage[aspect] === 'partial');
   if (partial.length === 0) return undefined;
-  return `the trace records ${aspectList(partial, 'and')} only partially, and the recorded part contains nothing to check`;
+  return `the trace records ${formatAspectList(partial, 'and')} only partially, and the recorded part contains nothing to check`;
 }

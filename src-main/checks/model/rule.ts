@@ -10,7 +10,7 @@ import type {
   Provenance,
   TraceEvent,
 } from '../../trace/model/events.ts';
-import type { ProtocolWords } from '../../trace/model/protocol-words.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocol-words.ts';
 import type { KnownNodes, NodeFacts } from './known-nodes.ts';
 import type { CommittedSequence } from './committed-sequence.ts';
 import type { CreatedEntries } from './created-entries.ts';
@@ -25,7 +25,7 @@ export type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly ki
  * Event handlers by kind. Kinds without a handler cost nothing. The payload and the header are separate
  * arguments because merging them would cost a simulation more time than most rules take.
  */
-export type Handlers = { readonly [K in EventKind]?: (event: PayloadOf<K>, at: EventHead) => void };
+export type RuleHandlers = { readonly [K in EventKind]?: (event: PayloadOf<K>, at: EventHead) => void };
 
 /** The settings of a run that determine which guarantees apply. */
 export interface ProtocolFacts {
@@ -41,14 +41,14 @@ export interface ProtocolFacts {
 
 export interface Rule {
   readonly id: RuleId;
-  readonly on: Handlers;
+  readonly on: RuleHandlers;
   /**
-   * Additional state that the rule reads besides the {@link Watch}. It receives each event before the rule
+   * Additional state that the rule reads besides the {@link RuleContext}. It receives each event before the rule
    * does, and only once even if several rules share it.
    */
-  readonly follows?: readonly { readonly on: Handlers }[];
+  readonly follows?: readonly { readonly on: RuleHandlers }[];
   /** Set if the rule uses client events as well as node events. */
-  readonly hearsClients?: true;
+  readonly usesClientEvents?: true;
   /** The number of comparisons made. */
   readonly checked: number;
   /** The number of lost writes. Set only by `acknowledged-never-lost`. */
@@ -67,11 +67,11 @@ export interface Rule {
  * The state that rules share, updated up to and including the current event. Rules also report their findings
  * here.
  */
-export interface Watch {
+export interface RuleContext {
   readonly facts: ProtocolFacts;
   readonly coverage: Coverage;
   /** The protocol's terminology, for the text of findings. */
-  readonly words: ProtocolWords;
+  readonly words: ProtocolVocabulary;
   readonly cluster: KnownNodes;
   readonly sequence: CommittedSequence;
   readonly created: CreatedEntries;
@@ -83,14 +83,14 @@ export interface Watch {
   /** Schedules a call to the rule's `settle` after the last event with the current timestamp. */
   settleLater(rule: Rule): void;
   /** Records that the rule lacked evidence and may have missed a violation. Only the first reason is kept. */
-  unsure(rule: RuleId, reason: string): void;
+  markUnknown(rule: RuleId, reason: string): void;
 }
 
 /**
  * True if the node's tracked state is reliable. Otherwise marks the rule's verdict as unknown and returns
  * false.
  */
-export function isKnown(watch: Watch, rule: RuleId, node: NodeFacts): boolean {
-  if (!node.known) watch.unsure(rule, `the log of ${node.id} is unknown`);
+export function requireKnownNode(watch: RuleContext, rule: RuleId, node: NodeFacts): boolean {
+  if (!node.known) watch.markUnknown(rule, `the log of ${node.id} is unknown`);
   return node.known;
 }

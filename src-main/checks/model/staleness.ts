@@ -3,7 +3,7 @@
  * not a violation.
  */
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import type { ProtocolWords } from '../../trace/model/protocol-words.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocol-words.ts';
 import { formatMilliseconds } from '../../trace/model/time-format.ts';
 
 /** The median and maximum lag of stale reads. An up-to-date read has a lag of 0. */
@@ -58,7 +58,7 @@ function medianOf(values: readonly number[]): number {
 }
 
 /** Summarises the staleness in one sentence. */
-export function stalenessText({ answers, ...behind }: Staleness, words: ProtocolWords): string {
+export function describeStaleness({ answers, ...behind }: Staleness, words: ProtocolVocabulary): string {
   const { entry, entries, newestCommit } = words;
   const entriesText = (several: number): string => (several === 1 ? `1 ${entry}` : `${several} ${entries}`);
   const { medianMs, medianEntries, worstMs, worstEntries } = behind;

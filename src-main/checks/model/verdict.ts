@@ -17,7 +17,7 @@ export interface Evidence {
   readonly text: string;
 }
 
-export interface ShownFinding extends Finding {
+export interface FindingWithEvidence extends Finding {
   /** Descriptions of those `events` that are present in the trace. */
   readonly evidence: readonly Evidence[];
 }
@@ -29,7 +29,7 @@ export interface RuleVerdict {
   readonly checked: number;
   /** The number of violations. If there are many, only the first few are kept as findings. */
   readonly violations: number;
-  readonly findings: readonly ShownFinding[];
+  readonly findings: readonly FindingWithEvidence[];
   /** Why the verdict is unknown. */
   readonly reason: string | null;
 }

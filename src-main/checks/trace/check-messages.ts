@@ -1,14 +1,14 @@
 /** The messages between the lab and the process that checks a trace. */
-import type { Interpretation } from '../histories/interpret.ts';
-import type { JudgeLimits } from '../judge/judge.ts';
+import type { ModelOptions } from '../histories/interpret.ts';
+import type { SearchLimits } from '../judge/judge.ts';
 import type { CheckProgress, TraceCheck } from '../model/verdict.ts';
 
 export interface CheckRequest {
   kind: 'check';
   traceFile: string;
   foreign: boolean;
-  limits?: JudgeLimits;
-  asked?: Interpretation;
+  limits?: SearchLimits;
+  asked?: ModelOptions;
 }
 
 export type FromChecker =

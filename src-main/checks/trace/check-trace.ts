@@ -1,14 +1,14 @@
 /** Checks a trace: the protocol's invariants and the linearizability of the client history. */
 import { formatEventTimestamp } from '../../trace/model/time-format.ts';
 import { createChecks } from '../model/checks.ts';
-import { Unfit, type HistoryCall } from '../histories/history-call.ts';
-import type { Interpretation } from '../histories/interpret.ts';
-import { judgeCalls, judgeOperations } from '../histories/judge-history.ts';
+import { UnsupportedCallError, type HistoryCall } from '../histories/history-call.ts';
+import type { ModelOptions } from '../histories/interpret.ts';
+import { checkHistoryCalls, checkOperations } from '../histories/judge-history.ts';
 import type { Explanation } from '../model/linearizability/explain.ts';
-import { keyValue } from '../model/linearizability/models/register.ts';
+import { keyValueModel } from '../model/linearizability/models/register.ts';
 import { replayWitness } from '../model/linearizability/witness.ts';
 import { LINEARIZABILITY } from '../model/rule-book.ts';
-import { coverageDoubt } from '../model/rule-needs.ts';
+import { explainCoverageGap } from '../model/rule-needs.ts';
 import type { Staleness } from '../model/staleness.ts';
 import type {
   CheckProgress,
@@ -17,33 +17,33 @@ import type {
   RuleVerdict,
   TraceCheck,
 } from '../model/verdict.ts';
-import { JUDGE_LIMITS, type JudgeLimits } from '../judge/judge.ts';
+import { DEFAULT_SEARCH_LIMITS, type SearchLimits } from '../judge/judge.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { EventDetail } from '../../trace/model/rows.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
-import { forgottenToNs } from '../../trace/reader/forgotten.ts';
-import { detailOf, findEvent } from '../../trace/reader/queries/event-rows.ts';
+import { discardedUntilNs } from '../../trace/reader/forgotten.ts';
+import { toEventDetail, findEvent } from '../../trace/reader/queries/event-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import { EVENT_COLUMNS, eventOf, readEventsOfKinds, type EventRow } from '../../trace/reader/rows.ts';
-import { CallsNotKept, historyCallsOf } from './history-calls.ts';
-import { operationsOf, type TraceOperations } from './operations.ts';
-import { factsOf } from './run-options.ts';
-import { toldLive } from './told-live.ts';
+import { EVENT_COLUMNS, parseEventRow, readEventsOfKinds, type EventRow } from '../../trace/reader/rows.ts';
+import { MissingCallsError, readHistoryCalls } from './history-calls.ts';
+import { readOperations, type TraceOperations } from './operations.ts';
+import { readProtocolFacts } from './run-options.ts';
+import { readRecordedVerdicts } from './told-live.ts';
 
 export type { TraceCheck } from '../model/verdict.ts';
 
 export interface CheckOptions {
   /** True for an external trace, whose contents are not trusted. */
   readonly foreign?: boolean;
-  readonly limits?: JudgeLimits;
+  readonly limits?: SearchLimits;
   /** The model options for an imported history. The lab's own runs always use the `kv` model. */
-  readonly asked?: Interpretation;
+  readonly asked?: ModelOptions;
   /** Receives progress a few times per second. */
   readonly tell?: (progress: CheckProgress) => void;
 }
 
-interface Read {
+interface TraceContents {
   readonly protocol: string;
   readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];
@@ -55,8 +55,8 @@ interface Read {
   readonly isToldLive: boolean;
 }
 
-const EVENTS_BETWEEN_LOOKS = 4_096;
-const TELL_MS = 200;
+const EVENTS_PER_CLOCK_CHECK = 4_096;
+const PROGRESS_MS = 200;
 
 /**
  * Checks a trace. A trace that is still being recorded is checked up to its current end.
@@ -65,7 +65,7 @@ const TELL_MS = 200;
  */
 export async function checkTrace(
   file: string,
-  { foreign = false, limits = JUDGE_LIMITS, asked = {}, tell = () => undefined }: CheckOptions = {},
+  { foreign = false, limits = DEFAULT_SEARCH_LIMITS, asked = {}, tell = () => undefined }: CheckOptions = {},
 ): Promise<TraceCheck> {
   const startedMs = performance.now();
   const { clients, ...read } = readTrace(file, foreign, tell);
@@ -74,7 +74,7 @@ export async function checkTrace(
     'verdict' in clients ? clients : await linearizabilityOf(clients, asked, limits, tell, cite);
   const doubt =
     linearizability.verdict === 'linearizable'
-      ? coverageDoubt(LINEARIZABILITY, read.coverage, linearizability.operations)
+      ? explainCoverageGap(LINEARIZABILITY, read.coverage, linearizability.operations)
       : undefined;
   return {
     ...read,
@@ -88,12 +88,12 @@ export async function checkTrace(
  * Reads everything in one transaction. The slow search that follows does not need the file, so the recorder
  * can close it.
  */
-function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgress) => void): Read {
+function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgress) => void): TraceContents {
   const trace = new TraceConnection(file, { foreign });
   const { database, protocol, coverage } = trace;
   try {
-    return database.transaction((): Read => {
-      if (forgottenToNs(database) === 0)
+    return database.transaction((): TraceContents => {
+      if (discardedUntilNs(database) === 0)
         return {
           protocol,
           coverage,
@@ -101,12 +101,14 @@ function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgres
           clients: clientsOf(database),
           isToldLive: false,
         };
-      const { rules, linearizability: clients } = toldLive(trace, (events) => evidenceOf(trace, events));
+      const { rules, linearizability: clients } = readRecordedVerdicts(trace, (events) =>
+        evidenceOf(trace, events),
+      );
       const run = database.prepare('SELECT events, duration_ns AS untilNs FROM run').get();
       return {
         protocol,
         coverage,
-        ...(run as Pick<Read, 'events' | 'untilNs'>),
+        ...(run as Pick<TraceContents, 'events' | 'untilNs'>),
         rules,
         clients,
         staleness: null,
@@ -122,35 +124,35 @@ function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgres
  * Reads the client operations. If they are unavailable, returns an unknown verdict so that the rules are
  * still checked.
  */
-function clientsOf(database: SqliteDatabase): Read['clients'] {
+function clientsOf(database: SqliteDatabase): TraceContents['clients'] {
   try {
-    return historyCallsOf(database) ?? operationsOf(database);
+    return readHistoryCalls(database) ?? readOperations(database);
   } catch (error) {
-    if (!(error instanceof CallsNotKept)) throw error;
+    if (!(error instanceof MissingCallsError)) throw error;
     return notJudged(error.message);
   }
 }
 
 function notJudged(reason: string): LinearizabilityVerdict {
   const nothing = { model: null, keys: 0, operations: 0, ms: 0, explanation: null, evidence: [] };
-  return { ...nothing, verdict: 'unknown', reason, witness: replayWitness(keyValue, []) };
+  return { ...nothing, verdict: 'unknown', reason, witness: replayWitness(keyValueModel, []) };
 }
 
 function invariantsOf(
   trace: TraceConnection,
   tell: (progress: CheckProgress) => void,
-): Pick<Read, 'rules' | 'events' | 'untilNs' | 'staleness'> {
+): Pick<TraceContents, 'rules' | 'events' | 'untilNs' | 'staleness'> {
   const { database } = trace;
   const untilNs = Number(database.prepare('SELECT duration_ns FROM run').pluck().get());
   const checks = createChecks({
-    facts: factsOf(database),
+    facts: readProtocolFacts(database),
   });
   let events = 0;
-  let toldMs = performance.now();
+  let reportedMs = performance.now();
   for (const event of readEventsOfKinds(database, checks.kinds)) {
     checks.feed(event);
-    if (++events % EVENTS_BETWEEN_LOOKS !== 0 || performance.now() - toldMs < TELL_MS) continue;
-    toldMs = performance.now();
+    if (++events % EVENTS_PER_CLOCK_CHECK !== 0 || performance.now() - reportedMs < PROGRESS_MS) continue;
+    reportedMs = performance.now();
     tell({ phase: 'rules', share: Math.min(1, event.atNs / Math.max(untilNs, 1)) });
   }
   // The last event of the run may be of a kind that no rule inspects.
@@ -197,11 +199,11 @@ function callsIn(file: string, foreign: boolean, { contradiction, failsAt }: Exp
       .filter(({ atNs }) => atNs !== null && atNs <= failsAt)
       .flatMap(({ id, kind, atNs }) =>
         (find.all(kind, atNs) as EventRow[])
-          .map(eventOf)
+          .map(parseEventRow)
           .filter((event) => 'operation' in event && event.operation === id),
       )
       .sort((a, b) => a.atNs - b.atNs)
-      .map((event) => evidenceIn(detailOf(trace, event)));
+      .map((event) => evidenceIn(toEventDetail(trace, event)));
   } finally {
     trace.close();
   }
@@ -209,13 +211,13 @@ function callsIn(file: string, foreign: boolean, { contradiction, failsAt }: Exp
 
 async function linearizabilityOf(
   clients: TraceOperations | readonly HistoryCall[],
-  asked: Interpretation,
-  limits: JudgeLimits,
+  asked: ModelOptions,
+  limits: SearchLimits,
   tell: (progress: CheckProgress) => void,
   cite: (explanation: Explanation) => readonly Evidence[],
 ): Promise<LinearizabilityVerdict> {
   const { placed } = 'placed' in clients ? clients : { placed: [] };
-  const witness = replayWitness(keyValue, placed);
+  const witness = replayWitness(keyValueModel, placed);
   tell({ phase: 'orders', share: 0 });
   const judging = {
     limits,
@@ -228,8 +230,8 @@ async function linearizabilityOf(
     );
   const { verdict, model, keys, operations, ms, reason, explanation } =
     'placed' in clients
-      ? await judgeOperations(keyValue, clients.operations, judging)
-      : await judgeCalls(clients, asked, judging).catch(tellUnfit);
+      ? await checkOperations(keyValueModel, clients.operations, judging)
+      : await checkHistoryCalls(clients, asked, judging).catch(rethrowUnsupportedCall);
   return {
     verdict,
     model,
@@ -243,8 +245,8 @@ async function linearizabilityOf(
   };
 }
 
-function tellUnfit(error: unknown): never {
-  if (!(error instanceof Unfit)) throw error;
+function rethrowUnsupportedCall(error: unknown): never {
+  if (!(error instanceof UnsupportedCallError)) throw error;
   throw new Error(`${error.call.id} ${error.message}. Remove --model, or specify the model that was tested.`);
 }
 

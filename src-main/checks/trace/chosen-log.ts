@@ -7,7 +7,7 @@
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
-import { grow, type Creation, type KnownEntry } from '../../trace/entry-tree.ts';
+import { hashEntries, type EntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
 
 type Run = [first: LogIndex, last: LogIndex, term: Term, ballot: Term];
 
@@ -57,17 +57,17 @@ export class ChosenLog {
   }
 
   /** Yields the entries in order. Do not write to the database during the iteration. */
-  *entries(): Generator<KnownEntry> {
+  *entries(): Generator<HashedEntry> {
     let hash = EMPTY_LOG_HASH;
     let read = -1;
-    let creation: Creation | undefined;
+    let creation: EntryBatch | undefined;
     for (let slot = 1; slot <= this.lastIndex; slot++) {
       const row = this.#rowOf(slot) ?? -1;
-      if (row !== read) creation = JSON.parse(this.#body.get(row) as string) as Creation;
+      if (row !== read) creation = JSON.parse(this.#body.get(row) as string) as EntryBatch;
       read = row;
       if (creation === undefined) return;
       const at = slot - creation.first;
-      for (const entry of grow(hash, slot, creation.term, creation.entries.slice(at, at + 1))) {
+      for (const entry of hashEntries(hash, slot, creation.term, creation.entries.slice(at, at + 1))) {
         yield entry;
         ({ hash } = entry);
       }

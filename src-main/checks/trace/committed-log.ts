@@ -5,15 +5,15 @@
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type { ChainHash, LogIndex } from '../../consensus/replica.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
-import { grow, type Creation, type KnownEntry } from '../../trace/entry-tree.ts';
+import { hashEntries, type EntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
 
 /** An entry's chain hash and the number of the batch that created it. */
-interface Place {
+interface EntryLocation {
   readonly hash: ChainHash;
   readonly creation: number;
 }
 
-const NOTHING_BEFORE: Place = { hash: EMPTY_LOG_HASH, creation: -1 };
+const NOTHING_BEFORE: EntryLocation = { hash: EMPTY_LOG_HASH, creation: -1 };
 
 export class CommittedLog {
   /**
@@ -22,7 +22,7 @@ export class CommittedLog {
    */
   readonly #hashes: ChainHash[] = [];
   readonly #creations: number[] = [];
-  readonly #forks = new Map<LogIndex, Place[]>();
+  readonly #forks = new Map<LogIndex, EntryLocation[]>();
   /**
    * Indexed by batch number: the event's row, the index of the first entry, and the batch that holds the
    * preceding entry.
@@ -47,31 +47,31 @@ export class CommittedLog {
        ORDER BY at_ns, source, incarnation, seq`,
     );
     for (const [row, body] of creations.raw().iterate() as Iterable<[number, string]>)
-      this.#add(row, JSON.parse(body) as Creation);
+      this.#add(row, JSON.parse(body) as EntryBatch);
     const tip = this.#highest(trace);
     this.lastIndex = tip.index;
     this.#committed = this.#branchTo(tip.creation);
   }
 
   /** Yields the entries in order. Do not write to the database during the iteration. */
-  *entries(): Generator<KnownEntry> {
+  *entries(): Generator<HashedEntry> {
     let hash = EMPTY_LOG_HASH;
     for (const [at, creation] of this.#committed.entries()) {
       const { first, term, entries } = JSON.parse(
         this.#body.get(this.#rows[creation] ?? 0) as string,
-      ) as Creation;
+      ) as EntryBatch;
       const next = this.#committed[at + 1];
       const end = next === undefined ? this.lastIndex : (this.#firsts[next] ?? 0) - 1;
-      for (const entry of grow(hash, first, term, entries.slice(0, end - first + 1))) {
+      for (const entry of hashEntries(hash, first, term, entries.slice(0, end - first + 1))) {
         yield entry;
         ({ hash } = entry);
       }
     }
   }
 
-  #add(row: number, { first, term, hash, entries }: Creation): void {
+  #add(row: number, { first, term, hash, entries }: EntryBatch): void {
     for (const before of first === 1 ? [NOTHING_BEFORE] : this.#placesAt(first - 1)) {
-      const hashes = Array.from(grow(before.hash, first, term, entries), (entry) => entry.hash);
+      const hashes = Array.from(hashEntries(before.hash, first, term, entries), (entry) => entry.hash);
       if (hashes.at(-1) !== hash) continue;
       const creation = this.#rows.push(row) - 1;
       this.#firsts.push(first);
@@ -81,7 +81,7 @@ export class CommittedLog {
     }
   }
 
-  #put(index: LogIndex, place: Place): void {
+  #put(index: LogIndex, place: EntryLocation): void {
     if (this.#hashes[index] === undefined) {
       this.#hashes[index] = place.hash;
       this.#creations[index] = place.creation;
@@ -92,7 +92,7 @@ export class CommittedLog {
     else forks.push(place);
   }
 
-  #placesAt(index: LogIndex): Place[] {
+  #placesAt(index: LogIndex): EntryLocation[] {
     const hash = this.#hashes[index];
     const creation = this.#creations[index];
     if (hash === undefined || creation === undefined) return [];

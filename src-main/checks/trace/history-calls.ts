@@ -6,7 +6,7 @@ import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { HistoryCall } from '../histories/history-call.ts';
 import { isClientHistory } from '../../trace/model/coverage.ts';
-import { coverageOf } from '../../trace/coverage-rows.ts';
+import { readCoverageTable } from '../../trace/coverage-rows.ts';
 
 type Invoke = Extract<TraceEvent, { kind: 'invoke' }>;
 type Complete = Extract<TraceEvent, { kind: 'complete' }>;
@@ -27,7 +27,7 @@ const OTHERS = [
 ];
 
 /** Thrown when a trace lacks the data needed to check its client history. */
-export class CallsNotKept extends Error {}
+export class MissingCallsError extends Error {}
 
 /**
  * Returns the calls of an imported history. Returns undefined for the lab's own runs, and for register
@@ -36,8 +36,8 @@ export class CallsNotKept extends Error {}
  * @throws CallsNotKept if an earlier version imported the trace and discarded the calls.
  * @throws Error with a message for the user if there is nothing to check.
  */
-export function historyCallsOf(database: SqliteDatabase): readonly HistoryCall[] | undefined {
-  if (!isClientHistory(coverageOf(database))) return undefined;
+export function readHistoryCalls(database: SqliteDatabase): readonly HistoryCall[] | undefined {
+  if (!isClientHistory(readCoverageTable(database))) return undefined;
   const open = new Map<string, Invoke>();
   const calls: HistoryCall[] = [];
   for (const event of readEventsOfKinds(database, new Set(['invoke', 'complete']))) {
@@ -65,7 +65,7 @@ function ofEarlierVersion(database: SqliteDatabase): undefined {
     .pluck()
     .get(...OTHERS) as string | undefined;
   if (other !== undefined)
-    throw new CallsNotKept(
+    throw new MissingCallsError(
       `This trace was imported by an earlier version, which did not keep the data needed to check ${other} calls. Import the history again.`,
     );
 }

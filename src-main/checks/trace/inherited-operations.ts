@@ -1,13 +1,13 @@
 /** Represents the initial state of a forked run as operations that precede all client operations. */
-import { committedIn, type Committed } from '../../trace/model/told-command.ts';
+import { parseCommittedPrefix, type CommittedPrefix } from '../../trace/model/told-command.ts';
 import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
 import type { Entry } from '../../consensus/replica.ts';
 import { InheritedEntries } from '../../trace/inherited-entries.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
-import { CallsNotKept } from './history-calls.ts';
-import { hadSessions } from './run-options.ts';
+import { MissingCallsError } from './history-calls.ts';
+import { usedClientSessions } from './run-options.ts';
 
 const PROCESS = 'inherited';
 const BEFORE_ALL = { invoked: -2, completed: -1 };
@@ -22,7 +22,7 @@ export function inheritedOperations(database: SqliteDatabase): Operation[] {
   const entries = new InheritedEntries();
   for (const event of readEventsOfKinds(database, new Set(['inherited'])))
     if (event.kind === 'inherited') entries.add(event);
-  return operationsBefore(entries, committed, hadSessions(database));
+  return toInitialOperations(entries, committed, usedClientSessions(database));
 }
 
 /**
@@ -30,14 +30,14 @@ export function inheritedOperations(database: SqliteDatabase): Operation[] {
  *
  * @throws CallsNotKept if the inherited state is unknown.
  */
-export function operationsBefore(
+export function toInitialOperations(
   entries: InheritedEntries,
-  committed: Committed,
+  committed: CommittedPrefix,
   clientSessions: boolean,
 ): Operation[] {
-  const found = entries.foundBefore(committed, clientSessions);
+  const found = entries.initialState(committed, clientSessions);
   if (found === undefined)
-    throw new CallsNotKept(
+    throw new MissingCallsError(
       'the state that this run was forked from is unknown, because its trace is redacted or incomplete',
     );
   const written = [...found.pairs].map(([key, value]): Operation => ({
@@ -72,7 +72,7 @@ function openWrite({ id, data, index, term }: Entry): Operation[] {
   ];
 }
 
-function committedBefore(database: SqliteDatabase): Committed | undefined {
+function committedBefore(database: SqliteDatabase): CommittedPrefix | undefined {
   const text = database
     .prepare(
       `SELECT body -> '$.command.committed' FROM event INDEXED BY event_by_kind
@@ -81,5 +81,5 @@ function committedBefore(database: SqliteDatabase): Committed | undefined {
     )
     .pluck()
     .get() as string | null | undefined;
-  return committedIn(JSON.parse(text ?? 'null')) ?? undefined;
+  return parseCommittedPrefix(JSON.parse(text ?? 'null')) ?? undefined;
 }

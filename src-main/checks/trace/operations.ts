@@ -1,7 +1,7 @@
 /** Reads the client operations of a trace for the linearizability checker. */
 import type { Operation } from '../model/linearizability/operation.ts';
 import { inheritedOperations } from './inherited-operations.ts';
-import type { Placed } from '../model/linearizability/witness.ts';
+import type { PlacedOperation } from '../model/linearizability/witness.ts';
 import { COMPARED_UNEQUAL } from '../../trace/exchange/history-line.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 
@@ -25,12 +25,12 @@ export interface TraceOperations {
   /** The operations that must be linearizable. */
   readonly operations: readonly Operation[];
   /** The subset that has a position in the applied order. */
-  readonly placed: readonly Placed[];
+  readonly placed: readonly PlacedOperation[];
 }
 
 const CALLS: Readonly<Record<string, string>> = { get: 'read', put: 'write', delete: 'delete', cas: 'cas' };
 
-export function operationsOf(database: SqliteDatabase): TraceOperations {
+export function readOperations(database: SqliteDatabase): TraceOperations {
   const rows = database
     .prepare(
       `SELECT id, client, call, op_key, value, expected, stale, invoked_ns, completed_ns, outcome, log_index, result, error
@@ -38,7 +38,7 @@ export function operationsOf(database: SqliteDatabase): TraceOperations {
     )
     .iterate() as Iterable<Row>;
   const operations: Operation[] = inheritedOperations(database);
-  const placed: Placed[] = [];
+  const placed: PlacedOperation[] = [];
   for (const row of rows) {
     const operation = operationOf(row);
     if (operation === undefined) continue;

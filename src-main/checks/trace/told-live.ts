@@ -2,32 +2,32 @@
  * Reads the verdicts that the live checker recorded, for traces that have discarded too much to be rechecked.
  */
 import type { EventId, TraceEvent } from '../../trace/model/events.ts';
-import { EVENT_FORMS } from '../../trace/exchange/event-forms.ts';
-import { flawOfFields } from '../../trace/exchange/form.ts';
+import { EVENT_FIELD_SCHEMAS } from '../../trace/exchange/event-forms.ts';
+import { validateFields } from '../../trace/exchange/form.ts';
 import type { TraceConnection } from '../../trace/reader/connection.ts';
-import { findings } from '../../trace/reader/queries/overview.ts';
+import { queryFindings } from '../../trace/reader/queries/overview.ts';
 import { LINEARIZABILITY, RULE_IDS, type RuleId } from '../model/rule-book.ts';
 import type { Evidence, LinearizabilityVerdict, RuleVerdict } from '../model/verdict.ts';
 
 type Verdict = Omit<Extract<TraceEvent, { kind: 'verdict' }>, keyof TraceEvent>;
-type Standing = Verdict['rules'][number];
+type RecordedRuleStatus = Verdict['rules'][number];
 
-const UNTOLD = 'only time windows of the run were kept, and the live check did not finish';
+const NO_VERDICT_REASON = 'only time windows of the run were kept, and the live check did not finish';
 
-export interface ToldLive {
+export interface RecordedVerdicts {
   readonly rules: readonly RuleVerdict[];
   readonly linearizability: LinearizabilityVerdict;
 }
 
 /** @param evidenceOf Describes those of the given events that are still in the trace. */
-export function toldLive(
+export function readRecordedVerdicts(
   trace: TraceConnection,
   evidenceOf: (events: readonly EventId[]) => Evidence[],
-): ToldLive {
+): RecordedVerdicts {
   const { rules, keys } = lastVerdict(trace);
-  const found = findings(trace).findings;
-  const verdicts = rules.map((standing): RuleVerdict => {
-    const { rule: id, verdict, checked, violations, reason = null } = standing;
+  const found = queryFindings(trace).findings;
+  const verdicts = rules.map((status): RuleVerdict => {
+    const { rule: id, verdict, checked, violations, reason = null } = status;
     const ofRule = found.filter(({ rule }) => rule === id);
     return {
       id,
@@ -71,8 +71,12 @@ function lastVerdict(trace: TraceConnection): Pick<Verdict, 'rules' | 'keys'> {
     )
     .pluck()
     .get() as string | undefined;
-  const said = JSON.parse(body ?? 'null') as Verdict | null;
-  if (said !== null && flawOfFields(EVENT_FORMS.verdict, { ...said }) === undefined) return said;
-  const unknown = { verdict: 'unknown', checked: 0, violations: 0, reason: UNTOLD } as const;
-  return { keys: 0, rules: [...RULE_IDS, LINEARIZABILITY].map((rule): Standing => ({ rule, ...unknown })) };
+  const recorded = JSON.parse(body ?? 'null') as Verdict | null;
+  if (recorded !== null && validateFields(EVENT_FIELD_SCHEMAS.verdict, { ...recorded }) === undefined)
+    return recorded;
+  const unknown = { verdict: 'unknown', checked: 0, violations: 0, reason: NO_VERDICT_REASON } as const;
+  return {
+    keys: 0,
+    rules: [...RULE_IDS, LINEARIZABILITY].map((rule): RecordedRuleStatus => ({ rule, ...unknown })),
+  };
 }

@@ -3,13 +3,13 @@
  * after its state is on disk.
  */
 import { formatBallot } from '../paxos/ballots.ts';
-import { teach } from '../paxos/learner.ts';
-import { mayVote, refuse, sendWhenDurable, whyNoVote } from '../paxos/learner-state.ts';
+import { sendChosenValues } from '../paxos/learner.ts';
+import { mayVote, recordRejection, sendWhenDurable, explainCannotVote } from '../paxos/learner-state.ts';
 import type { Accept, Prepare } from '../paxos/messages.ts';
-import { acceptedEntry } from '../paxos/slots.ts';
+import { toAcceptedEntry } from '../paxos/slots.ts';
 import type { Message, Term } from '../replica.ts';
-import { accept, promise, promiseFor } from './promises.ts';
-import { noteOutbid } from './proposer.ts';
+import { accept, recordPromise, promiseFor } from './promises.ts';
+import { preemptLowerBallot } from './proposer.ts';
 import type { BasicPaxosState } from './state.ts';
 
 /**
@@ -21,12 +21,12 @@ export function handlePrepare(basic: BasicPaxosState, message: Prepare): void {
   const { from: slot } = body;
   const promised = promiseFor(basic, slot);
   if (!mayVote(basic)) {
-    reject(basic, message, promised, whyNoVote(basic));
+    reject(basic, message, promised, explainCannotVote(basic));
     return;
   }
   if (basic.rules.knowsChosen(basic, slot)) {
     // The slot is already decided, so send the chosen value instead of a promise.
-    teach(basic, proposer, slot);
+    sendChosenValues(basic, proposer, slot);
     return;
   }
   if (ballot < promised) {
@@ -44,13 +44,19 @@ export function handlePrepare(basic: BasicPaxosState, message: Prepare): void {
         ? 'first promise for this slot'
         : `higher than the promised ballot ${formatBallot(promised)}`;
     basic.out.transitions.push({ kind: 'vote', term: ballot, candidate: proposer, reason, slot });
-    promise(basic, slot, ballot);
-    noteOutbid(basic, slot, ballot, `${proposer} sent a Prepare with a higher ballot`);
+    recordPromise(basic, slot, ballot);
+    preemptLowerBallot(basic, slot, ballot, `${proposer} sent a Prepare with a higher ballot`);
   }
   const held = basic.log.at(slot);
-  const entries = held === undefined ? [] : [acceptedEntry(held)];
-  const told = { from: slot, entries, chosenTo: basic.log.chosenTo };
-  basic.rules.sendPromise(basic, { type: 'Promise', from: basic.id, to: proposer, term: ballot, body: told });
+  const entries = held === undefined ? [] : [toAcceptedEntry(held)];
+  const replyBody = { from: slot, entries, chosenTo: basic.log.chosenTo };
+  basic.rules.sendPromise(basic, {
+    type: 'Promise',
+    from: basic.id,
+    to: proposer,
+    term: ballot,
+    body: replyBody,
+  });
 }
 
 /** Phase 2b: accepts the proposed value, unless the acceptor has promised a higher ballot. */
@@ -60,11 +66,11 @@ export function handleAccept(basic: BasicPaxosState, message: Accept): void {
   if (entry === undefined || !mayVote(basic)) return;
   const { index: slot } = entry;
   if (slot <= basic.log.chosenTo) {
-    teach(basic, proposer, slot);
+    sendChosenValues(basic, proposer, slot);
     return;
   }
   const promised = promiseFor(basic, slot);
-  if (!basic.rules.obeys(ballot, promised)) {
+  if (!basic.rules.allowsBallot(ballot, promised)) {
     reject(
       basic,
       message,
@@ -74,15 +80,15 @@ export function handleAccept(basic: BasicPaxosState, message: Accept): void {
     return;
   }
   if (ballot > promised) basic.rules.raisePromise(basic, slot, ballot);
-  noteOutbid(basic, slot, ballot, `${proposer} sent an Accept with a higher ballot`);
+  preemptLowerBallot(basic, slot, ballot, `${proposer} sent an Accept with a higher ballot`);
   accept(basic, entry, ballot);
-  const told = { slots: [[slot, slot]] as const, round: body.round };
+  const replyBody = { slots: [[slot, slot]] as const, round: body.round };
   basic.rules.sendAccepted(basic, {
     type: 'Accepted',
     from: basic.id,
     to: proposer,
     term: ballot,
-    body: told,
+    body: replyBody,
   });
 }
 
@@ -93,7 +99,7 @@ function reject(
   promised: Term,
   reason: string,
 ): void {
-  refuse(basic, type, to, reason);
+  recordRejection(basic, type, to, reason);
   const body = { what: type, promised, reason };
   sendWhenDurable(basic, { type: 'Reject', from: basic.id, to, term, body });
 }

@@ -3,17 +3,17 @@
  * reads.
  */
 import {
-  flawOfLimits,
-  flawOfSessionChange,
-  flawOfTimers,
+  validateLimits,
+  validateSessionChange,
+  validateTimers,
   LOG_DEFAULTS,
-  LOG_OPTION_FORMS,
+  LOG_OPTION_SCHEMAS,
   withoutUndefined,
   type LogOptions,
 } from '../log-options.ts';
-import type { OptionForm } from '../option-form.ts';
-import { flawOfQuorumChange, flawOfQuorums, QUORUMS_FORM, type Quorums } from '../paxos/options.ts';
-import { changedOptions, type Changes, type Timers } from '../protocol-record.ts';
+import type { OptionSchema } from '../option-form.ts';
+import { validateQuorumChange, validateQuorums, QUORUMS_SCHEMA, type Quorums } from '../paxos/options.ts';
+import { mergeOptionChanges, type OptionUpdates, type Timers } from '../protocol-record.ts';
 import type { Milliseconds } from '../replica.ts';
 
 const SHARED = [
@@ -42,7 +42,7 @@ export interface BasicPaxosOptions extends Timers, Pick<LogOptions, (typeof SHAR
 }
 
 /** Options as the caller provides them. The timers are required, and the rest have defaults. */
-export type BasicPaxosOptionsGiven = Timers & Partial<BasicPaxosOptions>;
+export type BasicPaxosOptionsInput = Timers & Partial<BasicPaxosOptions>;
 
 const BACK_OFF_MS_MAX = 60_000;
 
@@ -52,11 +52,11 @@ export const BASIC_PAXOS_DEFAULTS: Omit<BasicPaxosOptions, keyof Timers> = {
   backOffMs: 50,
 };
 
-export const BASIC_PAXOS_OPTION_FORMS: Readonly<Record<keyof BasicPaxosOptions, OptionForm>> = {
-  electionTimeoutMs: LOG_OPTION_FORMS.electionTimeoutMs,
-  heartbeatMs: LOG_OPTION_FORMS.heartbeatMs,
-  ...shared(LOG_OPTION_FORMS),
-  quorums: QUORUMS_FORM,
+export const BASIC_PAXOS_OPTION_SCHEMAS: Readonly<Record<keyof BasicPaxosOptions, OptionSchema>> = {
+  electionTimeoutMs: LOG_OPTION_SCHEMAS.electionTimeoutMs,
+  heartbeatMs: LOG_OPTION_SCHEMAS.heartbeatMs,
+  ...shared(LOG_OPTION_SCHEMAS),
+  quorums: QUORUMS_SCHEMA,
   backOffMs: {
     kind: 'number',
     what: 'a number of milliseconds, or 0 for no backoff',
@@ -71,9 +71,9 @@ export const BASIC_PAXOS_OPTION_FORMS: Readonly<Record<keyof BasicPaxosOptions, 
  *
  * @throws RangeError that names the option if a value is invalid or a combination is unsafe.
  */
-export function resolveBasicPaxosOptions(given: BasicPaxosOptionsGiven, voters?: number): BasicPaxosOptions {
+export function resolveBasicPaxosOptions(given: BasicPaxosOptionsInput, voters?: number): BasicPaxosOptions {
   const options: BasicPaxosOptions = { ...BASIC_PAXOS_DEFAULTS, ...withoutUndefined(given) };
-  const flaw = flawOfBasicPaxosOptions(options, voters);
+  const flaw = validateBasicPaxosOptions(options, voters);
   if (flaw !== undefined) throw new RangeError(`Basic Paxos option ${flaw}`);
   return options;
 }
@@ -82,29 +82,29 @@ export function resolveBasicPaxosOptions(given: BasicPaxosOptionsGiven, voters?:
  * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
  * starts with the option's name.
  */
-export function flawOfBasicPaxosOptions(options: BasicPaxosOptions, voters = 0): string | undefined {
+export function validateBasicPaxosOptions(options: BasicPaxosOptions, voters = 0): string | undefined {
   const { backOffMs, quorums } = options;
   if (!(backOffMs >= 0 && backOffMs <= BACK_OFF_MS_MAX))
     return `backOffMs must be from 0 to ${BACK_OFF_MS_MAX} ms, but it is ${backOffMs}`;
-  return flawOfTimers(options) ?? flawOfLimits(options) ?? flawOfQuorums(voters, quorums);
+  return validateTimers(options) ?? validateLimits(options) ?? validateQuorums(voters, quorums);
 }
 
 /** New option values for a running replica. */
-export type BasicPaxosOptionChanges = Changes<BasicPaxosOptions>;
+export type BasicPaxosOptionChanges = OptionUpdates<BasicPaxosOptions>;
 
 /**
  * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
  * option's name.
  */
-export function flawOfBasicPaxosChanges(
+export function validateBasicPaxosChanges(
   options: BasicPaxosOptions,
   changes: BasicPaxosOptionChanges,
 ): string | undefined {
-  const changed = changedOptions(options, changes);
+  const changed = mergeOptionChanges(options, changes);
   return (
-    flawOfQuorumChange(options, changed) ??
-    flawOfSessionChange(options, changed) ??
-    flawOfBasicPaxosOptions(changed)
+    validateQuorumChange(options, changed) ??
+    validateSessionChange(options, changed) ??
+    validateBasicPaxosOptions(changed)
   );
 }
 

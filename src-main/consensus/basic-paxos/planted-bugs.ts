@@ -1,10 +1,10 @@
 /** The planted bugs from `paxos/planted-bugs.ts` that also apply to single-slot proposers and acceptors. */
 import { countOwnPromise } from './proposer.ts';
-import { SOUND, type Rules } from './rules.ts';
+import { CORRECT_RULES, type BasicPaxosRules } from './rules.ts';
 
 const MUTATIONS = {
   /** The acceptor does not check an Accept against its promise. */
-  'accept-below-promise': { obeys: () => true },
+  'accept-below-promise': { allowsBallot: () => true },
   /** Accepting a value does not raise the promise (ScyllaDB #6139). */
   'accept-keeps-promise': { raisePromise: () => undefined },
   /** The Promise is sent before it is on disk. */
@@ -14,7 +14,7 @@ const MUTATIONS = {
    * against.
    */
   'ballot-reused': {
-    keepOwnBallot(basic, slot, ballot) {
+    persistOwnBallot(basic, slot, ballot) {
       basic.promises.set(slot, ballot);
       countOwnPromise(basic, ballot);
     },
@@ -35,12 +35,12 @@ const MUTATIONS = {
   'ack-before-durable': { sendAccepted: (basic, message) => basic.out.send.push(message) },
   /** A node promises and accepts even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
-} satisfies Record<string, Partial<Rules>>;
+} satisfies Record<string, Partial<BasicPaxosRules>>;
 
 export type BasicPaxosBug = keyof typeof MUTATIONS;
 
 export const BASIC_PAXOS_BUGS = Object.keys(MUTATIONS) as readonly BasicPaxosBug[];
 
-export function rulesWith(bug: BasicPaxosBug | undefined): Rules {
-  return bug === undefined ? SOUND : { ...SOUND, ...MUTATIONS[bug] };
+export function rulesWithBug(bug: BasicPaxosBug | undefined): BasicPaxosRules {
+  return bug === undefined ? CORRECT_RULES : { ...CORRECT_RULES, ...MUTATIONS[bug] };
 }

@@ -2,7 +2,7 @@
  * Per-slot promises and acceptances. A promise is stored as `{ ballot }` in the `promise` space, keyed by
  * slot. All other rows are described in `paxos/persistence.ts`.
  */
-import { sayAccepted, writeSlot } from '../paxos/persistence.ts';
+import { recordAccepted, writeSlot } from '../paxos/persistence.ts';
 import type { Entry, LogIndex, Row, Term } from '../replica.ts';
 import type { BasicPaxosState } from './state.ts';
 
@@ -12,16 +12,16 @@ export function promiseFor({ promises }: BasicPaxosState, slot: LogIndex): Term 
 }
 
 /** Records a promise and adds it to this step's write. */
-export function promise(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void {
+export function recordPromise(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void {
   basic.promises.set(slot, ballot);
   basic.out.puts.push({ space: 'promise', key: slot, value: { ballot } });
-  noteBallot(basic, ballot);
+  trackHighestBallot(basic, ballot);
 }
 
 /**
  * Tracks the highest ballot of any slot. It is persisted, so that a restarted proposer never reuses a ballot.
  */
-export function noteBallot(basic: BasicPaxosState, ballot: Term): void {
+export function trackHighestBallot(basic: BasicPaxosState, ballot: Term): void {
   if (ballot <= basic.promise) return;
   basic.promise = ballot;
   basic.promiseChanged = true;
@@ -32,7 +32,7 @@ export function accept(basic: BasicPaxosState, entry: Entry, ballot: Term): void
   const known = basic.log.at(entry.index);
   if (known?.ballot === ballot) return;
   writeSlot(basic, entry, ballot, known?.chosen ?? false);
-  sayAccepted(basic, [entry], ballot);
+  recordAccepted(basic, [entry], ballot);
 }
 
 /**

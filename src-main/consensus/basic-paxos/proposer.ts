@@ -4,41 +4,48 @@
  * command waits for the next slot.
  */
 import type { Reason } from '../reasons.ts';
-import { weightOf } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-weight.ts';
 import { invariant } from '../invariant.ts';
-import { ballotAbove, formatBallot, proposerOf } from '../paxos/ballots.ts';
-import { extendPrefix, markChosen } from '../paxos/learner.ts';
-import { mayVote, othersOf, refuse, sendWhenDurable, whyNoVote } from '../paxos/learner-state.ts';
-import type { Accepted, AcceptedEntry, Promised, Reject } from '../paxos/messages.ts';
+import { nextBallot, formatBallot, proposerOf } from '../paxos/ballots.ts';
+import { extendChosenPrefix, markChosen } from '../paxos/learner.ts';
+import {
+  mayVote,
+  otherMembers,
+  recordRejection,
+  sendWhenDurable,
+  explainCannotVote,
+} from '../paxos/learner-state.ts';
+import type { Accepted, AcceptedEntry, PromiseMessage, Reject } from '../paxos/messages.ts';
 import { withoutBallot } from '../paxos/safe-value.ts';
-import { acceptedEntry } from '../paxos/slots.ts';
+import { toAcceptedEntry } from '../paxos/slots.ts';
 import type { Entry, LogIndex, Proposal, Term } from '../replica.ts';
 import { accept } from './promises.ts';
-import type { Attempt, BasicPaxosState } from './state.ts';
+import type { BallotAttempt, BasicPaxosState } from './state.ts';
 
 /** The backoff grows to at most this multiple of its initial value. */
-const PAUSES_MAX = 32;
+const BACKOFF_FACTOR_MAX = 32;
 
-export function takeProposals(basic: BasicPaxosState, proposals: readonly Proposal[]): void {
+export function handleProposals(basic: BasicPaxosState, proposals: readonly Proposal[]): void {
   for (const proposal of proposals) {
     const { id } = proposal;
     // This is a retry of a command that is already queued.
     if (basic.waiting.has(id)) continue;
-    const why = whyNotTaken(basic, proposal);
+    const why = checkProposal(basic, proposal);
     if (why === undefined) {
       basic.waiting.set(id, { proposal, proposed: false });
-      basic.waitingBytes += weightOf(proposal);
+      basic.waitingBytes += estimateEntrySize(proposal);
     } else {
-      refuse(basic, 'proposal', basic.id, why);
+      recordRejection(basic, 'proposal', basic.id, why);
       basic.out.replies.push({ kind: 'refused', id, reason: why });
     }
   }
 }
 
-function whyNotTaken(basic: BasicPaxosState, proposal: Proposal): string | undefined {
+function checkProposal(basic: BasicPaxosState, proposal: Proposal): string | undefined {
   const { options, waitingBytes } = basic;
-  if (!mayVote(basic)) return whyNoVote(basic);
-  const isTooMuch = waitingBytes > 0 && waitingBytes + weightOf(proposal) > options.maxUncommittedBytes;
+  if (!mayVote(basic)) return explainCannotVote(basic);
+  const isTooMuch =
+    waitingBytes > 0 && waitingBytes + estimateEntrySize(proposal) > options.maxUncommittedBytes;
   return isTooMuch
     ? `pending commands would exceed the limit of ${options.maxUncommittedBytes} characters`
     : undefined;
@@ -49,18 +56,18 @@ export function proposeNext(basic: BasicPaxosState): void {
   const { attempt, waiting, now, pausedUntil, log, id, seen, promise } = basic;
   if (attempt !== null || waiting.size === 0 || now < pausedUntil || !mayVote(basic)) return;
   const slot = log.chosenTo + 1;
-  const ballot = ballotAbove(Math.max(seen, promise), id);
+  const ballot = nextBallot(Math.max(seen, promise), id);
   const begun = { slot, ballot, promises: new Map(), value: null, accepted: new Set<string>(), askedAt: now };
   basic.attempt = begun;
   basic.seen = ballot;
   const reason = waiting.size === 1 ? '1 command is waiting' : `${waiting.size} commands are waiting`;
   basic.out.transitions.push({ kind: 'ballot', stage: 'begun', slot, ballot, reason });
-  ask(basic, begun);
-  basic.rules.keepOwnBallot(basic, slot, ballot);
+  sendPhaseRequests(basic, begun);
+  basic.rules.persistOwnBallot(basic, slot, ballot);
 }
 
 /** Sends the current phase's request (Prepare or Accept) to every acceptor that has not replied yet. */
-export function ask(basic: BasicPaxosState, attempt: Attempt): void {
+export function sendPhaseRequests(basic: BasicPaxosState, attempt: BallotAttempt): void {
   const { id: from, configuration, options, log, out } = basic;
   const { slot, ballot: term, value, promises, accepted } = attempt;
   attempt.askedAt = basic.now;
@@ -82,16 +89,16 @@ export function countOwnPromise(basic: BasicPaxosState, ballot: Term): void {
   const { attempt, log, id } = basic;
   if (attempt?.ballot !== ballot || attempt.value !== null) return;
   const held = log.at(attempt.slot);
-  attempt.promises.set(id, held === undefined ? null : acceptedEntry(held));
+  attempt.promises.set(id, held === undefined ? null : toAcceptedEntry(held));
   propose(basic, attempt);
 }
 
-export function handlePromise(basic: BasicPaxosState, message: Promised): void {
+export function handlePromise(basic: BasicPaxosState, message: PromiseMessage): void {
   const { attempt } = basic;
   const { from: acceptor, type, term: ballot, body } = message;
   if (attempt === null || attempt.value !== null) return;
   if (!basic.rules.countsPromise(attempt, message)) {
-    refuse(
+    recordRejection(
       basic,
       type,
       acceptor,
@@ -104,7 +111,7 @@ export function handlePromise(basic: BasicPaxosState, message: Promised): void {
 }
 
 /** Phase 2a: proposes a value once a quorum of acceptors has promised. */
-function propose(basic: BasicPaxosState, attempt: Attempt): void {
+function propose(basic: BasicPaxosState, attempt: BallotAttempt): void {
   const { slot, ballot, promises } = attempt;
   if (promises.size < basic.quorums.prepare) return;
   const reported = [...promises.values()].filter((entry) => entry !== null);
@@ -115,13 +122,13 @@ function propose(basic: BasicPaxosState, attempt: Attempt): void {
     return;
   }
   attempt.value = value;
-  const why = whyThisValue(attempt, safe);
+  const why = explainValueChoice(attempt, safe);
   basic.out.transitions.push({ kind: 'ballot', stage: 'proposed', slot, ballot, ...why });
   accept(basic, value, ballot);
-  ask(basic, attempt);
+  sendPhaseRequests(basic, attempt);
 }
 
-function ownValue({ waiting }: BasicPaxosState, { slot, ballot }: Attempt): Entry | undefined {
+function ownValue({ waiting }: BasicPaxosState, { slot, ballot }: BallotAttempt): Entry | undefined {
   const [oldest] = waiting.values();
   if (oldest === undefined) return undefined;
   oldest.proposed = true;
@@ -129,7 +136,7 @@ function ownValue({ waiting }: BasicPaxosState, { slot, ballot }: Attempt): Entr
   return { index: slot, term: ballot, kind: 'command', data, id };
 }
 
-function whyThisValue({ promises }: Attempt, safe: AcceptedEntry | undefined): Reason {
+function explainValueChoice({ promises }: BallotAttempt, safe: AcceptedEntry | undefined): Reason {
   if (safe === undefined) {
     const asked = [...promises.keys()].sort().join(', ');
     return {
@@ -137,9 +144,9 @@ function whyThisValue({ promises }: Attempt, safe: AcceptedEntry | undefined): R
       reasonCode: 'own-value',
     };
   }
-  const tellers = [...promises].filter(([, entry]) => entry?.ballot === safe.ballot).map(([node]) => node);
+  const reporters = [...promises].filter(([, entry]) => entry?.ballot === safe.ballot).map(([node]) => node);
   return {
-    reason: `the value that ${tellers.sort().join(' and ')} accepted in ballot ${formatBallot(safe.ballot)}`,
+    reason: `the value that ${reporters.sort().join(' and ')} accepted in ballot ${formatBallot(safe.ballot)}`,
   };
 }
 
@@ -155,12 +162,12 @@ export function countAccepted(basic: BasicPaxosState, node: string, ballot: Term
   const reason = `accepted by ${[...accepted].sort().join(', ')}`;
   basic.out.transitions.push({ kind: 'ballot', stage: 'chosen', slot, ballot, reason });
   basic.attempt = null;
-  basic.defeats = 0;
+  basic.preemptions = 0;
   markChosen(basic, held);
-  extendPrefix(basic);
+  extendChosenPrefix(basic);
   const { id: from, promise: term } = basic;
-  const body = { entries: [acceptedEntry(held)], chosenTo: log.chosenTo };
-  for (const to of othersOf(basic)) basic.out.send.push({ type: 'Chosen', from, to, term, body });
+  const body = { entries: [toAcceptedEntry(held)], chosenTo: log.chosenTo };
+  for (const to of otherMembers(basic)) basic.out.send.push({ type: 'Chosen', from, to, term, body });
 }
 
 export function handleAccepted(basic: BasicPaxosState, { from, term }: Accepted): void {
@@ -173,39 +180,44 @@ export function handleReject(basic: BasicPaxosState, { from, term, body }: Rejec
   const { what, promised, reason } = body;
   basic.seen = Math.max(basic.seen, promised);
   if (promised > term)
-    outbid(
+    backOff(
       basic,
       attempt,
       promised,
       `${from} has promised a higher ballot to ${proposerOf(promised) ?? 'another node'}`,
     );
-  else refuse(basic, what, from, reason);
+  else recordRejection(basic, what, from, reason);
 }
 
 /**
  * Called when the local acceptor promises or accepts `ballot` in a slot. This preempts any local attempt
  * there with a lower ballot.
  */
-export function noteOutbid(basic: BasicPaxosState, slot: LogIndex, ballot: Term, reason: string): void {
+export function preemptLowerBallot(
+  basic: BasicPaxosState,
+  slot: LogIndex,
+  ballot: Term,
+  reason: string,
+): void {
   const { attempt } = basic;
-  if (attempt?.slot === slot && attempt.ballot < ballot) outbid(basic, attempt, ballot, reason);
+  if (attempt?.slot === slot && attempt.ballot < ballot) backOff(basic, attempt, ballot, reason);
 }
 
 /**
  * Abandons a preempted ballot. The proposer retries after a random exponential backoff, which gives a
  * competing proposer time to finish (Paxos Made Simple §2.4).
  */
-function outbid(basic: BasicPaxosState, { slot, ballot }: Attempt, by: Term, reason: string): void {
-  const { options, random, defeats, now } = basic;
-  const pauseMs = options.backOffMs * Math.min(PAUSES_MAX, 2 ** defeats) * random();
+function backOff(basic: BasicPaxosState, { slot, ballot }: BallotAttempt, by: Term, reason: string): void {
+  const { options, random, preemptions, now } = basic;
+  const pauseMs = options.backOffMs * Math.min(BACKOFF_FACTOR_MAX, 2 ** preemptions) * random();
   basic.attempt = null;
-  basic.defeats++;
+  basic.preemptions++;
   basic.pausedUntil = now + pauseMs;
   basic.out.transitions.push({ kind: 'ballot', stage: 'outbid', slot, ballot, by, pauseMs, reason });
 }
 
 /** Called when the chosen prefix advances past `from`. Removes the newly chosen commands from the queue. */
-export function noteLearned(basic: BasicPaxosState, from: LogIndex): void {
+export function onPrefixAdvanced(basic: BasicPaxosState, from: LogIndex): void {
   const { log, waiting } = basic;
   for (let index = from + 1; index <= log.chosenTo && waiting.size > 0; index++) {
     const { id } = log.entryAt(index);
@@ -218,7 +230,7 @@ export function noteLearned(basic: BasicPaxosState, from: LogIndex): void {
  * Called when a snapshot is installed. A snapshot does not list the commands that it covers, so any command
  * that was already proposed now has an unknown outcome.
  */
-export function noteSkipped(basic: BasicPaxosState): void {
+export function onSnapshotInstalled(basic: BasicPaxosState): void {
   for (const [id, { proposed }] of basic.waiting) {
     if (!proposed) continue;
     drop(basic, id);
@@ -233,7 +245,7 @@ function drop(basic: BasicPaxosState, id: string): void {
   const known = waiting.get(id);
   if (known === undefined) return;
   waiting.delete(id);
-  basic.waitingBytes -= weightOf(known.proposal);
+  basic.waitingBytes -= estimateEntrySize(known.proposal);
 }
 
 function endIfChosen(basic: BasicPaxosState): void {

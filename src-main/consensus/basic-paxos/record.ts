@@ -1,12 +1,12 @@
 /** The protocol definition of basic Paxos. */
-import { flawOnPaxosDisks, votersNeeded } from '../paxos/options.ts';
+import { validatePaxosDiskReuse, votersNeeded } from '../paxos/options.ts';
 import type { Protocol } from '../protocol-record.ts';
-import { BASIC_PAXOS_REFUSES } from './operator-commands.ts';
+import { BASIC_PAXOS_UNSUPPORTED_COMMANDS } from './operator-commands.ts';
 import {
   BASIC_PAXOS_DEFAULTS,
-  BASIC_PAXOS_OPTION_FORMS,
-  flawOfBasicPaxosChanges,
-  flawOfBasicPaxosOptions,
+  BASIC_PAXOS_OPTION_SCHEMAS,
+  validateBasicPaxosChanges,
+  validateBasicPaxosOptions,
   resolveBasicPaxosOptions,
   type BasicPaxosOptions,
 } from './options.ts';
@@ -16,16 +16,16 @@ import { createBasicPaxos } from './replica.ts';
 export const BASIC_PAXOS: Protocol<BasicPaxosOptions, BasicPaxosBug> = {
   create: createBasicPaxos,
   options: {
-    forms: BASIC_PAXOS_OPTION_FORMS,
+    forms: BASIC_PAXOS_OPTION_SCHEMAS,
     // The same timers as the other protocols, so that any difference in results comes from the protocol
     // itself.
     defaults: { ...BASIC_PAXOS_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolveBasicPaxosOptions,
-    flaw: flawOfBasicPaxosOptions,
-    flawOfChanges: flawOfBasicPaxosChanges,
-    flawOnDisks: flawOnPaxosDisks,
+    flaw: validateBasicPaxosOptions,
+    validateChanges: validateBasicPaxosChanges,
+    validateDiskReuse: validatePaxosDiskReuse,
     votersNeeded,
   },
   bugs: BASIC_PAXOS_BUGS,
-  refuses: BASIC_PAXOS_REFUSES,
+  refuses: BASIC_PAXOS_UNSUPPORTED_COMMANDS,
 };

@@ -3,40 +3,46 @@
  * proposes (Lamport, "Paxos Made Simple", 2001, §2; bare section numbers in this folder refer to that paper).
  * Storage, learning and catch-up are shared with Multi-Paxos.
  */
-import { effectsOf, heedMachine, noteApplied, readMessage, statusOf } from '../paxos/hosting.ts';
-import { initialLearner } from '../paxos/initial-learner.ts';
-import { extendPrefix, handleChosen, handleLearn, learnFrom } from '../paxos/learner.ts';
-import { mayVote, othersOf, refuse } from '../paxos/learner-state.ts';
+import {
+  collectEffects,
+  handleMachineResponse,
+  onApplied,
+  readMessage,
+  getReplicaStatus,
+} from '../paxos/hosting.ts';
+import { createLearnerState } from '../paxos/initial-learner.ts';
+import { extendChosenPrefix, handleChosen, handleLearn, requestCatchUp } from '../paxos/learner.ts';
+import { mayVote, otherMembers, recordRejection } from '../paxos/learner-state.ts';
 import type { Heartbeat, PaxosMessage } from '../paxos/messages.ts';
-import { notePersisted } from '../paxos/persistence.ts';
+import { markPersisted } from '../paxos/persistence.ts';
 import { handleInstallSnapshotReply } from '../paxos/snapshot-sending.ts';
 import { handleInstallSnapshot } from '../paxos/snapshot.ts';
 import type { SlotLog } from '../paxos/slots.ts';
 import { invariant } from '../invariant.ts';
 import type { ReplicaConfig } from '../protocol-record.ts';
 import type { Effects, Input, Message, Milliseconds, ReadRequest } from '../replica.ts';
-import type { ReplicaStatus, WatchedReplica } from '../status.ts';
+import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAccept, handlePrepare } from './acceptor.ts';
-import { obeyOperator } from './operator-commands.ts';
-import { resolveBasicPaxosOptions, type BasicPaxosOptionsGiven } from './options.ts';
-import { rulesWith, type BasicPaxosBug } from './planted-bugs.ts';
-import { forgetPromises, noteBallot, restorePromises } from './promises.ts';
+import { handleOperatorCommand } from './operator-commands.ts';
+import { resolveBasicPaxosOptions, type BasicPaxosOptionsInput } from './options.ts';
+import { rulesWithBug, type BasicPaxosBug } from './planted-bugs.ts';
+import { forgetPromises, trackHighestBallot, restorePromises } from './promises.ts';
 import {
-  ask,
+  sendPhaseRequests,
   countAccepted,
   countOwnPromise,
   handleAccepted,
   handlePromise,
   handleReject,
-  noteLearned,
-  noteSkipped,
+  onPrefixAdvanced,
+  onSnapshotInstalled,
   proposeNext,
-  takeProposals,
+  handleProposals,
 } from './proposer.ts';
 import type { BasicPaxosState } from './state.ts';
 
 /** The configuration of a new replica. Omitted options use their defaults. */
-export type BasicPaxosConfig = ReplicaConfig<BasicPaxosOptionsGiven, BasicPaxosBug>;
+export type BasicPaxosConfig = ReplicaConfig<BasicPaxosOptionsInput, BasicPaxosBug>;
 
 /**
  * Creates a replica and restores its persisted promises.
@@ -44,11 +50,11 @@ export type BasicPaxosConfig = ReplicaConfig<BasicPaxosOptionsGiven, BasicPaxosB
  * @throws RangeError if an option or the configuration is invalid.
  * @throws Error that names the row if the persisted state is corrupt.
  */
-export function createBasicPaxos(config: BasicPaxosConfig): WatchedReplica {
+export function createBasicPaxos(config: BasicPaxosConfig): InspectableReplica {
   return new BasicPaxos(initialState(config));
 }
 
-class BasicPaxos implements WatchedReplica {
+class BasicPaxos implements InspectableReplica {
   readonly #basic: BasicPaxosState;
 
   constructor(basic: BasicPaxosState) {
@@ -65,7 +71,7 @@ class BasicPaxos implements WatchedReplica {
   }
 
   get status(): ReplicaStatus {
-    return statusOf(this.#basic, { leader: null, leaseHeld: false });
+    return getReplicaStatus(this.#basic, { leader: null, leaseHeld: false });
   }
 
   get log(): SlotLog {
@@ -79,7 +85,7 @@ class BasicPaxos implements WatchedReplica {
     dispatch(basic, input);
     proposeNext(basic);
     forgetPromises(basic);
-    return effectsOf(basic);
+    return collectEffects(basic);
   }
 }
 
@@ -88,19 +94,19 @@ function initialState(config: BasicPaxosConfig): BasicPaxosState {
   const options = resolveBasicPaxosOptions(config.options, configuration.voters.length);
   const { promises, others } = restorePromises(config.rows);
   const basic: BasicPaxosState = {
-    ...initialLearner({ ...config, rows: others }, options.quorums),
+    ...createLearnerState({ ...config, rows: others }, options.quorums),
     options,
-    rules: rulesWith(bug),
+    rules: rulesWithBug(bug),
     proposer: {
-      learned: (from) => noteLearned(basic, from),
-      taught: (ballot) => noteBallot(basic, ballot),
+      learned: (from) => onPrefixAdvanced(basic, from),
+      taught: (ballot) => trackHighestBallot(basic, ballot),
     },
     promises,
     forgottenTo: 0,
     waiting: new Map(),
     waitingBytes: 0,
     attempt: null,
-    defeats: 0,
+    preemptions: 0,
     pausedUntil: now,
     // Send the first heartbeat immediately: a restarted node may know chosen values that others lack, or vice
     // versa.
@@ -116,7 +122,7 @@ function initialState(config: BasicPaxosConfig): BasicPaxosState {
       term,
       reason: 'every voter is a proposer in basic Paxos',
     });
-  extendPrefix(basic);
+  extendChosenPrefix(basic);
   return basic;
 }
 
@@ -139,7 +145,7 @@ function dispatch(basic: BasicPaxosState, input: Input): void {
       receive(basic, input.message);
       return;
     case 'propose':
-      takeProposals(basic, input.proposals);
+      handleProposals(basic, input.proposals);
       return;
     case 'read':
       refuseReads(basic, input.reads);
@@ -148,14 +154,14 @@ function dispatch(basic: BasicPaxosState, input: Input): void {
       onPersisted(basic, input.id);
       return;
     case 'applied':
-      noteApplied(basic, input.index);
+      onApplied(basic, input.index);
       return;
     case 'machine':
       // A snapshot that arrived too late was not installed, so it covers no pending slots.
-      if (heedMachine(basic, input.answer) && basic.restoring) noteSkipped(basic);
+      if (handleMachineResponse(basic, input.answer) && basic.restoring) onSnapshotInstalled(basic);
       return;
     case 'operator':
-      obeyOperator(basic, input.command);
+      handleOperatorCommand(basic, input.command);
   }
 }
 
@@ -167,18 +173,18 @@ function onTimeout(basic: BasicPaxosState): void {
   const { now, options, attempt, heartbeatAt } = basic;
   if (now >= heartbeatAt) {
     basic.heartbeatAt = now + options.heartbeatMs;
-    tellChosen(basic);
+    announceChosen(basic);
   }
   // After a heartbeat interval without a reply, assume that the request or the reply was lost.
-  if (attempt !== null && now >= attempt.askedAt + options.heartbeatMs) ask(basic, attempt);
+  if (attempt !== null && now >= attempt.askedAt + options.heartbeatMs) sendPhaseRequests(basic, attempt);
 }
 
 /** Announces the end of the chosen prefix, so that nodes that missed a decision can catch up. */
-function tellChosen(basic: BasicPaxosState): void {
+function announceChosen(basic: BasicPaxosState): void {
   const { id: from, promise: term, log, out } = basic;
   const { chosenTo } = log;
   if (chosenTo === 0) return;
-  for (const to of othersOf(basic))
+  for (const to of otherMembers(basic))
     out.send.push({ type: 'Heartbeat', from, to, term, body: { chosenTo, round: 0 } });
 }
 
@@ -187,12 +193,12 @@ function tellChosen(basic: BasicPaxosState): void {
  * confirm that locally stored values are chosen.
  */
 function handleHeartbeat(basic: BasicPaxosState, { from, body }: Heartbeat): void {
-  if (body.chosenTo > basic.log.chosenTo) learnFrom(basic, from);
+  if (body.chosenTo > basic.log.chosenTo) requestCatchUp(basic, from);
 }
 
 /** Counts the node's own promise and acceptance once they are durable. */
 function onPersisted(basic: BasicPaxosState, id: number): void {
-  const { slots, ownBallot } = notePersisted(basic, id);
+  const { slots, ownBallot } = markPersisted(basic, id);
   if (ownBallot > 0) countOwnPromise(basic, ownBallot);
   for (const { ballot } of slots) countAccepted(basic, basic.id, ballot);
 }
@@ -200,7 +206,7 @@ function onPersisted(basic: BasicPaxosState, id: number): void {
 function refuseReads(basic: BasicPaxosState, reads: readonly ReadRequest[]): void {
   const reason = 'basic Paxos has no leader to confirm a read: read through the log instead';
   for (const { id } of reads) basic.out.replies.push({ kind: 'refused', id, reason });
-  refuse(basic, 'read', basic.id, reason);
+  recordRejection(basic, 'read', basic.id, reason);
 }
 
 function receive(basic: BasicPaxosState, unread: Message): void {
@@ -232,6 +238,6 @@ function handle(basic: BasicPaxosState, message: PaxosMessage): void {
     case 'InstallSnapshotReply':
       return handleInstallSnapshotReply(basic, message);
     default:
-      return refuse(basic, message.type, message.from, 'basic Paxos has no leader');
+      return recordRejection(basic, message.type, message.from, 'basic Paxos has no leader');
   }
 }

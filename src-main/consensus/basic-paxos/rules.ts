@@ -3,40 +3,40 @@
  * deciding inline, so a planted bug can replace one rule without adding any bug-specific code to the replica.
  */
 import { sendWhenDurable, type LearnerRules } from '../paxos/learner-state.ts';
-import type { Accepted, AcceptedEntry, Promised } from '../paxos/messages.ts';
-import { SOUND_LEARNER } from '../paxos/rules.ts';
-import { ofHighestBallot } from '../paxos/safe-value.ts';
+import type { Accepted, AcceptedEntry, PromiseMessage } from '../paxos/messages.ts';
+import { CORRECT_LEARNER_RULES } from '../paxos/rules.ts';
+import { pickHighestBallotValue } from '../paxos/safe-value.ts';
 import type { LogIndex, Term } from '../replica.ts';
-import { promise } from './promises.ts';
-import type { Attempt, BasicPaxosState } from './state.ts';
+import { recordPromise } from './promises.ts';
+import type { BallotAttempt, BasicPaxosState } from './state.ts';
 
-export interface Rules extends LearnerRules {
+export interface BasicPaxosRules extends LearnerRules {
   /** True if an Accept with `ballot` is allowed, given the `promised` ballot. */
-  obeys(ballot: Term, promised: Term): boolean;
+  allowsBallot(ballot: Term, promised: Term): boolean;
   /** Called when the ballot of an Accept is higher than the promise. */
   raisePromise(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
-  sendPromise(basic: BasicPaxosState, message: Promised): void;
+  sendPromise(basic: BasicPaxosState, message: PromiseMessage): void;
   sendAccepted(basic: BasicPaxosState, message: Accepted): void;
   /** Persists the proposer's new ballot before its Prepare messages are sent. */
-  keepOwnBallot(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
+  persistOwnBallot(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void;
   /** True if the promise is for the current ballot. */
-  countsPromise(attempt: Attempt, message: Promised): boolean;
+  countsPromise(attempt: BallotAttempt, message: PromiseMessage): boolean;
   /** Returns the reported value that must be proposed, or undefined if any value is safe. */
   safeValue(reported: readonly AcceptedEntry[]): AcceptedEntry | undefined;
   /** True if the slot is known to be chosen and needs no more votes. */
   knowsChosen(basic: BasicPaxosState, slot: LogIndex): boolean;
 }
 
-export const SOUND: Rules = {
-  ...SOUND_LEARNER,
-  obeys: (ballot, promised) => ballot >= promised,
+export const CORRECT_RULES: BasicPaxosRules = {
+  ...CORRECT_LEARNER_RULES,
+  allowsBallot: (ballot, promised) => ballot >= promised,
   // Otherwise, a node that missed a Prepare would accept a delayed Accept from an earlier proposer.
-  raisePromise: promise,
+  raisePromise: recordPromise,
   // An acceptor persists its response before sending it (Paxos Made Simple §2.5).
   sendPromise: sendWhenDurable,
   sendAccepted: sendWhenDurable,
-  keepOwnBallot: promise,
+  persistOwnBallot: recordPromise,
   countsPromise: ({ ballot, slot }, { term, body }) => term === ballot && body.from === slot,
-  safeValue: ofHighestBallot,
+  safeValue: pickHighestBallotValue,
   knowsChosen: ({ log }, slot) => slot <= log.chosenTo,
 };

@@ -3,10 +3,10 @@ import type { AcceptedEntry } from '../paxos/messages.ts';
 import type { LearnerState } from '../paxos/learner-state.ts';
 import type { Entry, LogIndex, Milliseconds, NodeId, OperationId, Proposal, Term } from '../replica.ts';
 import type { BasicPaxosOptions } from './options.ts';
-import type { Rules } from './rules.ts';
+import type { BasicPaxosRules } from './rules.ts';
 
 /** A ballot that this node is running for one slot. */
-export interface Attempt {
+export interface BallotAttempt {
   readonly slot: LogIndex;
   readonly ballot: Term;
   /** Maps each acceptor that has promised to the value that it had accepted in this slot. */
@@ -19,7 +19,7 @@ export interface Attempt {
 }
 
 /** A client command that is not yet known to be chosen. */
-export interface Waiting {
+export interface QueuedCommand {
   readonly proposal: Proposal;
   /** True once the command has been proposed, so other nodes may have accepted it. */
   proposed: boolean;
@@ -27,19 +27,19 @@ export interface Waiting {
 
 export interface BasicPaxosState extends LearnerState {
   options: BasicPaxosOptions;
-  readonly rules: Rules;
+  readonly rules: BasicPaxosRules;
   /** The promised ballot of each slot that is not known to be chosen. Lower ballots are rejected. */
   readonly promises: Map<LogIndex, Term>;
   /** Promises for slots up to this index have been deleted from disk. */
   forgottenTo: LogIndex;
 
   /** Queued commands. They are proposed one at a time, oldest first. */
-  readonly waiting: Map<OperationId, Waiting>;
+  readonly waiting: Map<OperationId, QueuedCommand>;
   /** The total size of the queued commands in characters. */
   waitingBytes: number;
-  attempt: Attempt | null;
+  attempt: BallotAttempt | null;
   /** The number of times this node was preempted since one of its ballots last succeeded. */
-  defeats: number;
+  preemptions: number;
   /** The end of the current backoff. No ballot starts before this time. */
   pausedUntil: Milliseconds;
   /** When the next heartbeat announces the chosen prefix. Infinity if there are no other nodes. */

@@ -20,7 +20,7 @@ export interface KeyWrite {
   readonly value: string | null;
 }
 
-export interface Outcome {
+export interface CommandOutcome {
   readonly result: KeyResult;
   /** The writes to store in the same transaction as the applied index. */
   readonly writes: readonly KeyWrite[];
@@ -32,7 +32,7 @@ const NO_WRITES: readonly KeyWrite[] = [];
  * Executes one command against the store that `read` provides. It is deterministic, so every replica gets the
  * same result.
  */
-export function applyCommand(read: (key: string) => string | undefined, command: KeyCommand): Outcome {
+export function applyCommand(read: (key: string) => string | undefined, command: KeyCommand): CommandOutcome {
   const { key } = command;
   switch (command.op) {
     case 'get':
@@ -54,14 +54,14 @@ export function applyCommand(read: (key: string) => string | undefined, command:
  * Decodes and executes the command text of a log entry. Invalid text changes nothing and returns an error
  * result.
  */
-export function applyText(read: (key: string) => string | undefined, text: string): Outcome {
+export function applyEncodedCommand(read: (key: string) => string | undefined, text: string): CommandOutcome {
   const command = decodeCommand(text);
   if (isBadCommand(command))
     return { result: { ok: false, value: null, reason: command.error }, writes: NO_WRITES };
   return applyCommand(read, command);
 }
 
-function put(key: string, value: string): Outcome {
+function put(key: string, value: string): CommandOutcome {
   return { result: { ok: true, value }, writes: [{ key, value }] };
 }
 

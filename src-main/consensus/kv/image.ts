@@ -3,18 +3,18 @@
  * always produces the same bytes.
  */
 import type { LogIndex } from '../replica.ts';
-import type { Remembered, Session } from './sessions.ts';
+import type { CachedResult, SessionRecord } from './sessions.ts';
 
-export interface Image {
+export interface StoreImage {
   readonly applied: LogIndex;
   readonly pairs: Iterable<readonly [key: string, value: string]>;
   /** Ordered by last use. */
-  readonly sessions: Iterable<Session>;
+  readonly sessions: Iterable<SessionRecord>;
 }
 
 const FORMAT = 'quorum-lab-kv 1';
 
-export function encodeImage({ applied, pairs, sessions }: Image): Uint8Array {
+export function encodeImage({ applied, pairs, sessions }: StoreImage): Uint8Array {
   const sorted = [...pairs].sort(([left], [right]) => (left < right ? -1 : 1));
   const rows = Array.from(sessions, ({ client, usedAt, forgotten, numbers, results }) => [
     client,
@@ -28,7 +28,7 @@ export function encodeImage({ applied, pairs, sessions }: Image): Uint8Array {
 }
 
 /** Decodes an image from its chunks. Returns an error message if they do not form a valid image. */
-export function decodeImage(parts: readonly Uint8Array[]): Image | string {
+export function decodeImage(parts: readonly Uint8Array[]): StoreImage | string {
   const text = decodeText(parts);
   const line = text.indexOf('\n');
   const [head, body] = [text.slice(0, line), text.slice(line + 1)];
@@ -45,7 +45,7 @@ function decodeText(parts: readonly Uint8Array[]): string {
   return text + decoder.decode();
 }
 
-function readBody(body: string): Image | undefined {
+function readBody(body: string): StoreImage | undefined {
   let value: unknown;
   try {
     value = JSON.parse(body);
@@ -67,7 +67,7 @@ function isPair(pair: unknown): pair is [string, string] {
   );
 }
 
-function readSession(row: unknown): Session | undefined {
+function readSession(row: unknown): SessionRecord | undefined {
   if (!Array.isArray(row)) return undefined;
   const [client, usedAt, forgotten, numbers, results] = row as unknown[];
   const sound =
@@ -89,7 +89,7 @@ function readSession(row: unknown): Session | undefined {
   };
 }
 
-function isRemembered(value: unknown): value is Remembered {
+function isRemembered(value: unknown): value is CachedResult {
   if (value === null) return true;
   if (typeof value !== 'object') return false;
   const result = value as { readonly [field: string]: unknown };

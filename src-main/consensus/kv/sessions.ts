@@ -16,9 +16,9 @@ export const SESSIONS_MAX = 65_536;
  * The cached result of an operation. Null means that the result follows from the command, which avoids
  * storing values twice.
  */
-export type Remembered = KeyResult | null;
+export type CachedResult = KeyResult | null;
 
-export interface Session {
+export interface SessionRecord {
   readonly client: string;
   /**
    * The log index of the client's latest command. It is unique per session and defines the eviction order.
@@ -28,26 +28,26 @@ export interface Session {
   readonly forgotten: number;
   /** Operation numbers in ascending order. `results` holds the result of each at the same position. */
   readonly numbers: readonly number[];
-  readonly results: readonly Remembered[];
+  readonly results: readonly CachedResult[];
 }
 
 /**
  * A mutable session. The first `dropped` items of its lists are already discarded. They are removed in
  * batches, because removing each one would shift the whole list.
  */
-interface Held extends Session {
+interface MutableSession extends SessionRecord {
   usedAt: LogIndex;
   forgotten: number;
   dropped: number;
   readonly numbers: number[];
-  readonly results: Remembered[];
+  readonly results: CachedResult[];
 }
 
 /**
  * Splits an id such as `c3/17` into client and number. Returns undefined for any other format, and such
  * operations have no session.
  */
-export function parseOperation(
+export function parseOperationId(
   id: OperationId,
 ): { readonly client: string; readonly number: number } | undefined {
   const slash = id.lastIndexOf('/');
@@ -56,8 +56,8 @@ export function parseOperation(
   return Number.isSafeInteger(number) && number >= 0 ? { client: id.slice(0, slash), number } : undefined;
 }
 
-export class Sessions {
-  readonly #byClient = new Map<string, Held>();
+export class SessionTable {
+  readonly #byClient = new Map<string, MutableSession>();
   /**
    * True once the map is kept in least-recently-used order. That slows down every operation, so it starts
    * only with the first eviction.
@@ -70,11 +70,11 @@ export class Sessions {
   }
 
   /** All sessions, least recently used first. */
-  get all(): Iterable<Session> {
+  get all(): Iterable<SessionRecord> {
     return byLastUse(this.#byClient.values()).map(sessionOf);
   }
 
-  of(client: string): Session | undefined {
+  of(client: string): SessionRecord | undefined {
     const held = this.#byClient.get(client);
     return held === undefined ? undefined : sessionOf(held);
   }
@@ -87,7 +87,7 @@ export class Sessions {
     // Search from the end, because a retry usually repeats the latest operation.
     for (let at = numbers.length - 1; at >= dropped; at--) {
       const held = numbers[at]!;
-      if (held === number) return results[at] ?? asCommanded(text);
+      if (held === number) return results[at] ?? deriveResult(text);
       if (held < number) return undefined;
     }
     if (number > forgotten) return undefined;
@@ -101,7 +101,7 @@ export class Sessions {
    * @param result Null if the result follows from the command itself.
    * @returns The client whose session was evicted to make room, if any.
    */
-  remember(client: string, number: number, result: Remembered, index: LogIndex): string | undefined {
+  remember(client: string, number: number, result: CachedResult, index: LogIndex): string | undefined {
     const session = this.#touch(client, index);
     const { numbers, results } = session;
     let at = numbers.length;
@@ -123,7 +123,7 @@ export class Sessions {
   }
 
   /** Replaces all sessions. They may be given in any order. */
-  load(sessions: Iterable<Session>): void {
+  load(sessions: Iterable<SessionRecord>): void {
     this.#byClient.clear();
     for (const session of byLastUse(sessions)) {
       this.#byClient.set(session.client, {
@@ -135,7 +135,7 @@ export class Sessions {
     }
   }
 
-  #touch(client: string, index: LogIndex): Held {
+  #touch(client: string, index: LogIndex): MutableSession {
     const known = this.#byClient.get(client);
     const session = known ?? { client, usedAt: index, forgotten: -1, dropped: 0, numbers: [], results: [] };
     session.usedAt = index;
@@ -143,7 +143,7 @@ export class Sessions {
     return session;
   }
 
-  #putLast(session: Held): void {
+  #putLast(session: MutableSession): void {
     this.#byClient.delete(session.client);
     this.#byClient.set(session.client, session);
   }
@@ -157,7 +157,7 @@ export class Sessions {
   }
 }
 
-function forgetFirst(session: Held): void {
+function forgetFirst(session: MutableSession): void {
   session.forgotten = session.numbers[session.dropped++] ?? session.forgotten;
   if (session.dropped < SESSION_OPERATIONS_MAX) return;
   session.numbers.splice(0, session.dropped);
@@ -165,11 +165,11 @@ function forgetFirst(session: Held): void {
   session.dropped = 0;
 }
 
-function sessionOf({ client, usedAt, forgotten, dropped, numbers, results }: Held): Session {
+function sessionOf({ client, usedAt, forgotten, dropped, numbers, results }: MutableSession): SessionRecord {
   return { client, usedAt, forgotten, numbers: numbers.slice(dropped), results: results.slice(dropped) };
 }
 
-function byLastUse<S extends Session>(sessions: Iterable<S>): S[] {
+function byLastUse<S extends SessionRecord>(sessions: Iterable<S>): S[] {
   return [...sessions].sort((left, right) => left.usedAt - right.usedAt);
 }
 
@@ -177,7 +177,7 @@ function byLastUse<S extends Session>(sessions: Iterable<S>): S[] {
  * Derives the result of a successful command from its text. For a get without a cached result, this means
  * that the key did not exist.
  */
-function asCommanded(text: string): KeyResult {
+function deriveResult(text: string): KeyResult {
   const command = decodeCommand(text);
   if (isBadCommand(command)) return { ok: false, value: null, reason: command.error };
   return { ok: true, value: command.op === 'put' || command.op === 'cas' ? command.value : null };

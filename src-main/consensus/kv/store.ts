@@ -1,11 +1,11 @@
 import { invariant } from '../invariant.ts';
 import type { Entry, LogIndex } from '../replica.ts';
-import { applyText } from './apply.ts';
+import { applyEncodedCommand } from './apply.ts';
 import type { KeyResult, KeyWrite } from './apply.ts';
 import { decodeImage, encodeImage } from './image.ts';
-import type { Image } from './image.ts';
-import { parseOperation, Sessions } from './sessions.ts';
-import type { Session } from './sessions.ts';
+import type { StoreImage } from './image.ts';
+import { parseOperationId, SessionTable } from './sessions.ts';
+import type { SessionRecord } from './sessions.ts';
 
 /** The result and the changes of applying one entry. */
 export interface AppliedEntry {
@@ -28,7 +28,7 @@ const NOTHING: AppliedEntry = { result: { ok: true, value: null }, writes: NO_WR
  */
 export class KeyValueStore {
   readonly #pairs = new Map<string, string>();
-  readonly #sessions = new Sessions();
+  readonly #sessions = new SessionTable();
   readonly #withSessions: boolean;
   readonly #get = (key: string): string | undefined => this.#pairs.get(key);
   #applied: LogIndex = 0;
@@ -47,11 +47,11 @@ export class KeyValueStore {
   }
 
   /** All sessions, least recently used first. */
-  get sessions(): Iterable<Session> {
+  get sessions(): Iterable<SessionRecord> {
     return this.#sessions.all;
   }
 
-  sessionOf(client: string): Session | undefined {
+  sessionOf(client: string): SessionRecord | undefined {
     return this.#sessions.of(client);
   }
 
@@ -59,7 +59,7 @@ export class KeyValueStore {
     invariant(index === this.#applied + 1, 'entries are applied in order, each once');
     this.#applied = index;
     if (kind !== 'command') return NOTHING;
-    const operation = this.#withSessions && id !== undefined ? parseOperation(id) : undefined;
+    const operation = this.#withSessions && id !== undefined ? parseOperationId(id) : undefined;
     if (operation === undefined) return this.#run(data);
     const { client, number } = operation;
     const before = this.#sessions.recall(client, number, data);
@@ -76,7 +76,7 @@ export class KeyValueStore {
 
   /** Serves a get from the current local state. */
   read(data: string): KeyResult {
-    const { result, writes } = applyText(this.#get, data);
+    const { result, writes } = applyEncodedCommand(this.#get, data);
     return writes.length === 0
       ? result
       : { ok: false, value: null, reason: 'only a get can be served without going through the log' };
@@ -99,7 +99,7 @@ export class KeyValueStore {
   }
 
   /** Replaces the state with a decoded image. Its sessions may be in any order. */
-  load({ applied, pairs, sessions }: Image): void {
+  load({ applied, pairs, sessions }: StoreImage): void {
     this.#pairs.clear();
     for (const [key, value] of pairs) this.#pairs.set(key, value);
     this.#sessions.load(sessions);
@@ -107,7 +107,7 @@ export class KeyValueStore {
   }
 
   #run(data: string): { result: KeyResult; writes: readonly KeyWrite[] } {
-    const outcome = applyText(this.#get, data);
+    const outcome = applyEncodedCommand(this.#get, data);
     for (const { key, value } of outcome.writes) {
       if (value === null) this.#pairs.delete(key);
       else this.#pairs.set(key, value);

@@ -3,29 +3,35 @@
  * replies only after its state is on disk.
  */
 import type { Entry, LogIndex, Message, Term } from '../replica.ts';
-import { weightOf } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-weight.ts';
 import { formatBallot } from './ballots.ts';
-import { decide, hearChosen } from './counting.ts';
-import { extendPrefix, mayHold } from './learner.ts';
-import { mayVote, othersOf, refuse, sendWhenDurable, whyNoVote } from './learner-state.ts';
+import { markChosenIfQuorum, applyChosenAnnouncement } from './counting.ts';
+import { extendChosenPrefix, mayStoreSlot } from './learner.ts';
 import {
-  rangesOf,
+  mayVote,
+  otherMembers,
+  recordRejection,
+  sendWhenDurable,
+  explainCannotVote,
+} from './learner-state.ts';
+import {
+  toSlotRanges,
   type Accept,
   type AcceptedEntry,
   type Heartbeat,
   type Prepare,
   type PromiseBody,
 } from './messages.ts';
-import { sayAccepted, writeSlot } from './persistence.ts';
+import { recordAccepted, writeSlot } from './persistence.ts';
 import { followLeader, raisePromise } from './roles.ts';
-import { acceptedEntry } from './slots.ts';
+import { toAcceptedEntry } from './slots.ts';
 import { resetElectionTimer, type PaxosState } from './state.ts';
 
 /** Phase 1b: promises not to accept lower ballots, and reports the values that it has accepted. */
 export function handlePrepare(paxos: PaxosState, message: Prepare): void {
   const { id, promise } = paxos;
   const { from: proposer, term: ballot, body } = message;
-  const refusal = refusalOfPrepare(paxos, message);
+  const refusal = checkPrepare(paxos, message);
   if (refusal !== undefined) {
     reject(paxos, message, refusal);
     return;
@@ -46,21 +52,21 @@ export function handlePrepare(paxos: PaxosState, message: Prepare): void {
   paxos.rules.sendPromise(paxos, { type: 'Promise', from: id, to: proposer, term: ballot, body: report });
 }
 
-function refusalOfPrepare(paxos: PaxosState, { term: ballot }: Prepare): string | undefined {
-  if (!mayVote(paxos)) return whyNoVote(paxos);
+function checkPrepare(paxos: PaxosState, { term: ballot }: Prepare): string | undefined {
+  if (!mayVote(paxos)) return explainCannotVote(paxos);
   if (ballot < paxos.promise)
     return `ballot ${formatBallot(ballot)} is lower than the promised ballot ${formatBallot(paxos.promise)}`;
-  return ballot === paxos.promise ? undefined : loyalty(paxos);
+  return ballot === paxos.promise ? undefined : checkLeaderStickiness(paxos);
 }
 
 /**
  * Leader stickiness: returns the reason to reject a Prepare because a leader is active, or undefined (Raft
  * dissertation §4.2.3).
  */
-function loyalty(paxos: PaxosState): string | undefined {
+function checkLeaderStickiness(paxos: PaxosState): string | undefined {
   if (!paxos.options.checkQuorum) return undefined;
   if (paxos.role === 'leader') return `${paxos.id} is the leader of ballot ${formatBallot(paxos.promise)}`;
-  if (!hearsLeader(paxos)) return undefined;
+  if (!heardLeaderRecently(paxos)) return undefined;
   return `heard from ${paxos.leader ?? 'a leader'} only ${Math.round(paxos.now - paxos.leaderHeardAt)} ms ago (leader stickiness)`;
 }
 
@@ -68,7 +74,7 @@ function loyalty(paxos: PaxosState): string | undefined {
  * True if a leader was heard from within the minimum election timeout. During that time, the leader's lease
  * may depend on this replica.
  */
-export function hearsLeader({ now, leaderHeardAt, options }: PaxosState): boolean {
+export function heardLeaderRecently({ now, leaderHeardAt, options }: PaxosState): boolean {
   return now - leaderHeardAt < options.electionTimeoutMs.min;
 }
 
@@ -76,47 +82,47 @@ export function hearsLeader({ now, leaderHeardAt, options }: PaxosState): boolea
  * Builds the body of a Promise: the values accepted from slot `from` onwards, up to the message size limit,
  * and the end of the chosen prefix.
  */
-export function reportFrom({ log, options }: PaxosState, from: LogIndex): PromiseBody {
+export function buildPromiseBody({ log, options }: PaxosState, from: LogIndex): PromiseBody {
   const entries: AcceptedEntry[] = [];
   let weight = 0;
   for (let index = Math.max(from, log.start.index + 1); index <= log.lastIndex; index++) {
     const slot = log.at(index);
     if (slot === undefined) continue;
-    weight += weightOf(slot.entry);
+    weight += estimateEntrySize(slot.entry);
     const isFull = entries.length >= options.maxEntriesPerMessage || weight > options.maxBytesPerMessage;
     if (isFull && entries.length > 0) return { from, entries, chosenTo: log.chosenTo, next: index };
-    entries.push(acceptedEntry(slot));
+    entries.push(toAcceptedEntry(slot));
   }
   return { from, entries, chosenTo: log.chosenTo };
 }
 
 /** Phase 2b: accepts the proposed values, unless the acceptor has promised a higher ballot. */
 export function handleAccept(paxos: PaxosState, message: Accept): void {
-  if (!paxos.rules.obeys(paxos, message)) return;
+  if (!paxos.rules.allowsBallot(paxos, message)) return;
   const { from: proposer, term: ballot, body } = message;
   if (mayVote(paxos)) {
     const slots = accept(paxos, body.entries, ballot);
     answer(paxos, message, slots);
   }
-  hearChosen(paxos, proposer, ballot, body.chosenTo);
+  applyChosenAnnouncement(paxos, proposer, ballot, body.chosenTo);
 }
 
 /** Handles a leader's heartbeat. It is checked against the promise like an Accept with no values. */
 export function handleHeartbeat(paxos: PaxosState, message: Heartbeat): void {
-  if (!paxos.rules.obeys(paxos, message)) return;
+  if (!paxos.rules.allowsBallot(paxos, message)) return;
   const { id } = paxos;
   const { from: leader, term: ballot, body } = message;
   const { round, chosenTo } = body;
   if (mayVote(paxos))
     sendWhenDurable(paxos, { type: 'HeartbeatReply', from: id, to: leader, term: ballot, body: { round } });
-  hearChosen(paxos, leader, ballot, chosenTo);
+  applyChosenAnnouncement(paxos, leader, ballot, chosenTo);
 }
 
 /**
  * Checks an Accept or Heartbeat against the promise. A lower ballot is rejected, and the function returns
  * false. Otherwise, the node follows the sender and raises its promise to that ballot.
  */
-export function obey(paxos: PaxosState, message: Accept | Heartbeat): boolean {
+export function checkLeaderBallot(paxos: PaxosState, message: Accept | Heartbeat): boolean {
   const { from, type, term: ballot } = message;
   if (ballot < paxos.promise) {
     reject(
@@ -140,17 +146,17 @@ export function accept(paxos: PaxosState, entries: readonly Entry[], ballot: Ter
   const fresh: Entry[] = [];
   for (const entry of entries) {
     const { index } = entry;
-    if (index <= log.start.index || !mayHold(paxos, index)) continue;
+    if (index <= log.start.index || !mayStoreSlot(paxos, index)) continue;
     held.push(index);
     const known = log.at(index);
     if (known?.ballot === ballot) continue;
     writeSlot(paxos, entry, ballot, known?.chosen ?? false);
     fresh.push(entry);
   }
-  sayAccepted(paxos, fresh, ballot);
+  recordAccepted(paxos, fresh, ballot);
   // When every node counts acceptances, the other acceptors' replies may have arrived first.
-  if (options.learning === 'everybody') for (const { index } of fresh) decide(paxos, index);
-  extendPrefix(paxos);
+  if (options.learning === 'everybody') for (const { index } of fresh) markChosenIfQuorum(paxos, index);
+  extendChosenPrefix(paxos);
   return held;
 }
 
@@ -161,14 +167,14 @@ function answer(paxos: PaxosState, message: Accept, held: readonly LogIndex[]): 
   // Compacted slots are already chosen, so the proposer needs to catch up on them.
   const isCompacted = (body.entries[0]?.index ?? Infinity) <= log.start.index;
   const chosen = isCompacted ? { chosenTo: log.chosenTo } : undefined;
-  const told = { slots: rangesOf(held), round: body.round, ...chosen };
-  for (const to of options.learning === 'everybody' ? othersOf(paxos) : [proposer])
-    paxos.rules.sendAccepted(paxos, { type: 'Accepted', from: id, to, term: ballot, body: told });
+  const replyBody = { slots: toSlotRanges(held), round: body.round, ...chosen };
+  for (const to of options.learning === 'everybody' ? otherMembers(paxos) : [proposer])
+    paxos.rules.sendAccepted(paxos, { type: 'Accepted', from: id, to, term: ballot, body: replyBody });
 }
 
 /** Sends the proposer a Reject that includes the promised ballot. */
 function reject(paxos: PaxosState, { from: to, type, term }: Message, reason: string): void {
-  refuse(paxos, type, to, reason);
+  recordRejection(paxos, type, to, reason);
   const body = { what: type, promised: paxos.promise, reason };
   sendWhenDurable(paxos, { type: 'Reject', from: paxos.id, to, term, body });
 }

@@ -7,8 +7,8 @@ import type { NodeId, Term } from '../replica.ts';
 const NODES_MAX = 100;
 
 /** Returns the node's lowest ballot that is higher than `seen`. */
-export function ballotAbove(seen: Term, node: NodeId): Term {
-  const own = Math.max(1, Math.floor(seen / NODES_MAX)) * NODES_MAX + numberOf(node);
+export function nextBallot(seen: Term, node: NodeId): Term {
+  const own = Math.max(1, Math.floor(seen / NODES_MAX)) * NODES_MAX + parseNodeNumber(node);
   return own > seen ? own : own + NODES_MAX;
 }
 
@@ -27,7 +27,7 @@ export function formatBallot(ballot: Term): string {
  *
  * @throws RangeError if the name cannot be encoded in a ballot.
  */
-export function numberOf(node: NodeId): number {
+export function parseNodeNumber(node: NodeId): number {
   const number = Number(/^n([1-9]\d?)$/.exec(node)?.[1]);
   if (!(number > 0)) throw new RangeError(`${node} cannot take part in Paxos: node names must be n1 to n99`);
   return number;

@@ -5,30 +5,30 @@
  */
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { Entry, LogIndex, NodeId } from '../replica.ts';
-import { hearsLeader } from './acceptor.ts';
-import { ballotAbove, formatBallot } from './ballots.ts';
-import { lead } from './leader.ts';
-import { learnFrom, takeTaught } from './learner.ts';
-import { mayVote, refuse, sendWhenDurable, whyNoVote } from './learner-state.ts';
-import type { AcceptedEntry, Promised, Reject } from './messages.ts';
+import { heardLeaderRecently } from './acceptor.ts';
+import { nextBallot, formatBallot } from './ballots.ts';
+import { becomeLeader } from './leader.ts';
+import { requestCatchUp, storeChosenValues } from './learner.ts';
+import { mayVote, recordRejection, sendWhenDurable, explainCannotVote } from './learner-state.ts';
+import type { AcceptedEntry, PromiseMessage, Reject } from './messages.ts';
 import { withoutBallot } from './safe-value.ts';
-import { acceptedEntry } from './slots.ts';
-import { changeLeader, changeRole, outbid } from './roles.ts';
-import { resetElectionTimer, type PaxosState, type Report } from './state.ts';
+import { toAcceptedEntry } from './slots.ts';
+import { changeLeader, changeRole, handlePreemption } from './roles.ts';
+import { resetElectionTimer, type PaxosState, type AcceptorReport } from './state.ts';
 
 /**
  * Starts a new ballot. The ballot is persisted before any Prepare is sent, so that it is never reused after a
  * restart.
  */
-export function stand(paxos: PaxosState, why: string | Reason): void {
+export function startBallot(paxos: PaxosState, why: string | Reason): void {
   if (!mayVote(paxos)) {
-    refuse(paxos, 'campaign', paxos.id, whyNoVote(paxos));
+    recordRejection(paxos, 'campaign', paxos.id, explainCannotVote(paxos));
     paxos.deadline = undefined;
     return;
   }
   const { id, promise, log, configuration } = paxos;
   const { reason } = reasonFields(why);
-  const ballot = ballotAbove(Math.max(paxos.seen, promise), id);
+  const ballot = nextBallot(Math.max(paxos.seen, promise), id);
   paxos.out.transitions.push({ kind: 'term', from: promise, to: ballot, reason });
   paxos.promise = ballot;
   paxos.seen = ballot;
@@ -40,7 +40,7 @@ export function stand(paxos: PaxosState, why: string | Reason): void {
   const body = { from: log.chosenTo + 1 };
   for (const to of configuration.voters)
     if (to !== id) sendWhenDurable(paxos, { type: 'Prepare', from: id, to, term: ballot, body });
-  paxos.rules.keepOwnBallot(paxos);
+  paxos.rules.persistOwnBallot(paxos);
 }
 
 /**
@@ -50,15 +50,15 @@ export function stand(paxos: PaxosState, why: string | Reason): void {
 export function countOwnPromise(paxos: PaxosState): void {
   if (paxos.role !== 'candidate') return;
   paxos.reports.set(paxos.id, { entries: new Map(), chosenTo: 0, next: null });
-  sayTally(paxos, paxos.id, true);
-  evaluate(paxos);
+  recordTally(paxos, paxos.id, true);
+  tryBecomeLeader(paxos);
 }
 
-export function handlePromise(paxos: PaxosState, message: Promised): void {
+export function handlePromise(paxos: PaxosState, message: PromiseMessage): void {
   if (paxos.role !== 'candidate') return;
   const { from: acceptor, type, term, body } = message;
   if (!paxos.rules.countsPromise(paxos, message)) {
-    refuse(
+    recordRejection(
       paxos,
       type,
       acceptor,
@@ -69,21 +69,21 @@ export function handlePromise(paxos: PaxosState, message: Promised): void {
   const report = paxos.reports.get(acceptor) ?? newReport(body.from);
   if (report.next !== body.from) return;
   paxos.reports.set(acceptor, report);
-  take(paxos, report, message);
+  mergePromisePart(paxos, report, message);
   // Each part postpones the next election. Otherwise, a promise that takes longer than the election timeout
   // would never complete.
   resetElectionTimer(paxos, true);
   if (paxos.role !== 'candidate') return;
   if (report.next === null) {
-    sayTally(paxos, acceptor, true);
-    evaluate(paxos);
+    recordTally(paxos, acceptor, true);
+    tryBecomeLeader(paxos);
     return;
   }
   const next = { from: report.next };
   sendWhenDurable(paxos, { type: 'Prepare', from: paxos.id, to: acceptor, term: paxos.promise, body: next });
 }
 
-function newReport(from: LogIndex): Report {
+function newReport(from: LogIndex): AcceptorReport {
   return { entries: new Map(), chosenTo: 0, next: from };
 }
 
@@ -92,22 +92,26 @@ function newReport(from: LogIndex): Report {
  * says so. Values from earlier parts are not, because the acceptor may have learned a different value since
  * then.
  */
-function take(paxos: PaxosState, report: Report, { from: acceptor, body }: Promised): void {
+function mergePromisePart(
+  paxos: PaxosState,
+  report: AcceptorReport,
+  { from: acceptor, body }: PromiseMessage,
+): void {
   const { entries, chosenTo, next = null } = body;
   report.next = next;
   report.chosenTo = Math.max(report.chosenTo, chosenTo);
   for (const entry of entries) if (entry.index > chosenTo) report.entries.set(entry.index, entry);
   const chosen = entries.filter(({ index }) => index <= chosenTo);
-  if (chosen.length > 0) takeTaught(paxos, chosen, acceptor);
+  if (chosen.length > 0) storeChosenValues(paxos, chosen, acceptor);
 }
 
-function sayTally(paxos: PaxosState, voter: NodeId, granted: boolean): void {
+function recordTally(paxos: PaxosState, voter: NodeId, granted: boolean): void {
   const votes = completeReports(paxos).length;
   const needed = paxos.quorums.prepare;
   paxos.out.transitions.push({ kind: 'tally', term: paxos.promise, voter, granted, votes, needed });
 }
 
-function completeReports({ reports }: PaxosState): [NodeId, Report][] {
+function completeReports({ reports }: PaxosState): [NodeId, AcceptorReport][] {
   return [...reports].filter(([, { next }]) => next === null);
 }
 
@@ -115,20 +119,20 @@ function completeReports({ reports }: PaxosState): [NodeId, Report][] {
  * Makes the candidate the leader once it has a quorum of complete promises and has caught up on every slot
  * that they report as chosen.
  */
-export function evaluate(paxos: PaxosState): void {
+export function tryBecomeLeader(paxos: PaxosState): void {
   const complete = completeReports(paxos);
   if (paxos.role !== 'candidate' || complete.length < paxos.quorums.prepare) return;
   const { log } = paxos;
-  let teller: NodeId | undefined;
+  let mostAdvanced: NodeId | undefined;
   let chosenTo = log.chosenTo;
   for (const [acceptor, report] of complete) {
     if (report.chosenTo <= chosenTo) continue;
     chosenTo = report.chosenTo;
-    teller = acceptor;
+    mostAdvanced = acceptor;
   }
-  if (teller !== undefined) learnFrom(paxos, teller);
+  if (mostAdvanced !== undefined) requestCatchUp(paxos, mostAdvanced);
   else
-    lead(
+    becomeLeader(
       paxos,
       openValues(paxos, complete),
       `promises from ${complete
@@ -142,7 +146,7 @@ export function evaluate(paxos: PaxosState): void {
  * Returns the value to propose in each undecided slot: the one with the highest ballot, or a no-op if no
  * acceptor reported one.
  */
-function openValues(paxos: PaxosState, complete: readonly [NodeId, Report][]): Entry[] {
+function openValues(paxos: PaxosState, complete: readonly [NodeId, AcceptorReport][]): Entry[] {
   const { log, promise: ballot } = paxos;
   let last = log.lastIndex;
   for (const [, { entries }] of complete) for (const index of entries.keys()) last = Math.max(last, index);
@@ -155,7 +159,7 @@ function openValues(paxos: PaxosState, complete: readonly [NodeId, Report][]): E
       const entry = entries.get(index);
       if (entry !== undefined) reported.push(entry);
     }
-    if (own !== undefined) reported.push(acceptedEntry(own));
+    if (own !== undefined) reported.push(toAcceptedEntry(own));
     const safe = paxos.rules.safeValue(reported);
     values.push(safe === undefined ? { index, term: ballot, kind: 'no-op', data: '' } : withoutBallot(safe));
   }
@@ -165,32 +169,32 @@ function openValues(paxos: PaxosState, complete: readonly [NodeId, Report][]): E
 export function handleReject(paxos: PaxosState, { from, term, body }: Reject): void {
   const { what, promised, reason } = body;
   if (term !== paxos.promise || (paxos.role !== 'candidate' && paxos.role !== 'leader')) return;
-  refuse(paxos, what, from, reason);
+  recordRejection(paxos, what, from, reason);
   if (promised > paxos.promise)
-    outbid(paxos, promised, `${from} has promised the higher ballot ${formatBallot(promised)}`);
-  else if (paxos.role === 'candidate') sayTally(paxos, from, false);
+    handlePreemption(paxos, promised, `${from} has promised the higher ballot ${formatBallot(promised)}`);
+  else if (paxos.role === 'candidate') recordTally(paxos, from, false);
 }
 
 /** Starts a ballot on an operator's request, without waiting for the election timer. */
-export function campaignByHand(paxos: PaxosState): void {
+export function campaignOnRequest(paxos: PaxosState): void {
   const refusal =
     paxos.role === 'leader'
       ? `${paxos.id} is already the leader of ballot ${formatBallot(paxos.promise)}`
-      : promiseToLeader(paxos);
+      : checkLeaderLease(paxos);
   if (refusal !== undefined) {
-    refuse(paxos, 'campaign', paxos.id, refusal);
+    recordRejection(paxos, 'campaign', paxos.id, refusal);
     return;
   }
   paxos.leaderHeardAt = -Infinity;
-  stand(paxos, 'an operator requested a new ballot');
+  startBallot(paxos, 'an operator requested a new ballot');
 }
 
 /**
  * Returns why the node must stay with its leader despite an operator's request, or undefined. The leader's
  * lease may depend on this node (Raft dissertation §6.4.1).
  */
-export function promiseToLeader(paxos: PaxosState): string | undefined {
+export function checkLeaderLease(paxos: PaxosState): string | undefined {
   const { options, id, now, leaderHeardAt } = paxos;
-  if (options.reads !== 'lease' || !hearsLeader(paxos)) return undefined;
+  if (options.reads !== 'lease' || !heardLeaderRecently(paxos)) return undefined;
   return `the leader's lease may depend on ${id}, which heard from it ${Math.round(now - leaderHeardAt)} ms ago; wait ${options.electionTimeoutMs.min} ms`;
 }

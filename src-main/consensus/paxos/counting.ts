@@ -3,7 +3,7 @@
  * Simple §2.3).
  */
 import type { LogIndex, NodeId, Term } from '../replica.ts';
-import { extendPrefix, learnFrom, markChosen } from './learner.ts';
+import { extendChosenPrefix, requestCatchUp, markChosen } from './learner.ts';
 import type { SlotRange } from './messages.ts';
 import type { PaxosState } from './state.ts';
 
@@ -24,12 +24,12 @@ export function countAccepted(paxos: PaxosState, [first, last]: SlotRange, ballo
       tallies.set(index, tally);
     }
     tally.by.add(node);
-    decide(paxos, index);
+    markChosenIfQuorum(paxos, index);
   }
 }
 
 /** Marks a slot as chosen if a quorum has accepted it in the same ballot as this node's stored value. */
-export function decide(paxos: PaxosState, index: LogIndex): void {
+export function markChosenIfQuorum(paxos: PaxosState, index: LogIndex): void {
   const tally = paxos.tallies.get(index);
   if (tally === undefined || tally.by.size < paxos.quorums.accept) return;
   const slot = paxos.log.at(index);
@@ -40,18 +40,23 @@ export function decide(paxos: PaxosState, index: LogIndex): void {
  * Handles the leader's announcement that all slots up to `chosenTo` are chosen. This confirms only values
  * accepted in the leader's `ballot`, because a value from another ballot may not be the chosen one.
  */
-export function hearChosen(paxos: PaxosState, leader: NodeId, ballot: Term, chosenTo: LogIndex): void {
+export function applyChosenAnnouncement(
+  paxos: PaxosState,
+  leader: NodeId,
+  ballot: Term,
+  chosenTo: LogIndex,
+): void {
   const { log, rules } = paxos;
   const end = Math.min(chosenTo, log.lastIndex + 1);
   for (let index = log.chosenTo + 1; index <= end; index++) {
-    const slot = log.at(index) ?? rules.atHole(paxos, index);
-    if (slot !== undefined && !slot.chosen && rules.vouchesFor(slot, ballot)) markChosen(paxos, slot);
+    const slot = log.at(index) ?? rules.fillGap(paxos, index);
+    if (slot !== undefined && !slot.chosen && rules.isChosenValue(slot, ballot)) markChosen(paxos, slot);
   }
-  extendPrefix(paxos);
-  if (log.chosenTo < chosenTo) learnFrom(paxos, leader);
+  extendChosenPrefix(paxos);
+  if (log.chosenTo < chosenTo) requestCatchUp(paxos, leader);
 }
 
 /** Discards the tallies of slots that are now in the chosen prefix. */
-export function forgetCounted({ tallies, log }: PaxosState): void {
+export function pruneTallies({ tallies, log }: PaxosState): void {
   for (const slot of tallies.keys()) if (slot <= log.chosenTo) tallies.delete(slot);
 }

@@ -4,14 +4,19 @@
  */
 import { takeEffects } from '../decisions.ts';
 import { invariant } from '../invariant.ts';
-import type { Effects, Entry, LogIndex, MachineAnswer, Message } from '../replica.ts';
+import type { Effects, Entry, LogIndex, StateMachineResponse, Message } from '../replica.ts';
 import type { ReplicaStatus } from '../status.ts';
 import { proposerOf } from './ballots.ts';
-import { refuse, type LearnerState } from './learner-state.ts';
+import { recordRejection, type LearnerState } from './learner-state.ts';
 import { readPaxosMessage, type PaxosMessage } from './messages.ts';
 import { takePersist } from './persistence.ts';
 import { handleChunk } from './snapshot-sending.ts';
-import { handleKept, handleRefused, handleSaved, snapshotIfDue } from './snapshot.ts';
+import {
+  handleSnapshotStored,
+  handleSnapshotRejected,
+  handleSnapshotSaved,
+  snapshotIfDue,
+} from './snapshot.ts';
 
 /**
  * Validates an incoming message. Returns undefined and records a rejection if it is not a valid Paxos
@@ -20,19 +25,19 @@ import { handleKept, handleRefused, handleSaved, snapshotIfDue } from './snapsho
 export function readMessage(learner: LearnerState, unread: Message): PaxosMessage | undefined {
   const { from, to, type } = unread;
   if (to !== learner.id || from === learner.id) {
-    refuse(learner, type, from, `the message is not addressed to ${learner.id} by another node`);
+    recordRejection(learner, type, from, `the message is not addressed to ${learner.id} by another node`);
     return undefined;
   }
   const message = readPaxosMessage(unread);
   if (typeof message === 'string') {
-    refuse(learner, type, from, message);
+    recordRejection(learner, type, from, message);
     return undefined;
   }
   learner.seen = Math.max(learner.seen, message.term);
   return message;
 }
 
-export function noteApplied(learner: LearnerState, index: LogIndex): void {
+export function onApplied(learner: LearnerState, index: LogIndex): void {
   invariant(index <= learner.handedOut, 'the host applies only entries that the replica returned');
   learner.applied = Math.max(learner.applied, index);
   snapshotIfDue(learner);
@@ -42,19 +47,19 @@ export function noteApplied(learner: LearnerState, index: LogIndex): void {
  * Handles a response from the state machine. Returns true if a received snapshot was stored, whether it was
  * then installed or no longer needed.
  */
-export function heedMachine(learner: LearnerState, answer: MachineAnswer): boolean {
+export function handleMachineResponse(learner: LearnerState, answer: StateMachineResponse): boolean {
   switch (answer.kind) {
     case 'snapshot-saved':
-      handleSaved(learner, answer);
+      handleSnapshotSaved(learner, answer);
       return false;
     case 'chunk':
     case 'chunk-gone':
       handleChunk(learner, answer);
       return false;
     case 'snapshot-kept':
-      return handleKept(learner, answer.index);
+      return handleSnapshotStored(learner, answer.index);
     case 'snapshot-refused':
-      handleRefused(learner, answer.index, answer.reason);
+      handleSnapshotRejected(learner, answer.index, answer.reason);
       return false;
     case 'snapshot-restored':
       learner.applied = Math.max(learner.applied, answer.index);
@@ -64,7 +69,7 @@ export function heedMachine(learner: LearnerState, answer: MachineAnswer): boole
 }
 
 /** Collects the effects of the current step. */
-export function effectsOf(learner: LearnerState): Effects {
+export function collectEffects(learner: LearnerState): Effects {
   const apply = takeChosen(learner);
   const applyHash = apply.length === 0 ? 0 : learner.log.hashAt(learner.handedOut);
   return takeEffects(learner.out, takePersist(learner), apply, applyHash);
@@ -89,7 +94,7 @@ function takeChosen(learner: LearnerState): Entry[] {
   return entries;
 }
 
-export function statusOf(
+export function getReplicaStatus(
   { id, role, promise, applied, log, snapshot, configuration }: LearnerState,
   { leader, leaseHeld }: Pick<ReplicaStatus, 'leader' | 'leaseHeld'>,
 ): ReplicaStatus {

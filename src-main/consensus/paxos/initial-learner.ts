@@ -1,13 +1,13 @@
 /**
  * Builds the initial state that both Paxos variants share, from the persisted rows and fresh volatile state.
  */
-import { flawOfConfiguration } from '../configuration.ts';
-import { noDecisions } from '../decisions.ts';
+import { validateConfiguration } from '../configuration.ts';
+import { createEffectBuffer } from '../decisions.ts';
 import type { ReplicaConfig } from '../protocol-record.ts';
 import type { LogIndex } from '../replica.ts';
-import { numberOf } from './ballots.ts';
+import { parseNodeNumber } from './ballots.ts';
 import type { LearnerState } from './learner-state.ts';
-import { quorumsAmong, type Quorums } from './options.ts';
+import { resolveQuorumSizes, type Quorums } from './options.ts';
 import { assertPromised, restoreReplica } from './restore.ts';
 import type { SlotLog } from './slots.ts';
 
@@ -20,13 +20,13 @@ type Own = 'options' | 'rules' | 'proposer';
  * @throws RangeError if the configuration is invalid.
  * @throws Error that names the row if the persisted state is corrupt.
  */
-export function initialLearner(
+export function createLearnerState(
   { id, applied, now, configuration, storageId, random, bug, rows }: ReplicaConfig<unknown, string>,
   quorums: Quorums,
 ): Omit<LearnerState, Own> {
-  const flaw = flawOfConfiguration(configuration);
+  const flaw = validateConfiguration(configuration);
   if (flaw !== undefined) throw new RangeError(`The initial configuration of ${id} is invalid: ${flaw}`);
-  for (const voter of configuration.voters) numberOf(voter);
+  for (const voter of configuration.voters) parseNodeNumber(voter);
   const restored = restoreReplica(rows);
   // A planted bug may write state that a correct replica never would.
   if (bug === undefined) assertPromised(restored);
@@ -37,7 +37,7 @@ export function initialLearner(
     storageId,
     random,
     configuration,
-    quorums: quorumsAmong(configuration.voters.length, quorums),
+    quorums: resolveQuorumSizes(configuration.voters.length, quorums),
     now,
     role: 'follower',
     promise,
@@ -56,7 +56,7 @@ export function initialLearner(
     incoming: null,
     sending: new Map(),
     savingSnapshot: 0,
-    out: noDecisions(),
+    out: createEffectBuffer(),
   };
 }
 

@@ -1,32 +1,32 @@
 /** Builds the initial state of a Multi-Paxos replica, which starts as a follower. */
 import type { ReplicaConfig } from '../protocol-record.ts';
-import { forgetCounted } from './counting.ts';
-import { initialLearner } from './initial-learner.ts';
-import { noteChosen } from './leader.ts';
-import { extendPrefix } from './learner.ts';
+import { pruneTallies } from './counting.ts';
+import { createLearnerState } from './initial-learner.ts';
+import { onPrefixAdvanced } from './leader.ts';
+import { extendChosenPrefix } from './learner.ts';
 import { mayVote } from './learner-state.ts';
-import { resolvePaxosOptions, type PaxosOptionsGiven } from './options.ts';
-import { rulesWith, type PaxosBug } from './planted-bugs.ts';
-import { heedTaught } from './roles.ts';
+import { resolvePaxosOptions, type PaxosOptionsInput } from './options.ts';
+import { rulesWithBug, type PaxosBug } from './planted-bugs.ts';
+import { observeChosenBallot } from './roles.ts';
 import { resetElectionTimer, type PaxosState } from './state.ts';
 
 /** The configuration of a new replica. Omitted options use their defaults. */
-export type PaxosConfig = ReplicaConfig<PaxosOptionsGiven, PaxosBug>;
+export type PaxosConfig = ReplicaConfig<PaxosOptionsInput, PaxosBug>;
 
-export function initialPaxos(config: PaxosConfig): PaxosState {
+export function createPaxosState(config: PaxosConfig): PaxosState {
   const { now, configuration, bug } = config;
   const options = resolvePaxosOptions(config.options, configuration.voters.length);
-  const learner = initialLearner(config, options.quorums);
+  const learner = createLearnerState(config, options.quorums);
   const paxos: PaxosState = {
     ...learner,
     options,
-    rules: rulesWith(bug),
+    rules: rulesWithBug(bug),
     proposer: {
       learned(from) {
-        forgetCounted(paxos);
-        if (paxos.role === 'leader') noteChosen(paxos, from);
+        pruneTallies(paxos);
+        if (paxos.role === 'leader') onPrefixAdvanced(paxos, from);
       },
-      taught: (ballot, reason) => heedTaught(paxos, ballot, reason),
+      taught: (ballot, reason) => observeChosenBallot(paxos, ballot, reason),
     },
     deadline: undefined,
     electionTimeoutMs: 0,
@@ -53,6 +53,6 @@ export function initialPaxos(config: PaxosConfig): PaxosState {
   };
   if (!mayVote(paxos)) paxos.role = 'learner';
   resetElectionTimer(paxos, true);
-  extendPrefix(paxos);
+  extendChosenPrefix(paxos);
   return paxos;
 }

@@ -2,30 +2,30 @@
  * The leader's side of phase 2 (Paxos Made Simple §3). It proposes one value per slot, with many slots in
  * flight. An Accept that is not acknowledged within a heartbeat interval is sent again.
  */
-import { weightOf } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-weight.ts';
 import { invariant } from '../invariant.ts';
 import type { Entry, LogIndex } from '../replica.ts';
 import { accept } from './acceptor.ts';
 import { countAccepted } from './counting.ts';
-import { extendPrefix, learnFrom } from './learner.ts';
-import { othersOf } from './learner-state.ts';
-import { rangesOf, type Accepted, type HeartbeatReply } from './messages.ts';
-import { noteWeightChosen, proposeWaiting, weighOpen } from './proposals.ts';
-import { askEarlyReads, noteRoundAnswered, noteRoundSent, updateLease } from './reads.ts';
+import { extendChosenPrefix, requestCatchUp } from './learner.ts';
+import { otherMembers } from './learner-state.ts';
+import { toSlotRanges, type Accepted, type HeartbeatReply } from './messages.ts';
+import { releaseChosenBytes, proposeQueuedCommands, recomputePendingBytes } from './proposals.ts';
+import { resumeDeferredReads, onRoundAcknowledged, recordRoundSent, updateLease } from './reads.ts';
 import { changeLeader, changeRole, stepDown } from './roles.ts';
-import type { PaxosState, Peer } from './state.ts';
+import type { PaxosState, PeerProgress } from './state.ts';
 
 /**
  * Makes the candidate the leader of its ballot and proposes `open`, which has one value for each slot that is
  * not known to be chosen.
  */
-export function lead(paxos: PaxosState, open: readonly Entry[], reason: string): void {
+export function becomeLeader(paxos: PaxosState, open: readonly Entry[], reason: string): void {
   invariant(paxos.role === 'candidate', 'only a candidate becomes leader');
   const { id, now, configuration } = paxos;
   changeRole(paxos, 'leader', reason);
   changeLeader(paxos, id);
   const next = paxos.log.chosenTo + 1;
-  for (const peer of othersOf(paxos))
+  for (const peer of otherMembers(paxos))
     paxos.peers.set(peer, {
       id: peer,
       votes: configuration.voters.includes(peer),
@@ -34,17 +34,18 @@ export function lead(paxos: PaxosState, open: readonly Entry[], reason: string):
       heardAt: now,
       answeredRound: 0,
     });
-  takeOffice(paxos);
+  resetLeaderState(paxos);
   paxos.recoverTo = Math.max(paxos.log.lastIndex, open[open.length - 1]?.index ?? 0);
   paxos.nextSlot = paxos.recoverTo + 1;
   startHeartbeats(paxos);
   beginRound(paxos);
   propose(paxos, open);
-  for (const peer of paxos.peers.values()) if (!sendOpen(paxos, peer, next)) sendHeartbeat(paxos, peer);
-  noteRoundAnswered(paxos);
+  for (const peer of paxos.peers.values())
+    if (!sendUndecidedSlots(paxos, peer, next)) sendHeartbeat(paxos, peer);
+  onRoundAcknowledged(paxos);
 }
 
-function takeOffice(paxos: PaxosState): void {
+function resetLeaderState(paxos: PaxosState): void {
   paxos.round = 0;
   paxos.roundSentAt.length = 0;
   paxos.confirmedRound = 0;
@@ -60,14 +61,14 @@ export function propose(paxos: PaxosState, entries: readonly Entry[]): void {
   const slots = accept(paxos, entries, ballot);
   invariant(slots.length === entries.length, 'a leader accepts what it proposes');
   if (options.learning !== 'everybody') return;
-  const body = { slots: rangesOf(slots), round };
-  for (const to of othersOf(paxos))
+  const body = { slots: toSlotRanges(slots), round };
+  for (const to of otherMembers(paxos))
     paxos.rules.sendAccepted(paxos, { type: 'Accepted', from: id, to, term: ballot, body });
 }
 
 /** Sends each acceptor the slots that have not been sent to it yet. */
-export function sendFresh(paxos: PaxosState): void {
-  for (const peer of paxos.peers.values()) sendOpen(paxos, peer, peer.next);
+export function sendNewSlots(paxos: PaxosState): void {
+  for (const peer of paxos.peers.values()) sendUndecidedSlots(paxos, peer, peer.next);
 }
 
 /**
@@ -76,7 +77,7 @@ export function sendFresh(paxos: PaxosState): void {
  *
  * @returns True if any message was sent.
  */
-function sendOpen(paxos: PaxosState, peer: Peer, from: LogIndex): boolean {
+function sendUndecidedSlots(paxos: PaxosState, peer: PeerProgress, from: LogIndex): boolean {
   const { log, options, tallies, promise } = paxos;
   if (!peer.votes) return false;
   let batch: Entry[] = [];
@@ -88,7 +89,7 @@ function sendOpen(paxos: PaxosState, peer: Peer, from: LogIndex): boolean {
     const tally = tallies.get(index);
     const isAnswered = tally?.ballot === promise && tally.by.has(peer.id);
     if (isAnswered || peer.inFlight.some(({ first, last }) => first <= index && index <= last)) continue;
-    const more = weightOf(slot.entry);
+    const more = estimateEntrySize(slot.entry);
     const isFull = batch.length >= options.maxEntriesPerMessage || weight + more > options.maxBytesPerMessage;
     if (isFull && batch.length > 0) {
       sendAccept(paxos, peer, batch, weight);
@@ -105,7 +106,7 @@ function sendOpen(paxos: PaxosState, peer: Peer, from: LogIndex): boolean {
   return true;
 }
 
-function isPaused({ options }: PaxosState, { inFlight }: Peer): boolean {
+function isPaused({ options }: PaxosState, { inFlight }: PeerProgress): boolean {
   if (inFlight.length >= options.maxInflightMessages) return true;
   return inFlight.reduce((sum, { weight }) => sum + weight, 0) >= options.maxInflightBytes;
 }
@@ -114,7 +115,7 @@ function isPaused({ options }: PaxosState, { inFlight }: Peer): boolean {
  * Sends an Accept. It may go out before the leader's own write, because the leader counts its acceptance only
  * once it is durable.
  */
-function sendAccept(paxos: PaxosState, peer: Peer, entries: readonly Entry[], weight: number): void {
+function sendAccept(paxos: PaxosState, peer: PeerProgress, entries: readonly Entry[], weight: number): void {
   const { id, promise: term, log, round, options, now } = paxos;
   const first = entries[0]!.index;
   const last = entries[entries.length - 1]!.index;
@@ -129,7 +130,7 @@ function sendAccept(paxos: PaxosState, peer: Peer, entries: readonly Entry[], we
  * Handles the heartbeat timer: contacts every peer, or steps down if `checkQuorum` is on and the quorum is
  * lost.
  */
-export function heartbeat(paxos: PaxosState): void {
+export function onHeartbeatTimeout(paxos: PaxosState): void {
   armHeartbeat(paxos);
   if (!keepsQuorum(paxos)) return;
   const { options, now, log } = paxos;
@@ -137,9 +138,9 @@ export function heartbeat(paxos: PaxosState): void {
   for (const peer of paxos.peers.values()) {
     // After a heartbeat interval without a reply, assume that the Accept or its reply was lost.
     peer.inFlight = peer.inFlight.filter(({ at }) => now - at < options.heartbeatMs);
-    if (!sendOpen(paxos, peer, log.chosenTo + 1)) sendHeartbeat(paxos, peer);
+    if (!sendUndecidedSlots(paxos, peer, log.chosenTo + 1)) sendHeartbeat(paxos, peer);
   }
-  noteRoundAnswered(paxos);
+  onRoundAcknowledged(paxos);
   updateLease(paxos, 'no quorum replied in time');
 }
 
@@ -169,18 +170,18 @@ function armHeartbeat(paxos: PaxosState): void {
 }
 
 /** Starts a heartbeat round immediately, to confirm leadership without waiting for the timer. */
-export function startRound(paxos: PaxosState): void {
+export function startHeartbeatRound(paxos: PaxosState): void {
   beginRound(paxos);
   for (const peer of paxos.peers.values()) sendHeartbeat(paxos, peer);
-  noteRoundAnswered(paxos);
+  onRoundAcknowledged(paxos);
 }
 
 function beginRound(paxos: PaxosState): void {
   paxos.round += 1;
-  noteRoundSent(paxos);
+  recordRoundSent(paxos);
 }
 
-function sendHeartbeat({ id, promise: term, log, round, out }: PaxosState, { id: to }: Peer): void {
+function sendHeartbeat({ id, promise: term, log, round, out }: PaxosState, { id: to }: PeerProgress): void {
   out.send.push({ type: 'Heartbeat', from: id, to, term, body: { chosenTo: log.chosenTo, round } });
 }
 
@@ -196,11 +197,11 @@ export function handleAccepted(paxos: PaxosState, { from: acceptor, term: ballot
     noteHeard(paxos, peer, round);
   }
   for (const range of slots) countAccepted(paxos, range, ballot, acceptor);
-  extendPrefix(paxos);
+  extendChosenPrefix(paxos);
   // An acceptor never accepts a slot that it has compacted, so the leader has to catch up on that slot like
   // any other node.
-  if (chosenTo > paxos.log.chosenTo) learnFrom(paxos, acceptor);
-  if (peer !== undefined && paxos.role === 'leader') sendOpen(paxos, peer, peer.next);
+  if (chosenTo > paxos.log.chosenTo) requestCatchUp(paxos, acceptor);
+  if (peer !== undefined && paxos.role === 'leader') sendUndecidedSlots(paxos, peer, peer.next);
 }
 
 export function handleHeartbeatReply(paxos: PaxosState, { from, term, body }: HeartbeatReply): void {
@@ -209,27 +210,27 @@ export function handleHeartbeatReply(paxos: PaxosState, { from, term, body }: He
 }
 
 /** Records that the peer replied to a message from heartbeat round `round`. */
-function noteHeard(paxos: PaxosState, peer: Peer, round: number): void {
+function noteHeard(paxos: PaxosState, peer: PeerProgress, round: number): void {
   peer.heardAt = paxos.now;
   if (round <= peer.answeredRound || round > paxos.round) return;
   peer.answeredRound = round;
-  noteRoundAnswered(paxos);
+  onRoundAcknowledged(paxos);
 }
 
 /**
  * Called when the leader's chosen prefix advances past `from`. Moves the window forward and resumes waiting
  * reads.
  */
-export function noteChosen(paxos: PaxosState, from: LogIndex): void {
-  noteWeightChosen(paxos, from);
-  askEarlyReads(paxos);
-  proposeWaiting(paxos);
+export function onPrefixAdvanced(paxos: PaxosState, from: LogIndex): void {
+  releaseChosenBytes(paxos, from);
+  resumeDeferredReads(paxos);
+  proposeQueuedCommands(paxos);
 }
 
-/** Like {@link noteChosen}, but for a prefix that advanced because a snapshot was installed. */
-export function noteSkipped(paxos: PaxosState): void {
+/** Like {@link onPrefixAdvanced}, but for a prefix that advanced because a snapshot was installed. */
+export function onSnapshotInstalled(paxos: PaxosState): void {
   paxos.nextSlot = Math.max(paxos.nextSlot, paxos.log.chosenTo + 1);
-  weighOpen(paxos);
-  askEarlyReads(paxos);
-  proposeWaiting(paxos);
+  recomputePendingBytes(paxos);
+  resumeDeferredReads(paxos);
+  proposeQueuedCommands(paxos);
 }

@@ -2,7 +2,7 @@
  * The state that both Paxos variants share: the slot log, learning and catch-up. It does not define which
  * nodes may propose or which slots a promise covers.
  */
-import type { Decisions } from '../decisions.ts';
+import type { EffectBuffer } from '../decisions.ts';
 import type { LogOptions } from '../log-options.ts';
 import { isVoter } from '../members.ts';
 import type {
@@ -12,7 +12,7 @@ import type {
   NodeId,
   PersistId,
   Role,
-  SnapshotMark,
+  SnapshotMetadata,
   StorageId,
   Term,
 } from '../replica.ts';
@@ -30,13 +30,13 @@ export interface PendingPersist {
   readonly ownBallot: Term;
 }
 
-export interface PaxosMark extends SnapshotMark {
+export interface PaxosSnapshotMetadata extends SnapshotMetadata {
   /** The highest ballot in which any slot covered by the snapshot was accepted. */
   readonly ballot: Term;
 }
 
-export interface IncomingMark extends IncomingSnapshot {
-  readonly mark: PaxosMark;
+export interface IncomingPaxosSnapshot extends IncomingSnapshot {
+  readonly mark: PaxosSnapshotMetadata;
 }
 
 export type LearnerOptions = Pick<
@@ -86,7 +86,7 @@ export interface LearnerState {
   promise: Term;
   readonly log: SlotLog;
   /** The latest snapshot whose metadata is on disk or being written. */
-  snapshot: PaxosMark | null;
+  snapshot: PaxosSnapshotMetadata | null;
 
   // Volatile state
   /** The highest ballot that this node has seen. */
@@ -110,13 +110,13 @@ export interface LearnerState {
   freshlyChosen: Slot[];
   /** The target and time of the last catch-up request. */
   asked: { readonly of: NodeId; at: Milliseconds } | null;
-  incoming: IncomingMark | null;
+  incoming: IncomingPaxosSnapshot | null;
   /** Snapshots that are being sent, by recipient. */
   readonly sending: Map<NodeId, OutgoingSnapshot>;
   /** The index of the snapshot that the state machine is saving, or 0 if there is none. */
   savingSnapshot: LogIndex;
 
-  readonly out: Decisions;
+  readonly out: EffectBuffer;
 }
 
 /**
@@ -127,18 +127,18 @@ export function mayVote({ id, storageId, rules, configuration }: LearnerState): 
   return isVoter(configuration, id) && rules.isOwnDisk(storageId, configuration.storage[id]);
 }
 
-export function whyNoVote({ id, storageId, configuration }: LearnerState): string {
+export function explainCannotVote({ id, storageId, configuration }: LearnerState): string {
   const known = configuration.storage[id];
   if (known === undefined || known === storageId) return `${id} is not a voter`;
   return `${id} has lost its promises: the configuration expects disk ${known}, but it has disk ${storageId}`;
 }
 
-export function othersOf({ id, configuration: { voters, learners } }: LearnerState): NodeId[] {
+export function otherMembers({ id, configuration: { voters, learners } }: LearnerState): NodeId[] {
   return [...voters, ...learners].filter((node) => node !== id);
 }
 
 /** Records a rejection and its reason in the trace. */
-export function refuse({ out }: LearnerState, what: string, peer: NodeId, reason: string): void {
+export function recordRejection({ out }: LearnerState, what: string, peer: NodeId, reason: string): void {
   out.transitions.push({ kind: 'refuse', what, peer, reason });
 }
 

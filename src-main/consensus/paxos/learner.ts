@@ -2,14 +2,14 @@
  * Learning chosen values (Paxos Made Simple §2.3) and catch-up. Any node can serve chosen values to a lagging
  * node.
  */
-import { weightOf } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-weight.ts';
 import { invariant } from '../invariant.ts';
 import type { LogIndex, NodeId } from '../replica.ts';
 import { formatBallot } from './ballots.ts';
-import { othersOf, refuse, type LearnerState } from './learner-state.ts';
+import { otherMembers, recordRejection, type LearnerState } from './learner-state.ts';
 import type { AcceptedEntry, Chosen, Learn } from './messages.ts';
-import { forEachRun, writeSlot } from './persistence.ts';
-import { acceptedEntry, SLOTS_AHEAD_MAX, type Slot } from './slots.ts';
+import { forEachSlotRun, writeSlot } from './persistence.ts';
+import { toAcceptedEntry, SLOTS_AHEAD_MAX, type Slot } from './slots.ts';
 import { sendSnapshot } from './snapshot-sending.ts';
 
 export function markChosen({ freshlyChosen }: LearnerState, slot: Slot): void {
@@ -21,16 +21,16 @@ export function markChosen({ freshlyChosen }: LearnerState, slot: Slot): void {
  * Extends the chosen prefix up to the first gap. Call it after marking all slots that a message reports as
  * chosen.
  */
-export function extendPrefix(learner: LearnerState): void {
+export function extendChosenPrefix(learner: LearnerState): void {
   const { log, out, freshlyChosen } = learner;
   const from = log.chosenTo;
   const to = log.extendPrefix();
   if (freshlyChosen.length > 0) {
     learner.freshlyChosen = [];
     const behindHole = freshlyChosen.filter(({ entry }) => entry.index > to);
-    sayChosen(
+    recordChosen(
       learner,
-      behindHole.map(acceptedEntry).sort((left, right) => left.index - right.index),
+      behindHole.map(toAcceptedEntry).sort((left, right) => left.index - right.index),
     );
   }
   if (to === from) return;
@@ -38,10 +38,10 @@ export function extendPrefix(learner: LearnerState): void {
   learner.proposer.learned(from);
 }
 
-function sayChosen({ out }: LearnerState, entries: readonly AcceptedEntry[], peer?: NodeId): void {
-  forEachRun(entries, (run, first, last, term) => {
-    const said = { kind: 'choose', first, last, term, ballot: run[0]!.ballot } as const;
-    out.transitions.push(peer === undefined ? said : { ...said, peer });
+function recordChosen({ out }: LearnerState, entries: readonly AcceptedEntry[], peer?: NodeId): void {
+  forEachSlotRun(entries, (run, first, last, term) => {
+    const transition = { kind: 'choose', first, last, term, ballot: run[0]!.ballot } as const;
+    out.transitions.push(peer === undefined ? transition : { ...transition, peer });
   });
 }
 
@@ -49,7 +49,7 @@ function sayChosen({ out }: LearnerState, entries: readonly AcceptedEntry[], pee
  * True if the node may store the slot. The slot must not be too far ahead of the chosen prefix, and with
  * `acceptInOrder` the previous slot must be present.
  */
-export function mayHold({ log, options }: LearnerState, index: LogIndex): boolean {
+export function mayStoreSlot({ log, options }: LearnerState, index: LogIndex): boolean {
   if (index > log.chosenTo + SLOTS_AHEAD_MAX) return false;
   return options.acceptInOrder !== true || index === log.start.index + 1 || log.at(index - 1) !== undefined;
 }
@@ -58,12 +58,12 @@ export function mayHold({ log, options }: LearnerState, index: LogIndex): boolea
  * Requests missing chosen values from one node at a time. It asks `first`, which is known to have them, and
  * then the other nodes in turn if no reply arrives.
  */
-export function learnFrom(learner: LearnerState, first: NodeId): void {
+export function requestCatchUp(learner: LearnerState, first: NodeId): void {
   const { asked, now, options, id, log, promise } = learner;
   // Allow more time while a snapshot is arriving, because each chunk can be slow.
-  const patience = learner.incoming === null ? options.heartbeatMs : options.electionTimeoutMs.min;
-  if (asked !== null && now - asked.at < patience) return;
-  const of = asked === null ? first : nextOf(othersOf(learner), asked.of);
+  const timeoutMs = learner.incoming === null ? options.heartbeatMs : options.electionTimeoutMs.min;
+  if (asked !== null && now - asked.at < timeoutMs) return;
+  const of = asked === null ? first : nextOf(otherMembers(learner), asked.of);
   learner.asked = { of, at: now };
   learner.out.send.push({ type: 'Learn', from: id, to: of, term: promise, body: { from: log.chosenTo + 1 } });
 }
@@ -76,20 +76,20 @@ function nextOf(others: readonly NodeId[], node: NodeId): NodeId {
 export function handleLearn(learner: LearnerState, { type, from: to, body: { from } }: Learn): void {
   const { chosenTo } = learner.log;
   if (from > chosenTo)
-    refuse(
+    recordRejection(
       learner,
       type,
       to,
       `slot ${from} is not known to be chosen on this node, whose chosen prefix ends at ${chosenTo}`,
     );
-  else teach(learner, to, from);
+  else sendChosenValues(learner, to, from);
 }
 
 /**
  * Sends the chosen values from slot `from` onwards, up to the message size limit, or a snapshot if they are
  * compacted.
  */
-export function teach(learner: LearnerState, to: NodeId, from: LogIndex): void {
+export function sendChosenValues(learner: LearnerState, to: NodeId, from: LogIndex): void {
   const { log, id, promise: term } = learner;
   if (from <= log.start.index) {
     sendSnapshot(learner, to);
@@ -105,29 +105,33 @@ function chosenFrom({ log, options }: LearnerState, from: LogIndex): AcceptedEnt
   for (let index = from; index <= log.chosenTo && entries.length < options.maxEntriesPerMessage; index++) {
     const slot = log.at(index);
     invariant(slot !== undefined, 'the chosen prefix has no gaps');
-    weight += weightOf(slot.entry);
+    weight += estimateEntrySize(slot.entry);
     if (entries.length > 0 && weight > options.maxBytesPerMessage) break;
-    entries.push(acceptedEntry(slot));
+    entries.push(toAcceptedEntry(slot));
   }
   return entries;
 }
 
-export function handleChosen(learner: LearnerState, { from: teacher, body }: Chosen): void {
+export function handleChosen(learner: LearnerState, { from: sender, body }: Chosen): void {
   learner.asked = null;
-  takeTaught(learner, body.entries, teacher);
-  if (learner.log.chosenTo < body.chosenTo) learnFrom(learner, teacher);
+  storeChosenValues(learner, body.entries, sender);
+  if (learner.log.chosenTo < body.chosenTo) requestCatchUp(learner, sender);
 }
 
 /** Stores values that another node reports as chosen. */
-export function takeTaught(learner: LearnerState, entries: readonly AcceptedEntry[], teacher: NodeId): void {
+export function storeChosenValues(
+  learner: LearnerState,
+  entries: readonly AcceptedEntry[],
+  sender: NodeId,
+): void {
   const { log } = learner;
   const fresh: AcceptedEntry[] = [];
-  for (const taught of entries) {
-    const { ballot, ...entry } = taught;
+  for (const received of entries) {
+    const { ballot, ...entry } = received;
     const { index, term } = entry;
     const known = index <= log.chosenTo ? undefined : log.at(index);
-    if (index <= log.chosenTo || known?.chosen === true || !mayHold(learner, index)) continue;
-    learner.proposer.taught(ballot, `${teacher} sent a chosen value from ballot ${formatBallot(ballot)}`);
+    if (index <= log.chosenTo || known?.chosen === true || !mayStoreSlot(learner, index)) continue;
+    learner.proposer.taught(ballot, `${sender} sent a chosen value from ballot ${formatBallot(ballot)}`);
     if (known?.entry.term === term && known.ballot >= ballot) {
       known.chosen = true;
       fresh.push({ ...entry, ballot: known.ballot });
@@ -137,9 +141,9 @@ export function takeTaught(learner: LearnerState, entries: readonly AcceptedEntr
         'a later ballot never proposes a value that differs from the chosen one',
       );
       writeSlot(learner, entry, ballot, true);
-      fresh.push(taught);
+      fresh.push(received);
     }
   }
-  sayChosen(learner, fresh, teacher);
-  extendPrefix(learner);
+  recordChosen(learner, fresh, sender);
+  extendChosenPrefix(learner);
 }

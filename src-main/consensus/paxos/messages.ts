@@ -2,7 +2,7 @@
  * The Paxos message types and their validation. `term` is the ballot that a message refers to. In catch-up
  * messages, it is the sender's promise.
  */
-import { flawOfConfiguration } from '../configuration.ts';
+import { validateConfiguration } from '../configuration.ts';
 import { SLOTS_AHEAD_MAX } from './slots.ts';
 import type { ChainHash, Configuration, Entry, LogIndex, Message, NodeId, Term } from '../replica.ts';
 
@@ -118,7 +118,7 @@ interface Envelope<Type extends string, Body extends object> extends Message {
 }
 
 export type Prepare = Envelope<'Prepare', PrepareBody>;
-export type Promised = Envelope<'Promise', PromiseBody>;
+export type PromiseMessage = Envelope<'Promise', PromiseBody>;
 export type Accept = Envelope<'Accept', AcceptBody>;
 export type Accepted = Envelope<'Accepted', AcceptedBody>;
 export type Reject = Envelope<'Reject', RejectBody>;
@@ -133,7 +133,7 @@ export type ReadIndexReply = Envelope<'ReadIndexReply', ReadIndexReplyBody>;
 
 export type PaxosMessage =
   | Prepare
-  | Promised
+  | PromiseMessage
   | Accept
   | Accepted
   | Reject
@@ -155,80 +155,82 @@ type Fields = { readonly [field: string]: unknown };
 export function readPaxosMessage(message: Message): PaxosMessage | string {
   const { type, term, body } = message;
   if (typeof type !== 'string') return 'not a Paxos message';
-  if (!isNatural(term)) return 'invalid ballot';
+  if (!isNonNegativeInteger(term)) return 'invalid ballot';
   if (typeof body !== 'object' || body === null) return `malformed ${type}`;
-  return flawOf(type, term, body as Fields) ?? (message as PaxosMessage);
+  return validateBody(type, term, body as Fields) ?? (message as PaxosMessage);
 }
 
-function flawOf(type: string, term: Term, fields: Fields): string | undefined {
+function validateBody(type: string, term: Term, fields: Fields): string | undefined {
   switch (type) {
     case 'Prepare':
-      return soundIf(type, term > 0 && isSlot(fields['from']) && maybe(fields['to']));
+      return requireValid(type, term > 0 && isSlot(fields['from']) && maybe(fields['to']));
     case 'Promise':
-      return flawOfPromise(fields);
+      return validatePromise(fields);
     case 'Accept':
       return (
-        soundIf(type, term > 0 && hasProgress(fields)) ??
-        flawOfEntries(type, fields['entries'], Number(fields['chosenTo']), term)
+        requireValid(type, term > 0 && hasProgress(fields)) ??
+        validateEntries(type, fields['entries'], Number(fields['chosenTo']), term)
       );
     case 'Accepted':
-      return soundIf(
+      return requireValid(
         type,
-        isRanges(fields['slots']) && isNatural(fields['round']) && maybe(fields['chosenTo']),
+        isRanges(fields['slots']) && isNonNegativeInteger(fields['round']) && maybe(fields['chosenTo']),
       );
     case 'Reject':
-      return soundIf(
+      return requireValid(
         type,
         typeof fields['what'] === 'string' &&
-          isNatural(fields['promised']) &&
+          isNonNegativeInteger(fields['promised']) &&
           typeof fields['reason'] === 'string',
       );
     case 'Heartbeat':
-      return soundIf(type, term > 0 && hasProgress(fields));
+      return requireValid(type, term > 0 && hasProgress(fields));
     case 'HeartbeatReply':
-      return soundIf(type, isNatural(fields['round']));
+      return requireValid(type, isNonNegativeInteger(fields['round']));
     case 'Learn':
-      return soundIf(type, isSlot(fields['from']));
+      return requireValid(type, isSlot(fields['from']));
     case 'Chosen':
       return (
-        soundIf(type, isNatural(fields['chosenTo'])) ??
-        flawOfEntries(type, fields['entries'], Number(fields['chosenTo']))
+        requireValid(type, isNonNegativeInteger(fields['chosenTo'])) ??
+        validateEntries(type, fields['entries'], Number(fields['chosenTo']))
       );
     case 'InstallSnapshot':
-      return flawOfInstallSnapshot(fields);
+      return validateInstallSnapshot(fields);
     case 'InstallSnapshotReply':
-      return soundIf(
+      return requireValid(
         type,
-        isNatural(fields['lastIndex']) &&
-          isNatural(fields['next']) &&
+        isNonNegativeInteger(fields['lastIndex']) &&
+          isNonNegativeInteger(fields['next']) &&
           typeof fields['installed'] === 'boolean',
       );
     case 'ReadIndex':
-      return soundIf(type, isNatural(fields['context']));
+      return requireValid(type, isNonNegativeInteger(fields['context']));
     case 'ReadIndexReply':
-      return soundIf(
+      return requireValid(
         type,
-        isNatural(fields['context']) && (fields['index'] === null || isNatural(fields['index'])),
+        isNonNegativeInteger(fields['context']) &&
+          (fields['index'] === null || isNonNegativeInteger(fields['index'])),
       );
     default:
       return `${type} is not a Paxos message`;
   }
 }
 
-function soundIf(type: string, isSound: boolean): string | undefined {
+function requireValid(type: string, isSound: boolean): string | undefined {
   return isSound ? undefined : `malformed ${type}`;
 }
 
 function hasProgress({ chosenTo, round }: Fields): boolean {
-  return isNatural(chosenTo) && isNatural(round);
+  return isNonNegativeInteger(chosenTo) && isNonNegativeInteger(round);
 }
 
-function flawOfPromise(fields: Fields): string | undefined {
+function validatePromise(fields: Fields): string | undefined {
   const { from, chosenTo, next, entries } = fields;
   const isSound =
-    isSlot(from) && isNatural(chosenTo) && (next === undefined || (isSlot(next) && next > from));
+    isSlot(from) && isNonNegativeInteger(chosenTo) && (next === undefined || (isSlot(next) && next > from));
   return (
-    soundIf('Promise', isSound) ?? flawOfEntries('Promise', entries, Math.max(Number(from), Number(chosenTo)))
+    requireValid('Promise', isSound) ??
+    validateEntries('Promise', entries, Math.max(Number(from), Number(chosenTo)))
   );
 }
 
@@ -238,7 +240,7 @@ function flawOfPromise(fields: Fields): string | undefined {
  * @param chosenTo No slot may be more than `SLOTS_AHEAD_MAX` past this one.
  * @param ballot The ballot in which all entries are proposed. If absent, each entry carries its own.
  */
-function flawOfEntries(
+function validateEntries(
   type: string,
   entries: unknown,
   chosenTo: LogIndex,
@@ -254,7 +256,7 @@ function flawOfEntries(
     if (index > chosenTo + SLOTS_AHEAD_MAX)
       return `slot ${index} in ${type} is too far ahead of slot ${chosenTo}`;
     const accepted = ballot ?? entry.ballot;
-    if (!isNatural(term) || term === 0 || !isNatural(accepted) || term > accepted)
+    if (!isNonNegativeInteger(term) || term === 0 || !isNonNegativeInteger(accepted) || term > accepted)
       return `the value of slot ${index} has an invalid ballot, or was accepted before it was first proposed`;
     if ((kind !== 'command' && kind !== 'no-op') || typeof data !== 'string')
       return `the value of slot ${index} is malformed`;
@@ -264,43 +266,44 @@ function flawOfEntries(
   return undefined;
 }
 
-function flawOfInstallSnapshot(fields: Fields): string | undefined {
+function validateInstallSnapshot(fields: Fields): string | undefined {
   const { lastIndex, lastTerm, hash, configuration, ballot, offset, data, total } = fields;
   const isSound =
     isSlot(lastIndex) &&
-    isNatural(lastTerm) &&
-    isNatural(hash) &&
-    isNatural(ballot) &&
-    isNatural(offset) &&
-    isNatural(total) &&
+    isNonNegativeInteger(lastTerm) &&
+    isNonNegativeInteger(hash) &&
+    isNonNegativeInteger(ballot) &&
+    isNonNegativeInteger(offset) &&
+    isNonNegativeInteger(total) &&
     data instanceof Uint8Array &&
     offset + data.length <= total;
   if (!isSound) return 'malformed InstallSnapshot';
-  const flaw = flawOfConfiguration(configuration);
+  const flaw = validateConfiguration(configuration);
   return flaw === undefined ? undefined : `the snapshot has an invalid configuration: ${flaw}`;
 }
 
 function isRanges(slots: unknown): boolean {
   if (!Array.isArray(slots)) return false;
   return (slots as readonly unknown[]).every(
-    (range) => Array.isArray(range) && isSlot(range[0]) && isNatural(range[1]) && range[0] <= range[1],
+    (range) =>
+      Array.isArray(range) && isSlot(range[0]) && isNonNegativeInteger(range[1]) && range[0] <= range[1],
   );
 }
 
 function maybe(value: unknown): boolean {
-  return value === undefined || isNatural(value);
+  return value === undefined || isNonNegativeInteger(value);
 }
 
 function isSlot(value: unknown): value is LogIndex {
-  return isNatural(value) && value > 0;
+  return isNonNegativeInteger(value) && value > 0;
 }
 
-export function isNatural(value: unknown): value is number {
+export function isNonNegativeInteger(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
 
 /** Merges slots in ascending order into ranges. */
-export function rangesOf(slots: readonly LogIndex[]): SlotRange[] {
+export function toSlotRanges(slots: readonly LogIndex[]): SlotRange[] {
   const ranges: [LogIndex, LogIndex][] = [];
   for (const slot of slots) {
     const range = ranges[ranges.length - 1];
@@ -311,4 +314,4 @@ export function rangesOf(slots: readonly LogIndex[]): SlotRange[] {
 }
 
 /** The sender, ballot and type of a request, which are needed to reply to it. */
-export type Asked = { readonly from: NodeId; readonly term: Term; readonly type: string };
+export type RequestHeader = { readonly from: NodeId; readonly term: Term; readonly type: string };

@@ -1,17 +1,17 @@
 /** Operator commands for Multi-Paxos, including those that it does not support. */
 import type { OperatorInput } from '../replica.ts';
-import { changedOptions } from '../protocol-record.ts';
-import { campaignByHand, promiseToLeader } from './candidate.ts';
-import { refuse } from './learner-state.ts';
-import { flawOfPaxosChanges, type PaxosOptionChanges } from './options.ts';
+import { mergeOptionChanges } from '../protocol-record.ts';
+import { campaignOnRequest, checkLeaderLease } from './candidate.ts';
+import { recordRejection } from './learner-state.ts';
+import { validatePaxosChanges, type PaxosOptionChanges } from './options.ts';
 import { changeLeader } from './roles.ts';
-import { snapshotByHand } from './snapshot.ts';
-import { resetElectionTimer, whoLeads, type PaxosState } from './state.ts';
+import { snapshotOnRequest } from './snapshot.ts';
+import { resetElectionTimer, describeKnownLeader, type PaxosState } from './state.ts';
 
 const FIXED = 'Paxos membership is fixed when the cluster starts';
 
 /** The operator commands that Multi-Paxos does not support, each with the reason. */
-export const PAXOS_REFUSES = {
+export const PAXOS_UNSUPPORTED_COMMANDS = {
   'change-membership': FIXED,
   'leave-joint': FIXED,
   'transfer-leadership':
@@ -19,13 +19,13 @@ export const PAXOS_REFUSES = {
 } as const satisfies Partial<Record<OperatorInput['kind'], string>>;
 
 /** Executes an operator command, or records why it was rejected. */
-export function obeyOperator(paxos: PaxosState, command: OperatorInput): void {
+export function handleOperatorCommand(paxos: PaxosState, command: OperatorInput): void {
   switch (command.kind) {
     case 'campaign':
-      campaignByHand(paxos);
+      campaignOnRequest(paxos);
       return;
     case 'snapshot':
-      snapshotByHand(paxos);
+      snapshotOnRequest(paxos);
       return;
     case 'forget-leader':
       forgetLeader(paxos);
@@ -34,7 +34,7 @@ export function obeyOperator(paxos: PaxosState, command: OperatorInput): void {
       changeOptions(paxos, command.options);
       return;
     default:
-      refuse(paxos, command.kind, paxos.id, PAXOS_REFUSES[command.kind]);
+      recordRejection(paxos, command.kind, paxos.id, PAXOS_UNSUPPORTED_COMMANDS[command.kind]);
   }
 }
 
@@ -43,9 +43,10 @@ export function obeyOperator(paxos: PaxosState, command: OperatorInput): void {
  * known to be down.
  */
 function forgetLeader(paxos: PaxosState): void {
-  const refusal = paxos.role === 'leader' || paxos.leader === null ? whoLeads(paxos) : promiseToLeader(paxos);
+  const refusal =
+    paxos.role === 'leader' || paxos.leader === null ? describeKnownLeader(paxos) : checkLeaderLease(paxos);
   if (refusal !== undefined) {
-    refuse(paxos, 'forget-leader', paxos.id, refusal);
+    recordRejection(paxos, 'forget-leader', paxos.id, refusal);
     return;
   }
   paxos.leaderHeardAt = -Infinity;
@@ -58,12 +59,12 @@ function forgetLeader(paxos: PaxosState): void {
  */
 function changeOptions(paxos: PaxosState, changes: PaxosOptionChanges): void {
   const { options: before, id, now, deadline } = paxos;
-  const flaw = flawOfPaxosChanges(before, changes);
+  const flaw = validatePaxosChanges(before, changes);
   if (flaw !== undefined) {
-    refuse(paxos, 'set-options', id, flaw);
+    recordRejection(paxos, 'set-options', id, flaw);
     return;
   }
-  paxos.options = changedOptions(before, changes);
+  paxos.options = mergeOptionChanges(before, changes);
   const { electionTimeoutMs, heartbeatMs } = paxos.options;
   if (paxos.role === 'leader') {
     if (deadline !== undefined) paxos.deadline = Math.min(deadline, now + heartbeatMs);

@@ -1,17 +1,17 @@
 /** The timers and options of a Multi-Paxos replica, and their validation. */
 import {
-  flawOfLogChanges,
-  flawOfLogOptions,
+  validateLogOptionChanges,
+  validateLogOptions,
   LOG_DEFAULTS,
-  LOG_OPTION_FORMS,
-  ON_OFF,
-  whole,
+  LOG_OPTION_SCHEMAS,
+  BOOLEAN_OPTION,
+  integerOption,
   withoutUndefined,
   type LogOptions,
 } from '../log-options.ts';
-import { majorityOf } from '../members.ts';
-import type { OptionForm } from '../option-form.ts';
-import { changedOptions, type Changes, type Timers } from '../protocol-record.ts';
+import { majoritySize } from '../members.ts';
+import type { OptionSchema } from '../option-form.ts';
+import { mergeOptionChanges, type OptionUpdates, type Timers } from '../protocol-record.ts';
 
 /**
  * The number of voters that must promise before a leader may propose, and that must accept before a value is
@@ -43,7 +43,7 @@ export interface PaxosOptions extends LogOptions {
 }
 
 /** Options as the caller provides them. The timers are required, and the rest have defaults. */
-export type PaxosOptionsGiven = Timers & Partial<PaxosOptions>;
+export type PaxosOptionsInput = Timers & Partial<PaxosOptions>;
 
 export const PAXOS_DEFAULTS: Omit<PaxosOptions, keyof Timers> = {
   ...LOG_DEFAULTS,
@@ -55,17 +55,17 @@ export const PAXOS_DEFAULTS: Omit<PaxosOptions, keyof Timers> = {
 
 const VOTERS_MAX = 9;
 
-export const QUORUMS_FORM: OptionForm = {
+export const QUORUMS_SCHEMA: OptionSchema = {
   kind: 'by-phase',
-  of: whole('a number of voters, or 0 for a majority', 0, VOTERS_MAX),
+  of: integerOption('a number of voters, or 0 for a majority', 0, VOTERS_MAX),
   example: '{ prepare: 3, accept: 2 }',
 };
 
-export const PAXOS_OPTION_FORMS: Readonly<Record<keyof PaxosOptions, OptionForm>> = {
-  ...LOG_OPTION_FORMS,
-  quorums: QUORUMS_FORM,
-  windowSlots: whole('a number of slots', 1, 100_000),
-  acceptInOrder: ON_OFF,
+export const PAXOS_OPTION_SCHEMAS: Readonly<Record<keyof PaxosOptions, OptionSchema>> = {
+  ...LOG_OPTION_SCHEMAS,
+  quorums: QUORUMS_SCHEMA,
+  windowSlots: integerOption('a number of slots', 1, 100_000),
+  acceptInOrder: BOOLEAN_OPTION,
   learning: { kind: 'choice', of: ['proposer', 'everybody'] },
 };
 
@@ -74,9 +74,9 @@ export const PAXOS_OPTION_FORMS: Readonly<Record<keyof PaxosOptions, OptionForm>
  *
  * @throws RangeError that names the option if a value is invalid or a combination is unsafe.
  */
-export function resolvePaxosOptions(given: PaxosOptionsGiven, voters?: number): PaxosOptions {
+export function resolvePaxosOptions(given: PaxosOptionsInput, voters?: number): PaxosOptions {
   const options: PaxosOptions = { ...PAXOS_DEFAULTS, ...withoutUndefined(given) };
-  const flaw = flawOfPaxosOptions(options, voters);
+  const flaw = validatePaxosOptions(options, voters);
   if (flaw !== undefined) throw new RangeError(`Paxos option ${flaw}`);
   return options;
 }
@@ -85,24 +85,24 @@ export function resolvePaxosOptions(given: PaxosOptionsGiven, voters?: number): 
  * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
  * starts with the option's name.
  */
-export function flawOfPaxosOptions(options: PaxosOptions, voters = 0): string | undefined {
+export function validatePaxosOptions(options: PaxosOptions, voters = 0): string | undefined {
   const { windowSlots, learning, quorums } = options;
   if (!Number.isSafeInteger(windowSlots) || windowSlots < 1)
     return `windowSlots must be at least 1, but it is ${windowSlots}: the leader needs at least one slot to propose a value`;
   if (learning !== 'proposer' && learning !== 'everybody')
     return `learning must be proposer or everybody, but it is ${String(learning)}`;
-  return flawOfLogOptions(options) ?? flawOfQuorums(voters, quorums);
+  return validateLogOptions(options) ?? validateQuorums(voters, quorums);
 }
 
 /** Returns the number of voters needed for progress, which is the size of the larger quorum. */
 export function votersNeeded({ quorums }: Pick<PaxosOptions, 'quorums'>, voters: number): number {
-  const { prepare, accept } = quorumsAmong(voters, quorums);
+  const { prepare, accept } = resolveQuorumSizes(voters, quorums);
   return Math.max(prepare, accept);
 }
 
 /** Returns both quorum sizes, with 0 replaced by a majority of `voters`. */
-export function quorumsAmong(voters: number, { prepare, accept }: Quorums): Quorums {
-  return { prepare: prepare || majorityOf(voters), accept: accept || majorityOf(voters) };
+export function resolveQuorumSizes(voters: number, { prepare, accept }: Quorums): Quorums {
+  return { prepare: prepare || majoritySize(voters), accept: accept || majoritySize(voters) };
 }
 
 /**
@@ -111,12 +111,12 @@ export function quorumsAmong(voters: number, { prepare, accept }: Quorums): Quor
  * @param voters 0 if no voters are known, which skips the overlap check. A node that knows no voters only
  *   learns.
  */
-export function flawOfQuorums(voters: number, quorums: Quorums): string | undefined {
+export function validateQuorums(voters: number, quorums: Quorums): string | undefined {
   for (const phase of ['prepare', 'accept'] as const)
     if (!Number.isSafeInteger(quorums[phase]) || quorums[phase] < 0)
       return `quorums.${phase} must be a number of voters, or 0 for a majority, but it is ${quorums[phase]}`;
   if (voters === 0) return undefined;
-  const { prepare, accept } = quorumsAmong(voters, quorums);
+  const { prepare, accept } = resolveQuorumSizes(voters, quorums);
   const most = Math.max(prepare, accept);
   if (most > voters) return `quorums requires ${most} voters, but the cluster has only ${voters}`;
   if (prepare + accept > voters) return undefined;
@@ -125,7 +125,7 @@ export function flawOfQuorums(voters: number, quorums: Quorums): string | undefi
 
 type WithQuorums = Pick<PaxosOptions, 'quorums'>;
 
-export function flawOfQuorumChange({ quorums }: WithQuorums, changed: WithQuorums): string | undefined {
+export function validateQuorumChange({ quorums }: WithQuorums, changed: WithQuorums): string | undefined {
   const { prepare, accept } = changed.quorums;
   if (prepare === quorums.prepare && accept === quorums.accept) return undefined;
   return 'quorums cannot be changed while the cluster is running: an old and a new quorum might not overlap';
@@ -136,29 +136,29 @@ export function flawOfQuorumChange({ quorums }: WithQuorums, changed: WithQuorum
  * undefined if it cannot. As long as the prepare quorum never shrinks, it overlaps every earlier accept
  * quorum, even if the cluster is restarted from its disks several times.
  */
-export function flawOnPaxosDisks(
+export function validatePaxosDiskReuse(
   before: WithQuorums,
   after: WithQuorums,
   voters: number,
 ): string | undefined {
-  const { prepare: needed, accept } = quorumsAmong(voters, before.quorums);
-  const { prepare } = quorumsAmong(voters, after.quorums);
+  const { prepare: needed, accept } = resolveQuorumSizes(voters, before.quorums);
+  const { prepare } = resolveQuorumSizes(voters, after.quorums);
   if (prepare >= needed) return undefined;
   return `quorums.prepare cannot shrink from ${needed} to ${prepare} of ${voters} voters: ${accept} were enough to choose a value before, and a new proposer might not hear from any of them`;
 }
 
 /** New option values for a running Multi-Paxos replica. */
-export type PaxosOptionChanges = Changes<PaxosOptions>;
+export type PaxosOptionChanges = OptionUpdates<PaxosOptions>;
 
 /**
  * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
  * option's name.
  */
-export function flawOfPaxosChanges(options: PaxosOptions, changes: PaxosOptionChanges): string | undefined {
-  const changed = changedOptions(options, changes);
-  const flaw = flawOfQuorumChange(options, changed);
+export function validatePaxosChanges(options: PaxosOptions, changes: PaxosOptionChanges): string | undefined {
+  const changed = mergeOptionChanges(options, changes);
+  const flaw = validateQuorumChange(options, changed);
   if (flaw !== undefined) return flaw;
   if (changed.learning !== options.learning)
     return 'learning cannot be changed while the cluster is running: a leader that has not seen the change could serve stale reads';
-  return flawOfLogChanges(options, changed) ?? flawOfPaxosOptions(changed);
+  return validateLogOptionChanges(options, changed) ?? validatePaxosOptions(changed);
 }

@@ -10,7 +10,7 @@
  */
 import { takeRows } from '../decisions.ts';
 import { invariant } from '../invariant.ts';
-import type { Entry, LogIndex, Persist, PersistId, Term } from '../replica.ts';
+import type { Entry, LogIndex, PersistRequest, PersistId, Term } from '../replica.ts';
 import { proposerOf } from './ballots.ts';
 import type { Slot } from './slots.ts';
 import type { LearnerState } from './learner-state.ts';
@@ -29,11 +29,11 @@ export function writeSlot(learner: LearnerState, entry: Entry, ballot: Term, cho
  * Records acceptances in the trace, in slot order. For a value that is proposed for the first time, it also
  * records the content.
  */
-export function sayAccepted({ out, id }: LearnerState, entries: readonly Entry[], ballot: Term): void {
-  forEachRun(entries, (run, first, last, term) => {
-    const said = { kind: 'accept', first, last, term, ballot } as const;
+export function recordAccepted({ out, id }: LearnerState, entries: readonly Entry[], ballot: Term): void {
+  forEachSlotRun(entries, (run, first, last, term) => {
+    const transition = { kind: 'accept', first, last, term, ballot } as const;
     const isOwn = term === ballot && proposerOf(ballot) === id;
-    out.transitions.push(isOwn ? { ...said, entries: run.map(contentOf) } : said);
+    out.transitions.push(isOwn ? { ...transition, entries: run.map(contentOf) } : transition);
   });
 }
 
@@ -45,7 +45,7 @@ function contentOf({ id, data }: Entry): { readonly id?: string; readonly data: 
  * Calls `call` for each run of consecutive slots that have the same `term` and, if present, the same
  * `ballot`.
  */
-export function forEachRun<E extends Entry & { readonly ballot?: Term }>(
+export function forEachSlotRun<E extends Entry & { readonly ballot?: Term }>(
   entries: readonly E[],
   call: (run: readonly E[], first: LogIndex, last: LogIndex, term: Term) => void,
 ): void {
@@ -73,7 +73,7 @@ export function compactLog(learner: LearnerState, to: LogIndex): void {
 /**
  * Replaces the slots covered by a received snapshot with that snapshot, in one write. Later slots are kept.
  */
-export function installMark(learner: LearnerState): void {
+export function installSnapshotMetadata(learner: LearnerState): void {
   const { snapshot, log, out } = learner;
   invariant(snapshot !== null, 'a snapshot exists when its metadata is installed');
   const { index } = snapshot;
@@ -89,15 +89,15 @@ function putSnapshot({ snapshot, log, out }: LearnerState): void {
 }
 
 /** Discards acceptances after slot `kept`. This removes anything only under a planted bug. */
-export function dropBehind(learner: LearnerState, kept: LogIndex): void {
+export function dropSlotsAfter(learner: LearnerState, kept: LogIndex): void {
   const { log, out } = learner;
   if (kept >= log.lastIndex) return;
   out.deletes.push({ space: 'log', from: kept + 1, to: log.lastIndex });
-  log.dropBehind(kept);
+  log.dropSlotsAfter(kept);
 }
 
 /** Returns the write that this step requests, if any. */
-export function takePersist(learner: LearnerState): Persist | undefined {
+export function takePersist(learner: LearnerState): PersistRequest | undefined {
   const { out, promise, promiseChanged, written } = learner;
   if (!promiseChanged && out.deletes.length === 0 && out.puts.length === 0) return undefined;
   if (written.length > 0) out.puts.push({ space: 'chosen', key: 0, value: learner.log.chosenTo });
@@ -119,7 +119,7 @@ export interface Persisted {
   readonly ownBallot: Term;
 }
 
-export function notePersisted(learner: LearnerState, id: PersistId): Persisted {
+export function markPersisted(learner: LearnerState, id: PersistId): Persisted {
   invariant(id <= learner.lastPersistId, 'only requested writes are reported as durable');
   const slots: Slot[] = [];
   let ownBallot = 0;

@@ -2,14 +2,16 @@
  * Planted bugs, modelled on bugs that real systems had or nearly had. Each replaces one rule. They prove that
  * the checks can fail, and they are used in exercises. A bug is off unless it is requested by name.
  */
-import { obey, reportFrom } from './acceptor.ts';
+import { checkLeaderBallot, buildPromiseBody } from './acceptor.ts';
 import { countOwnPromise } from './candidate.ts';
 import { writeSlot } from './persistence.ts';
-import { SOUND, type Rules } from './rules.ts';
+import { CORRECT_RULES, type PaxosRules } from './rules.ts';
 
 const MUTATIONS = {
   /** The acceptor does not check an Accept against its promise. */
-  'accept-below-promise': { obeys: (paxos, message) => message.term < paxos.promise || obey(paxos, message) },
+  'accept-below-promise': {
+    allowsBallot: (paxos, message) => message.term < paxos.promise || checkLeaderBallot(paxos, message),
+  },
   /** Neither an Accept nor a heartbeat raises the promise (ScyllaDB #6139). */
   'accept-keeps-promise': { raisePromise: () => undefined },
   /** The Promise is sent before it is on disk. */
@@ -18,7 +20,7 @@ const MUTATIONS = {
    * A candidate keeps its new ballot only in memory. phxpaxos #145 asks about this case, which phxpaxos
    * guards against.
    */
-  'ballot-reused': { keepOwnBallot: countOwnPromise },
+  'ballot-reused': { persistOwnBallot: countOwnPromise },
   /** The proposer adopts the first reported value instead of the one with the highest ballot (OCons #21). */
   'adopts-any-value': { safeValue: ([first]) => first },
   /** The proposer also counts promises for its earlier ballots (MyPaxos #18). */
@@ -26,7 +28,7 @@ const MUTATIONS = {
   /** A Promise omits slots that are known to be chosen (ailidani/paxi). */
   'promise-omits-chosen': {
     report(paxos, from) {
-      const { entries, ...rest } = reportFrom(paxos, from);
+      const { entries, ...rest } = buildPromiseBody(paxos, from);
       return { ...rest, entries: entries.filter(({ index }) => index > rest.chosenTo), chosenTo: 0 };
     },
   },
@@ -35,15 +37,15 @@ const MUTATIONS = {
    */
   'compaction-forgets': {
     report(paxos, from) {
-      const whole = reportFrom(paxos, from);
+      const whole = buildPromiseBody(paxos, from);
       return from <= paxos.log.start.index ? { ...whole, chosenTo: 0 } : whole;
     },
   },
   /** Every accepted value up to the leader's chosen index is treated as chosen, regardless of its ballot. */
-  'learns-by-index': { vouchesFor: () => true },
+  'learns-by-index': { isChosenValue: () => true },
   /** A gap below the chosen index is applied as a no-op (similar to oxia #1239). */
   'gap-applied-over': {
-    atHole(paxos, index) {
+    fillGap(paxos, index) {
       writeSlot(paxos, { index, term: paxos.promise, kind: 'no-op', data: '' }, paxos.promise, false);
       return paxos.log.at(index);
     },
@@ -59,12 +61,12 @@ const MUTATIONS = {
   'ack-before-durable': { sendAccepted: (paxos, message) => paxos.out.send.push(message) },
   /** A node promises and accepts even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
-} satisfies Record<string, Partial<Rules>>;
+} satisfies Record<string, Partial<PaxosRules>>;
 
 export type PaxosBug = keyof typeof MUTATIONS;
 
 export const PAXOS_BUGS = Object.keys(MUTATIONS) as readonly PaxosBug[];
 
-export function rulesWith(bug: PaxosBug | undefined): Rules {
-  return bug === undefined ? SOUND : { ...SOUND, ...MUTATIONS[bug] };
+export function rulesWithBug(bug: PaxosBug | undefined): PaxosRules {
+  return bug === undefined ? CORRECT_RULES : { ...CORRECT_RULES, ...MUTATIONS[bug] };
 }

@@ -4,13 +4,13 @@
  * for both, because every later leader's prepare quorum overlaps it.
  */
 import { reasonFields, type Reason } from '../reasons.ts';
-import { leaseMs } from '../log-options.ts';
+import { leaseDurationMs } from '../log-options.ts';
 import type { LogIndex, NodeId, ReadRequest } from '../replica.ts';
 import { formatBallot } from './ballots.ts';
-import { startRound } from './leader.ts';
+import { startHeartbeatRound } from './leader.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
-import { refuse } from './learner-state.ts';
-import { redirection, type PaxosState, type PendingReads, type ReadQuestion } from './state.ts';
+import { recordRejection } from './learner-state.ts';
+import { redirectReason, type PaxosState, type PendingReads, type ReadBatch } from './state.ts';
 
 const FORWARDED_MAX = 1024;
 /** The range from which a replica picks its first ReadIndex request id. */
@@ -21,36 +21,36 @@ const READ_CONTEXTS = 2 ** 48;
  */
 const ROUNDS_MAX = 256;
 
-export function read(paxos: PaxosState, reads: readonly ReadRequest[]): void {
+export function handleReads(paxos: PaxosState, reads: readonly ReadRequest[]): void {
   for (const mode of ['read-index', 'lease'] as const) {
     const ids = reads.filter((each) => each.mode === mode).map(({ id }) => id);
     if (ids.length === 0) continue;
     if (mode === 'lease' && paxos.options.reads !== 'lease')
       refuseReads(paxos, { mode, ids }, 'lease reads require the options reads: lease and checkQuorum');
-    else if (paxos.role === 'leader') ask(paxos, { mode, ids });
+    else if (paxos.role === 'leader') processLeaderRead(paxos, { mode, ids });
     else forward(paxos, { mode, ids });
   }
 }
 
 /** Handles a read request on the leader. */
-function ask(paxos: PaxosState, question: ReadQuestion): void {
+function processLeaderRead(paxos: PaxosState, request: ReadBatch): void {
   // Slots that were undecided when this leader took over may already be chosen and acknowledged to a client.
   if (paxos.log.chosenTo < paxos.recoverTo) {
-    paxos.earlyReads.push(question);
-    sayAsked(paxos, question, 0);
+    paxos.earlyReads.push(request);
+    recordReadRequested(paxos, request, 0);
     return;
   }
   const atIndex = readableAt(paxos);
-  const byLease = question.mode === 'lease' && holdsLease(paxos);
+  const byLease = request.mode === 'lease' && holdsLease(paxos);
   if (byLease || !paxos.rules.readNeedsRound(paxos)) {
-    confirm(paxos, { ...question, round: paxos.confirmedRound, atIndex });
+    confirm(paxos, { ...request, round: paxos.confirmedRound, atIndex });
     return;
   }
   // Reads that arrive while a round is in flight share the next round.
   const isFirst = paxos.pendingReads.length === 0;
-  paxos.pendingReads.push({ ...question, round: paxos.round + 1, atIndex });
-  sayAsked(paxos, question, paxos.round + 1);
-  if (isFirst) startRound(paxos);
+  paxos.pendingReads.push({ ...request, round: paxos.round + 1, atIndex });
+  recordReadRequested(paxos, request, paxos.round + 1);
+  if (isFirst) startHeartbeatRound(paxos);
 }
 
 /**
@@ -61,7 +61,7 @@ function readableAt({ log, options }: PaxosState): LogIndex {
   return options.learning === 'everybody' ? log.lastIndex : log.chosenTo;
 }
 
-function sayAsked(paxos: PaxosState, { mode, ids }: ReadQuestion, round: number): void {
+function recordReadRequested(paxos: PaxosState, { mode, ids }: ReadBatch, round: number): void {
   const atIndex = paxos.log.chosenTo;
   paxos.out.transitions.push({ kind: 'reads', stage: 'asked', mode, ids, atIndex, round });
 }
@@ -73,16 +73,16 @@ function confirm(paxos: PaxosState, { mode, ids, asker, atIndex, round }: Pendin
 }
 
 /** Resumes the reads that were waiting for recovery, if the chosen prefix has reached `recoverTo`. */
-export function askEarlyReads(paxos: PaxosState): void {
+export function resumeDeferredReads(paxos: PaxosState): void {
   if (paxos.earlyReads.length === 0 || paxos.log.chosenTo < paxos.recoverTo) return;
-  for (const question of paxos.earlyReads.splice(0)) ask(paxos, question);
+  for (const request of paxos.earlyReads.splice(0)) processLeaderRead(paxos, request);
 }
 
 /**
  * Called when a peer acknowledges a heartbeat round. Confirms reads and renews the lease if a quorum has now
  * done so.
  */
-export function noteRoundAnswered(paxos: PaxosState): void {
+export function onRoundAcknowledged(paxos: PaxosState): void {
   const confirmed = answeredByQuorum(paxos);
   if (confirmed <= paxos.confirmedRound) return;
   paxos.confirmedRound = confirmed;
@@ -96,7 +96,7 @@ export function noteRoundAnswered(paxos: PaxosState): void {
   let answered = 0;
   while (answered < pending.length && pending[answered]!.round <= confirmed) answered++;
   for (const reads of pending.splice(0, answered)) confirm(paxos, reads);
-  if (pending.length > 0 && pending[0]!.round > paxos.round) startRound(paxos);
+  if (pending.length > 0 && pending[0]!.round > paxos.round) startHeartbeatRound(paxos);
 }
 
 /**
@@ -109,7 +109,7 @@ function answeredByQuorum({ round, peers, quorums }: PaxosState): number {
   return rounds.sort((left, right) => right - left)[quorums.accept - 1] ?? 0;
 }
 
-export function noteRoundSent(paxos: PaxosState): void {
+export function recordRoundSent(paxos: PaxosState): void {
   paxos.roundSentAt.push({ round: paxos.round, at: paxos.now });
   if (paxos.roundSentAt.length > ROUNDS_MAX) paxos.roundSentAt.shift();
 }
@@ -119,7 +119,7 @@ export function noteRoundSent(paxos: PaxosState): void {
  * clock drift bound.
  */
 export function holdsLease({ options, now, confirmedAt }: PaxosState): boolean {
-  return options.reads === 'lease' && now < confirmedAt + leaseMs(options);
+  return options.reads === 'lease' && now < confirmedAt + leaseDurationMs(options);
 }
 
 /** Records a transition if the lease was gained or lost since the last check. */
@@ -128,25 +128,25 @@ export function updateLease(paxos: PaxosState, reason: string): void {
   const held = paxos.role === 'leader' && holdsLease(paxos);
   if (held === paxos.leaseHeld) return;
   paxos.leaseHeld = held;
-  const forMs = held ? paxos.confirmedAt + leaseMs(paxos.options) - paxos.now : 0;
+  const forMs = held ? paxos.confirmedAt + leaseDurationMs(paxos.options) - paxos.now : 0;
   paxos.out.transitions.push({ kind: 'lease', held, forMs, reason });
 }
 
 /** Asks the leader for the index that this node must apply before it serves the reads. */
-function forward(paxos: PaxosState, question: ReadQuestion): void {
+function forward(paxos: PaxosState, request: ReadBatch): void {
   const { leader, id, promise: term } = paxos;
   if (leader === null) {
-    refuseReads(paxos, question, redirection(paxos));
+    refuseReads(paxos, request, redirectReason(paxos));
     return;
   }
   const context = nextContext(paxos);
-  paxos.forwardedReads.push({ context, ids: question.ids });
+  paxos.forwardedReads.push({ context, ids: request.ids });
   if (paxos.forwardedReads.length > FORWARDED_MAX) {
     const { ids } = paxos.forwardedReads.shift()!;
     const reason = `${leader} has not answered the last ${FORWARDED_MAX} ReadIndex requests`;
     refuseReads(paxos, { mode: 'read-index', ids }, reason);
   }
-  sayAsked(paxos, question, 0);
+  recordReadRequested(paxos, request, 0);
   paxos.out.send.push({ type: 'ReadIndex', from: id, to: leader, term, body: { context } });
 }
 
@@ -161,7 +161,7 @@ function nextContext(paxos: PaxosState): number {
 
 export function handleReadIndex(paxos: PaxosState, { from: peer, body: { context } }: ReadIndex): void {
   const asker = { peer, context };
-  if (paxos.role === 'leader') ask(paxos, { mode: 'read-index', ids: [], asker });
+  if (paxos.role === 'leader') processLeaderRead(paxos, { mode: 'read-index', ids: [], asker });
   else
     answer(paxos, asker, {
       index: null,
@@ -192,17 +192,17 @@ export function handleReadIndexReply(paxos: PaxosState, { from, body }: ReadInde
 }
 
 /** Rejects all pending reads after a leader change, because the old leader will not confirm them. */
-export function endReads(paxos: PaxosState): void {
-  const ended: ReadQuestion[] = [...paxos.pendingReads.splice(0), ...paxos.earlyReads.splice(0)];
+export function abortPendingReads(paxos: PaxosState): void {
+  const ended: ReadBatch[] = [...paxos.pendingReads.splice(0), ...paxos.earlyReads.splice(0)];
   for (const { ids } of paxos.forwardedReads.splice(0)) ended.push({ mode: 'read-index', ids });
-  for (const question of ended) refuseReads(paxos, question, redirection(paxos));
+  for (const request of ended) refuseReads(paxos, request, redirectReason(paxos));
 }
 
-function refuseReads(paxos: PaxosState, { mode, ids, asker }: ReadQuestion, why: string | Reason): void {
+function refuseReads(paxos: PaxosState, { mode, ids, asker }: ReadBatch, why: string | Reason): void {
   const fields = reasonFields(why);
   const { reason } = fields;
   const leader = paxos.leader ?? undefined;
   for (const id of ids) paxos.out.replies.push({ kind: 'redirect', id, leader, ...fields });
   if (asker !== undefined) answer(paxos, asker, { index: null, reason });
-  refuse(paxos, mode === 'lease' ? 'lease read' : 'ReadIndex read', asker?.peer ?? paxos.id, reason);
+  recordRejection(paxos, mode === 'lease' ? 'lease read' : 'ReadIndex read', asker?.peer ?? paxos.id, reason);
 }

@@ -1,12 +1,12 @@
 /** The protocol definition of Multi-Paxos. */
 import type { Protocol } from '../protocol-record.ts';
-import { PAXOS_REFUSES } from './operator-commands.ts';
+import { PAXOS_UNSUPPORTED_COMMANDS } from './operator-commands.ts';
 import {
-  flawOfPaxosChanges,
-  flawOfPaxosOptions,
-  flawOnPaxosDisks,
+  validatePaxosChanges,
+  validatePaxosOptions,
+  validatePaxosDiskReuse,
   PAXOS_DEFAULTS,
-  PAXOS_OPTION_FORMS,
+  PAXOS_OPTION_SCHEMAS,
   resolvePaxosOptions,
   votersNeeded,
   type PaxosOptions,
@@ -17,15 +17,15 @@ import { createPaxos } from './replica.ts';
 export const PAXOS: Protocol<PaxosOptions, PaxosBug> = {
   create: createPaxos,
   options: {
-    forms: PAXOS_OPTION_FORMS,
+    forms: PAXOS_OPTION_SCHEMAS,
     // The same timers as Raft, so that any difference in results comes from the protocol itself.
     defaults: { ...PAXOS_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolvePaxosOptions,
-    flaw: flawOfPaxosOptions,
-    flawOfChanges: flawOfPaxosChanges,
-    flawOnDisks: flawOnPaxosDisks,
+    flaw: validatePaxosOptions,
+    validateChanges: validatePaxosChanges,
+    validateDiskReuse: validatePaxosDiskReuse,
     votersNeeded,
   },
   bugs: PAXOS_BUGS,
-  refuses: PAXOS_REFUSES,
+  refuses: PAXOS_UNSUPPORTED_COMMANDS,
 };

@@ -4,20 +4,26 @@
  * Made Moderately Complex", 2015, and Chandra et al., "Paxos Made Live", 2007.
  */
 import { invariant } from '../invariant.ts';
-import type { Effects, Input, MachineAnswer, Message, Milliseconds } from '../replica.ts';
-import type { ReplicaStatus, WatchedReplica } from '../status.ts';
+import type { Effects, Input, StateMachineResponse, Message, Milliseconds } from '../replica.ts';
+import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAccept, handleHeartbeat, handlePrepare } from './acceptor.ts';
-import { countOwnPromise, evaluate, handlePromise, handleReject, stand } from './candidate.ts';
-import { countAccepted, forgetCounted } from './counting.ts';
-import { effectsOf, heedMachine, noteApplied, readMessage, statusOf } from './hosting.ts';
-import { initialPaxos, type PaxosConfig } from './initial-state.ts';
-import { handleAccepted, handleHeartbeatReply, heartbeat, noteSkipped } from './leader.ts';
-import { extendPrefix, handleChosen, handleLearn } from './learner.ts';
+import { countOwnPromise, tryBecomeLeader, handlePromise, handleReject, startBallot } from './candidate.ts';
+import { countAccepted, pruneTallies } from './counting.ts';
+import {
+  collectEffects,
+  handleMachineResponse,
+  onApplied,
+  readMessage,
+  getReplicaStatus,
+} from './hosting.ts';
+import { createPaxosState, type PaxosConfig } from './initial-state.ts';
+import { handleAccepted, handleHeartbeatReply, onHeartbeatTimeout, onSnapshotInstalled } from './leader.ts';
+import { extendChosenPrefix, handleChosen, handleLearn } from './learner.ts';
 import type { PaxosMessage } from './messages.ts';
-import { obeyOperator } from './operator-commands.ts';
-import { notePersisted } from './persistence.ts';
-import { takeProposals } from './proposals.ts';
-import { handleReadIndex, handleReadIndexReply, holdsLease, read } from './reads.ts';
+import { handleOperatorCommand } from './operator-commands.ts';
+import { markPersisted } from './persistence.ts';
+import { handleProposals } from './proposals.ts';
+import { handleReadIndex, handleReadIndexReply, holdsLease, handleReads } from './reads.ts';
 import { handleInstallSnapshotReply } from './snapshot-sending.ts';
 import { handleInstallSnapshot } from './snapshot.ts';
 import type { SlotLog } from './slots.ts';
@@ -31,15 +37,15 @@ export type { PaxosConfig } from './initial-state.ts';
  * @throws RangeError if an option or the configuration is invalid.
  * @throws Error that names the row if the persisted state is corrupt.
  */
-export function createPaxos(config: PaxosConfig): WatchedReplica {
-  return new Paxos(initialPaxos(config));
+export function createPaxos(config: PaxosConfig): InspectableReplica {
+  return new Paxos(createPaxosState(config));
 }
 
 /**
  * This is a class because V8 gives each object literal with getters its own hidden class, which slows down
  * every access and delays garbage collection.
  */
-class Paxos implements WatchedReplica {
+class Paxos implements InspectableReplica {
   readonly #paxos: PaxosState;
 
   constructor(paxos: PaxosState) {
@@ -53,7 +59,7 @@ class Paxos implements WatchedReplica {
   get status(): ReplicaStatus {
     const paxos = this.#paxos;
     const { leader, role } = paxos;
-    return statusOf(paxos, { leader, leaseHeld: role === 'leader' && holdsLease(paxos) });
+    return getReplicaStatus(paxos, { leader, leaseHeld: role === 'leader' && holdsLease(paxos) });
   }
 
   get log(): SlotLog {
@@ -65,7 +71,7 @@ class Paxos implements WatchedReplica {
     invariant(now >= paxos.now, "a node's clock never goes backwards between two steps");
     paxos.now = now;
     dispatch(paxos, input);
-    return effectsOf(paxos);
+    return collectEffects(paxos);
   }
 }
 
@@ -78,22 +84,22 @@ function dispatch(paxos: PaxosState, input: Input): void {
       receive(paxos, input.message);
       return;
     case 'propose':
-      takeProposals(paxos, input.proposals);
+      handleProposals(paxos, input.proposals);
       return;
     case 'read':
-      read(paxos, input.reads);
+      handleReads(paxos, input.reads);
       return;
     case 'persisted':
       onPersisted(paxos, input.id);
       return;
     case 'applied':
-      noteApplied(paxos, input.index);
+      onApplied(paxos, input.index);
       return;
     case 'machine':
       onMachine(paxos, input.answer);
       return;
     case 'operator':
-      obeyOperator(paxos, input.command);
+      handleOperatorCommand(paxos, input.command);
   }
 }
 
@@ -103,9 +109,9 @@ function dispatch(paxos: PaxosState, input: Input): void {
  */
 function onTimeout(paxos: PaxosState): void {
   if (paxos.deadline === undefined || paxos.now < paxos.deadline) return;
-  if (paxos.role === 'leader') heartbeat(paxos);
+  if (paxos.role === 'leader') onHeartbeatTimeout(paxos);
   else
-    stand(paxos, {
+    startBallot(paxos, {
       reason: `election timeout after ${Math.round(paxos.electionTimeoutMs)} ms`,
       reasonCode: 'election-timeout',
     });
@@ -113,23 +119,23 @@ function onTimeout(paxos: PaxosState): void {
 
 /** Counts the node's own promise and acceptances once they are durable. */
 function onPersisted(paxos: PaxosState, id: number): void {
-  const { slots, ownBallot } = notePersisted(paxos, id);
+  const { slots, ownBallot } = markPersisted(paxos, id);
   if (ownBallot === paxos.promise) countOwnPromise(paxos);
   if (paxos.role !== 'leader' && paxos.options.learning !== 'everybody') return;
   for (const { entry, ballot, chosen } of slots)
     if (!chosen) countAccepted(paxos, [entry.index, entry.index], ballot, paxos.id);
-  extendPrefix(paxos);
+  extendChosenPrefix(paxos);
 }
 
 /**
  * Handles a state machine response. A candidate may be waiting for the snapshot, and a leader for the slots
  * that it covers.
  */
-function onMachine(paxos: PaxosState, answer: MachineAnswer): void {
-  if (!heedMachine(paxos, answer)) return;
-  forgetCounted(paxos);
-  if (paxos.role === 'candidate') evaluate(paxos);
-  if (paxos.role === 'leader') noteSkipped(paxos);
+function onMachine(paxos: PaxosState, answer: StateMachineResponse): void {
+  if (!handleMachineResponse(paxos, answer)) return;
+  pruneTallies(paxos);
+  if (paxos.role === 'candidate') tryBecomeLeader(paxos);
+  if (paxos.role === 'leader') onSnapshotInstalled(paxos);
 }
 
 function receive(paxos: PaxosState, unread: Message): void {
@@ -159,7 +165,7 @@ function handle(paxos: PaxosState, message: PaxosMessage): void {
       handleChosen(paxos, message);
       if (paxos.role !== 'candidate') return;
       resetElectionTimer(paxos, true);
-      return evaluate(paxos);
+      return tryBecomeLeader(paxos);
     case 'InstallSnapshot':
       // A candidate does not start a new ballot while it is receiving a snapshot.
       if (handleInstallSnapshot(paxos, message) && paxos.role === 'candidate')

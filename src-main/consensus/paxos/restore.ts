@@ -3,14 +3,14 @@ import { readConfiguration } from '../configuration.ts';
 import type { Entry, LogIndex, Row, Term } from '../replica.ts';
 import type { LogStart } from '../status.ts';
 import { formatBallot } from './ballots.ts';
-import { isNatural } from './messages.ts';
+import { isNonNegativeInteger } from './messages.ts';
 import { SlotLog } from './slots.ts';
-import type { PaxosMark } from './learner-state.ts';
+import type { PaxosSnapshotMetadata } from './learner-state.ts';
 
 export interface RestoredReplica {
   readonly promise: Term;
   readonly log: SlotLog;
-  readonly snapshot: PaxosMark | null;
+  readonly snapshot: PaxosSnapshotMetadata | null;
   /** Every slot up to this one was known to be chosen. */
   readonly chosenTo: LogIndex;
 }
@@ -27,7 +27,7 @@ export function restoreReplica(rows: readonly Row[]): RestoredReplica {
   const slots: Row[] = [];
   let promise = 0;
   let chosenTo = 0;
-  let mark: { readonly snapshot: PaxosMark; readonly start: LogStart } | null = null;
+  let mark: { readonly snapshot: PaxosSnapshotMetadata; readonly start: LogStart } | null = null;
   for (const row of rows) {
     if (row.space === 'log') slots.push(row);
     else if (row.space === 'meta' && row.key === 0) promise = readPromise(row.value);
@@ -57,27 +57,27 @@ export function assertPromised({ promise, log }: RestoredReplica): void {
 
 function readPromise(value: unknown): Term {
   const { term } = fieldsOf(value, 'meta/0');
-  if (!isNatural(term))
+  if (!isNonNegativeInteger(term))
     throw new Error('Row meta/0 is malformed: it needs a term field with the highest promise');
   return term;
 }
 
 function readChosen(value: unknown): LogIndex {
-  if (!isNatural(value)) throw new Error('Row chosen/0 is malformed: it needs a slot number');
+  if (!isNonNegativeInteger(value)) throw new Error('Row chosen/0 is malformed: it needs a slot number');
   return value;
 }
 
-function readSnapshot(value: unknown): { snapshot: PaxosMark; start: LogStart } {
+function readSnapshot(value: unknown): { snapshot: PaxosSnapshotMetadata; start: LogStart } {
   const { index, term, hash, ballot, configuration, start } = fieldsOf(value, 'snapshot/0');
   const from = fieldsOf(start, 'snapshot/0');
   const isSound =
-    isNatural(index) &&
-    isNatural(term) &&
-    isNatural(hash) &&
-    isNatural(ballot) &&
-    isNatural(from['index']) &&
-    isNatural(from['term']) &&
-    isNatural(from['hash']) &&
+    isNonNegativeInteger(index) &&
+    isNonNegativeInteger(term) &&
+    isNonNegativeInteger(hash) &&
+    isNonNegativeInteger(ballot) &&
+    isNonNegativeInteger(from['index']) &&
+    isNonNegativeInteger(from['term']) &&
+    isNonNegativeInteger(from['hash']) &&
     from['index'] <= index;
   if (!isSound)
     throw new Error(
@@ -95,8 +95,8 @@ function restoreSlot({ key: index, value }: Row, log: SlotLog): void {
   if (index <= log.start.index)
     throw new Error(`Row ${name} should have been deleted: the log starts after slot ${log.start.index}`);
   const isSound =
-    isNatural(ballot) &&
-    isNatural(term) &&
+    isNonNegativeInteger(ballot) &&
+    isNonNegativeInteger(term) &&
     term > 0 &&
     term <= ballot &&
     (kind === 'command' || kind === 'no-op') &&

@@ -3,8 +3,8 @@ import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { formatBallot } from './ballots.ts';
-import { endReads } from './reads.ts';
-import { resetElectionTimer, whoLeads, type PaxosState } from './state.ts';
+import { abortPendingReads } from './reads.ts';
+import { resetElectionTimer, describeKnownLeader, type PaxosState } from './state.ts';
 
 /**
  * Raises the promise, which is persisted before any reply is sent. A candidate or leader with a lower ballot
@@ -12,7 +12,7 @@ import { resetElectionTimer, whoLeads, type PaxosState } from './state.ts';
  */
 export function raisePromise(paxos: PaxosState, ballot: Term, reason: string): void {
   invariant(ballot > paxos.promise, 'a promise never decreases');
-  leaveOffice(paxos, reason);
+  revertToFollower(paxos, reason);
   paxos.out.transitions.push({ kind: 'term', from: paxos.promise, to: ballot, reason });
   paxos.promise = ballot;
   paxos.seen = Math.max(paxos.seen, ballot);
@@ -22,37 +22,37 @@ export function raisePromise(paxos: PaxosState, ballot: Term, reason: string): v
 
 /** Follows `leader`, whose ballot must not be lower than the promise. */
 export function followLeader(paxos: PaxosState, leader: NodeId, ballot: Term, reason: string): void {
-  const stood = isProposing(paxos);
+  const wasProposing = isProposing(paxos);
   if (ballot > paxos.promise) paxos.rules.raisePromise(paxos, ballot, reason);
-  leaveOffice(paxos, reason);
+  revertToFollower(paxos, reason);
   changeLeader(paxos, leader, ballot);
   paxos.leaderHeardAt = paxos.now;
-  resetElectionTimer(paxos, !stood);
+  resetElectionTimer(paxos, !wasProposing);
 }
 
 /**
  * Raises the promise to the ballot of a value received through catch-up, because lower ballots can no longer
  * propose anything.
  */
-export function heedTaught(paxos: PaxosState, ballot: Term, reason: string): void {
+export function observeChosenBallot(paxos: PaxosState, ballot: Term, reason: string): void {
   if (ballot <= paxos.promise) return;
-  const stood = isProposing(paxos);
+  const wasProposing = isProposing(paxos);
   raisePromise(paxos, ballot, reason);
-  if (stood) resetElectionTimer(paxos);
+  if (wasProposing) resetElectionTimer(paxos);
 }
 
 /**
  * Handles a rejection that reports a higher ballot. A candidate or leader steps down and waits for a new
  * election timeout.
  */
-export function outbid(paxos: PaxosState, ballot: Term, reason: string): void {
+export function handlePreemption(paxos: PaxosState, ballot: Term, reason: string): void {
   paxos.seen = Math.max(paxos.seen, ballot);
   if (isProposing(paxos)) stepDown(paxos, reason);
 }
 
 /** Makes a candidate or leader abandon its ballot. */
 export function stepDown(paxos: PaxosState, reason: string): void {
-  leaveOffice(paxos, reason);
+  revertToFollower(paxos, reason);
   changeLeader(paxos, null);
   resetElectionTimer(paxos);
 }
@@ -74,11 +74,11 @@ export function changeLeader(paxos: PaxosState, leader: NodeId | null, ballot = 
   if (paxos.leader === leader) return;
   paxos.leader = leader;
   paxos.out.transitions.push({ kind: 'leader', term: ballot, leader });
-  if (leader !== paxos.id) endReads(paxos);
+  if (leader !== paxos.id) abortPendingReads(paxos);
 }
 
 /** Turns a candidate or leader back into a follower. The caller is responsible for the timer. */
-function leaveOffice(paxos: PaxosState, reason: string): void {
+function revertToFollower(paxos: PaxosState, reason: string): void {
   if (!isProposing(paxos)) return;
   if (paxos.role === 'leader') abandonProposals(paxos, reason);
   if (paxos.leaseHeld) {
@@ -108,6 +108,11 @@ function abandonProposals(paxos: PaxosState, reason: string): void {
     });
   }
   for (const { id: operation } of paxos.waiting.splice(0))
-    paxos.out.replies.push({ kind: 'redirect', id: operation, leader: undefined, reason: whoLeads(paxos) });
+    paxos.out.replies.push({
+      kind: 'redirect',
+      id: operation,
+      leader: undefined,
+      reason: describeKnownLeader(paxos),
+    });
   paxos.openBytes = 0;
 }

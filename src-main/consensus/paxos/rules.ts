@@ -3,25 +3,25 @@
  * deciding inline, so a planted bug can replace one rule without adding any bug-specific code to the replica.
  */
 import type { LogIndex, Term } from '../replica.ts';
-import { obey, reportFrom } from './acceptor.ts';
+import { checkLeaderBallot, buildPromiseBody } from './acceptor.ts';
 import { sendWhenDurable, type LearnerRules } from './learner-state.ts';
-import type { Accept, Accepted, AcceptedEntry, Heartbeat, PromiseBody, Promised } from './messages.ts';
+import type { Accept, Accepted, AcceptedEntry, Heartbeat, PromiseBody, PromiseMessage } from './messages.ts';
 import { raisePromise } from './roles.ts';
-import { ofHighestBallot } from './safe-value.ts';
+import { pickHighestBallotValue } from './safe-value.ts';
 import type { Slot } from './slots.ts';
 import type { PaxosState } from './state.ts';
 
-export interface Rules extends LearnerRules {
+export interface PaxosRules extends LearnerRules {
   /** Checks an Accept or Heartbeat against the promise. Returns true if the message should be processed. */
-  obeys(paxos: PaxosState, message: Accept | Heartbeat): boolean;
+  allowsBallot(paxos: PaxosState, message: Accept | Heartbeat): boolean;
   /** Called when the ballot of an Accept or Heartbeat is higher than the promise. */
   raisePromise(paxos: PaxosState, ballot: Term, reason: string): void;
-  sendPromise(paxos: PaxosState, message: Promised): void;
+  sendPromise(paxos: PaxosState, message: PromiseMessage): void;
   sendAccepted(paxos: PaxosState, message: Accepted): void;
   /** Persists the candidate's new ballot before its Prepare messages are sent. */
-  keepOwnBallot(paxos: PaxosState): void;
+  persistOwnBallot(paxos: PaxosState): void;
   /** True if a candidate counts this promise towards its current ballot. */
-  countsPromise(paxos: PaxosState, message: Promised): boolean;
+  countsPromise(paxos: PaxosState, message: PromiseMessage): boolean;
   /** Returns what an acceptor reports in a Promise for the slots from `from` onwards. */
   report(paxos: PaxosState, from: LogIndex): PromiseBody;
   /** Returns the reported value that must be proposed in a slot, or undefined if any value is safe. */
@@ -30,36 +30,36 @@ export interface Rules extends LearnerRules {
    * True if the locally stored value is the one that the leader of `ballot` means when it announces the slot
    * as chosen.
    */
-  vouchesFor(slot: Slot, ballot: Term): boolean;
+  isChosenValue(slot: Slot, ballot: Term): boolean;
   /**
    * Returns the value to use for a chosen slot that is missing locally, or undefined to fetch it through
    * catch-up.
    */
-  atHole(paxos: PaxosState, index: LogIndex): Slot | undefined;
+  fillGap(paxos: PaxosState, index: LogIndex): Slot | undefined;
   /** True if a new read has to wait for a new heartbeat round. */
   readNeedsRound(paxos: PaxosState): boolean;
 }
 
-export const SOUND_LEARNER: LearnerRules = {
+export const CORRECT_LEARNER_RULES: LearnerRules = {
   lastKeptBySnapshot: ({ log }) => log.lastIndex,
   isOwnDisk: (disk, known) => known === undefined || disk === undefined || known === disk,
 };
 
-export const SOUND: Rules = {
-  ...SOUND_LEARNER,
-  obeys: obey,
+export const CORRECT_RULES: PaxosRules = {
+  ...CORRECT_LEARNER_RULES,
+  allowsBallot: checkLeaderBallot,
   // Otherwise, a node that missed a Prepare would accept a delayed Accept from the previous leader.
   raisePromise,
   // An acceptor persists its response before sending it (Paxos Made Simple §2.5).
   sendPromise: sendWhenDurable,
   sendAccepted: sendWhenDurable,
-  keepOwnBallot(paxos) {
+  persistOwnBallot(paxos) {
     paxos.promiseChanged = true;
   },
   countsPromise: (paxos, { term }) => term === paxos.promise,
-  report: reportFrom,
-  safeValue: ofHighestBallot,
-  vouchesFor: (slot, ballot) => slot.ballot === ballot,
-  atHole: () => undefined,
+  report: buildPromiseBody,
+  safeValue: pickHighestBallotValue,
+  isChosenValue: (slot, ballot) => slot.ballot === ballot,
+  fillGap: () => undefined,
   readNeedsRound: () => true,
 };

@@ -6,7 +6,7 @@ import type { AcceptedEntry } from './messages.ts';
  * Returns the reported value with the highest ballot, or undefined if none was reported and any value is
  * safe.
  */
-export function ofHighestBallot(reported: readonly AcceptedEntry[]): AcceptedEntry | undefined {
+export function pickHighestBallotValue(reported: readonly AcceptedEntry[]): AcceptedEntry | undefined {
   let highest: AcceptedEntry | undefined;
   for (const entry of reported) if (highest === undefined || entry.ballot > highest.ballot) highest = entry;
   return highest;

@@ -27,7 +27,7 @@ export interface Slot {
 export const SLOTS_AHEAD_MAX = 1_000_000;
 
 /** Converts a slot to the form used in messages. */
-export function acceptedEntry({ entry, ballot }: Slot): AcceptedEntry {
+export function toAcceptedEntry({ entry, ballot }: Slot): AcceptedEntry {
   return { ...entry, ballot };
 }
 
@@ -125,7 +125,7 @@ export class SlotLog implements LogView {
   }
 
   /** Discards the slots after `kept`. Only a planted bug does this. */
-  dropBehind(kept: LogIndex): void {
+  dropSlotsAfter(kept: LogIndex): void {
     this.#slots.length = Math.min(this.#slots.length, kept - this.#start.index);
     this.#runs = undefined;
   }
@@ -136,8 +136,8 @@ export class SlotLog implements LogView {
       if (slot === undefined) continue;
       const { entry, ballot } = slot;
       const run = runs[runs.length - 1];
-      const goesOn = run?.last === entry.index - 1 && run.term === entry.term && run.ballot === ballot;
-      if (goesOn) run.last = entry.index;
+      const continuesRun = run?.last === entry.index - 1 && run.term === entry.term && run.ballot === ballot;
+      if (continuesRun) run.last = entry.index;
       else runs.push({ first: entry.index, last: entry.index, term: entry.term, ballot });
     }
     return runs;

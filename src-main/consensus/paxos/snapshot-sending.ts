@@ -3,8 +3,8 @@
  * receiver requests.
  */
 import { invariant } from '../invariant.ts';
-import type { MachineAnswer, NodeId } from '../replica.ts';
-import { isChunkDue, nextChunk, type OutgoingSnapshot } from '../snapshot-chunks.ts';
+import type { StateMachineResponse, NodeId } from '../replica.ts';
+import { isChunkDue, requestNextChunk, type OutgoingSnapshot } from '../snapshot-chunks.ts';
 import type { LearnerState } from './learner-state.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 
@@ -15,36 +15,42 @@ import type { InstallSnapshotReply } from './messages.ts';
 export function sendSnapshot(learner: LearnerState, peer: NodeId): void {
   const { snapshot, sending, now, options } = learner;
   invariant(snapshot !== null, 'a compacted log always has a snapshot');
-  let going = sending.get(peer);
-  if (going?.index === snapshot.index && !isChunkDue(going, now, options.electionTimeoutMs.min)) return;
-  if (going?.index !== snapshot.index) {
-    going = { index: snapshot.index, term: snapshot.term, offset: 0, busySince: null };
-    sending.set(peer, going);
-    say(learner, peer, going, 'sending');
+  let outgoing = sending.get(peer);
+  if (outgoing?.index === snapshot.index && !isChunkDue(outgoing, now, options.electionTimeoutMs.min)) return;
+  if (outgoing?.index !== snapshot.index) {
+    outgoing = { index: snapshot.index, term: snapshot.term, offset: 0, busySince: null };
+    sending.set(peer, outgoing);
+    recordSnapshotStage(learner, peer, outgoing, 'sending');
   }
-  askForChunk(learner, peer, going);
+  askForChunk(learner, peer, outgoing);
 }
 
-function askForChunk({ out, options, now }: LearnerState, peer: NodeId, going: OutgoingSnapshot): void {
-  out.machine.push(nextChunk(going, peer, options.snapshotChunkBytes, now));
+function askForChunk({ out, options, now }: LearnerState, peer: NodeId, outgoing: OutgoingSnapshot): void {
+  out.machine.push(requestNextChunk(outgoing, peer, options.snapshotChunkBytes, now));
 }
 
 export function handleChunk(
   learner: LearnerState,
-  answer: Extract<MachineAnswer, { kind: 'chunk' | 'chunk-gone' }>,
+  answer: Extract<StateMachineResponse, { kind: 'chunk' | 'chunk-gone' }>,
 ): void {
   const { snapshot, sending, id, promise: term } = learner;
   const { peer: to } = answer;
-  const going = sending.get(to);
-  if (going?.index !== answer.index) return;
+  const outgoing = sending.get(to);
+  if (outgoing?.index !== answer.index) return;
   if (snapshot?.index !== answer.index || answer.kind === 'chunk-gone') {
     // A newer snapshot has replaced this one, or is about to. The peer will ask again if it still needs one.
     sending.delete(to);
-    say(learner, to, going, 'abandoned', `the snapshot at slot ${answer.index} no longer exists`);
+    recordSnapshotStage(
+      learner,
+      to,
+      outgoing,
+      'abandoned',
+      `the snapshot at slot ${answer.index} no longer exists`,
+    );
     return;
   }
   const { offset, data, total } = answer;
-  if (offset !== going.offset) return;
+  if (offset !== outgoing.offset) return;
   const { index: lastIndex, term: lastTerm, hash, configuration, ballot } = snapshot;
   const body = { lastIndex, lastTerm, hash, configuration, ballot, offset, data, total };
   learner.out.send.push({ type: 'InstallSnapshot', from: id, to, term, body });
@@ -55,20 +61,21 @@ export function handleInstallSnapshotReply(
   { from, body }: InstallSnapshotReply,
 ): void {
   const { lastIndex, next, installed, reason } = body;
-  const going = learner.sending.get(from);
-  if (going?.index !== lastIndex) return;
+  const outgoing = learner.sending.get(from);
+  if (outgoing?.index !== lastIndex) return;
   if (installed || reason !== undefined) {
     learner.sending.delete(from);
-    say(learner, from, going, installed ? 'sent' : 'abandoned', reason);
+    recordSnapshotStage(learner, from, outgoing, installed ? 'sent' : 'abandoned', reason);
     return;
   }
   // Ignore a duplicate reply that requests the chunk already in flight.
-  if (next === going.offset && !isChunkDue(going, learner.now, learner.options.electionTimeoutMs.min)) return;
-  going.offset = next;
-  askForChunk(learner, from, going);
+  if (next === outgoing.offset && !isChunkDue(outgoing, learner.now, learner.options.electionTimeoutMs.min))
+    return;
+  outgoing.offset = next;
+  askForChunk(learner, from, outgoing);
 }
 
-function say(
+function recordSnapshotStage(
   { out, snapshot }: LearnerState,
   peer: NodeId,
   { index, term }: OutgoingSnapshot,
@@ -76,6 +83,6 @@ function say(
   reason?: string,
 ): void {
   const hash = snapshot?.index === index ? snapshot.hash : 0;
-  const said = { kind: 'snapshot', stage, index, term, hash, peer } as const;
-  out.transitions.push(reason === undefined ? said : { ...said, reason });
+  const transition = { kind: 'snapshot', stage, index, term, hash, peer } as const;
+  out.transitions.push(reason === undefined ? transition : { ...transition, reason });
 }

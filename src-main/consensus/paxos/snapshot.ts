@@ -2,19 +2,19 @@
  * Saving and installing Paxos snapshots. Each node saves its own snapshots, and receives one during catch-up
  * if the sender has compacted the slots that it needs.
  */
-import type { LogIndex, MachineAnswer, NodeId, Term } from '../replica.ts';
-import { incomingSnapshot, isSameSnapshot, takeChunk } from '../snapshot-chunks.ts';
+import type { LogIndex, StateMachineResponse, NodeId, Term } from '../replica.ts';
+import { createIncomingSnapshot, isSameSnapshot, appendChunk } from '../snapshot-chunks.ts';
 import { formatBallot } from './ballots.ts';
-import { extendPrefix } from './learner.ts';
+import { extendChosenPrefix } from './learner.ts';
 import {
-  refuse,
+  recordRejection,
   sendWhenDurable,
-  type IncomingMark,
+  type IncomingPaxosSnapshot,
   type LearnerState,
-  type PaxosMark,
+  type PaxosSnapshotMetadata,
 } from './learner-state.ts';
 import type { InstallSnapshot, InstallSnapshotReplyBody } from './messages.ts';
-import { compactLog, dropBehind, installMark } from './persistence.ts';
+import { compactLog, dropSlotsAfter, installSnapshotMetadata } from './persistence.ts';
 
 /** Saves a snapshot if enough entries were applied since the last one. */
 export function snapshotIfDue(learner: LearnerState): void {
@@ -23,17 +23,17 @@ export function snapshotIfDue(learner: LearnerState): void {
   if (learner.applied - (learner.snapshot?.index ?? 0) >= snapshotEveryEntries) save(learner);
 }
 
-export function snapshotByHand(learner: LearnerState): void {
+export function snapshotOnRequest(learner: LearnerState): void {
   const index = learner.snapshot?.index ?? 0;
   if (learner.savingSnapshot > 0)
-    refuse(
+    recordRejection(
       learner,
       'snapshot',
       learner.id,
       `a snapshot at slot ${learner.savingSnapshot} is already being saved`,
     );
   else if (learner.applied <= index)
-    refuse(
+    recordRejection(
       learner,
       'snapshot',
       learner.id,
@@ -52,9 +52,9 @@ function save(learner: LearnerState): void {
 }
 
 /** Called when a snapshot is durable. Compacts the log, but keeps recent entries for lagging nodes. */
-export function handleSaved(
+export function handleSnapshotSaved(
   learner: LearnerState,
-  { index, bytes }: Extract<MachineAnswer, { kind: 'snapshot-saved' }>,
+  { index, bytes }: Extract<StateMachineResponse, { kind: 'snapshot-saved' }>,
 ): void {
   const { log, configuration, options } = learner;
   learner.savingSnapshot = 0;
@@ -63,7 +63,7 @@ export function handleSaved(
   const hash = log.hashAt(index);
   learner.snapshot = { index, term, hash, configuration, ballot: highestBallotTo(learner, index) };
   learner.out.transitions.push({ kind: 'snapshot', stage: 'saved', index, term, hash, bytes });
-  dropBehind(learner, learner.rules.lastKeptBySnapshot(learner, index));
+  dropSlotsAfter(learner, learner.rules.lastKeptBySnapshot(learner, index));
   compactLog(learner, index - options.snapshotKeepEntries);
 }
 
@@ -81,12 +81,12 @@ export function handleInstallSnapshot(learner: LearnerState, { from, body }: Ins
     answer(learner, from, { lastIndex: index, next: total, installed: true });
     return false;
   }
-  const incoming = takeUp(learner, { index, term, hash, configuration, ballot }, total);
+  const incoming = startOrResumeTransfer(learner, { index, term, hash, configuration, ballot }, total);
   incoming.from = from;
   if (incoming.keeping) return false;
   // The transfer counts as a pending catch-up request, so no other node is asked.
   learner.asked = { of: from, at: learner.now };
-  if (takeChunk(incoming, offset, data)) sayReceiving(learner, incoming);
+  if (appendChunk(incoming, offset, data)) recordReceiving(learner, incoming);
   if (incoming.received < total) {
     answer(learner, from, { lastIndex: index, next: incoming.received, installed: false });
     return true;
@@ -96,22 +96,30 @@ export function handleInstallSnapshot(learner: LearnerState, { from, body }: Ins
   return true;
 }
 
-function takeUp(learner: LearnerState, mark: PaxosMark, total: number): IncomingMark {
+function startOrResumeTransfer(
+  learner: LearnerState,
+  mark: PaxosSnapshotMetadata,
+  total: number,
+): IncomingPaxosSnapshot {
   const { incoming } = learner;
   if (incoming !== null && isSameSnapshot(incoming, mark, total)) return incoming;
   if (incoming !== null) abandon(learner, incoming, `replaced by a snapshot at slot ${mark.index}`);
-  const fresh: IncomingMark = { ...incomingSnapshot(mark, total), mark };
+  const fresh: IncomingPaxosSnapshot = { ...createIncomingSnapshot(mark, total), mark };
   learner.incoming = fresh;
   return fresh;
 }
 
-function abandon({ out }: LearnerState, { mark: { index, term, hash } }: IncomingMark, reason: string): void {
+function abandon(
+  { out }: LearnerState,
+  { mark: { index, term, hash } }: IncomingPaxosSnapshot,
+  reason: string,
+): void {
   out.transitions.push({ kind: 'snapshot', stage: 'abandoned', index, term, hash, reason });
 }
 
-function sayReceiving(
+function recordReceiving(
   { out }: LearnerState,
-  { mark, from: peer, received: bytes, total }: IncomingMark,
+  { mark, from: peer, received: bytes, total }: IncomingPaxosSnapshot,
 ): void {
   const { index, term, hash } = mark;
   out.transitions.push({ kind: 'snapshot', stage: 'receiving', index, term, hash, peer, bytes, total });
@@ -123,7 +131,7 @@ function sayReceiving(
  *
  * @returns False if this is not the snapshot that is being received.
  */
-export function handleKept(learner: LearnerState, index: LogIndex): boolean {
+export function handleSnapshotStored(learner: LearnerState, index: LogIndex): boolean {
   const { incoming } = learner;
   if (incoming?.mark.index !== index || !incoming.keeping) return false;
   learner.incoming = null;
@@ -131,19 +139,19 @@ export function handleKept(learner: LearnerState, index: LogIndex): boolean {
   const { from, total } = incoming;
   if (index > learner.log.chosenTo) install(learner, incoming);
   answer(learner, from, { lastIndex: index, next: total, installed: true });
-  extendPrefix(learner);
+  extendChosenPrefix(learner);
   return true;
 }
 
-function install(learner: LearnerState, { mark, from: peer, total: bytes }: IncomingMark): void {
+function install(learner: LearnerState, { mark, from: peer, total: bytes }: IncomingPaxosSnapshot): void {
   const { index, term, hash, ballot } = mark;
   learner.proposer.taught(
     ballot,
     `the snapshot from ${peer} covers values from ballot ${formatBallot(ballot)}`,
   );
   learner.snapshot = mark;
-  dropBehind(learner, learner.rules.lastKeptBySnapshot(learner, index));
-  installMark(learner);
+  dropSlotsAfter(learner, learner.rules.lastKeptBySnapshot(learner, index));
+  installSnapshotMetadata(learner);
   learner.handedOut = index;
   learner.restoring = true;
   learner.out.transitions.push({
@@ -159,7 +167,7 @@ function install(learner: LearnerState, { mark, from: peer, total: bytes }: Inco
   learner.out.machine.push({ kind: 'restore-snapshot', index });
 }
 
-export function handleRefused(learner: LearnerState, index: LogIndex, reason: string): void {
+export function handleSnapshotRejected(learner: LearnerState, index: LogIndex, reason: string): void {
   const { incoming } = learner;
   if (incoming?.mark.index !== index) return;
   learner.incoming = null;

@@ -8,10 +8,10 @@ import { formatBallot } from './ballots.ts';
 import { mayVote, type LearnerState } from './learner-state.ts';
 import type { AcceptedEntry } from './messages.ts';
 import type { PaxosOptions } from './options.ts';
-import type { Rules } from './rules.ts';
+import type { PaxosRules } from './rules.ts';
 
 /** The values that one acceptor has reported to a candidate. */
-export interface Report {
+export interface AcceptorReport {
   readonly entries: Map<LogIndex, AcceptedEntry>;
   /** The highest slot that the acceptor reported as chosen. */
   chosenTo: LogIndex;
@@ -20,7 +20,7 @@ export interface Report {
 }
 
 /** The nodes that accepted a slot in the highest ballot seen for it. */
-export interface Tally {
+export interface AcceptanceTally {
   readonly ballot: Term;
   readonly by: Set<NodeId>;
 }
@@ -35,7 +35,7 @@ export interface SentAccept {
 }
 
 /** A leader's view of another node. */
-export interface Peer {
+export interface PeerProgress {
   readonly id: NodeId;
   /** True for a voter, false for a learner. */
   readonly votes: boolean;
@@ -49,14 +49,14 @@ export interface Peer {
 }
 
 /** A batch of reads, either from this node's clients or forwarded by another node. */
-export interface ReadQuestion {
+export interface ReadBatch {
   readonly mode: ReadMode;
   readonly ids: readonly ReadId[];
   readonly asker?: { readonly peer: NodeId; readonly context: number };
 }
 
 /** Reads that wait for a quorum to acknowledge a heartbeat round. */
-export interface PendingReads extends ReadQuestion {
+export interface PendingReads extends ReadBatch {
   readonly round: number;
   readonly atIndex: LogIndex;
 }
@@ -69,7 +69,7 @@ export interface ForwardedReads {
 
 export interface PaxosState extends LearnerState {
   options: PaxosOptions;
-  readonly rules: Rules;
+  readonly rules: PaxosRules;
 
   /**
    * The election deadline of a follower or candidate, or a leader's next heartbeat. Undefined for a
@@ -90,15 +90,15 @@ export interface PaxosState extends LearnerState {
    */
   leaderHeardAt: Milliseconds;
   /** The acceptances counted for slots after the chosen prefix. */
-  readonly tallies: Map<LogIndex, Tally>;
+  readonly tallies: Map<LogIndex, AcceptanceTally>;
 
   // Candidate state
   /** The report of each acceptor, including this node, in order of arrival. */
-  readonly reports: Map<NodeId, Report>;
+  readonly reports: Map<NodeId, AcceptorReport>;
 
   // Leader state
   /** All other nodes. Empty unless this node is the leader. */
-  readonly peers: Map<NodeId, Peer>;
+  readonly peers: Map<NodeId, PeerProgress>;
   /** The slot for the next command. */
   nextSlot: LogIndex;
   /**
@@ -125,14 +125,14 @@ export interface PaxosState extends LearnerState {
   openBytes: number;
   readonly pendingReads: PendingReads[];
   /** Reads that wait until everything up to `recoverTo` is chosen. */
-  readonly earlyReads: ReadQuestion[];
+  readonly earlyReads: ReadBatch[];
 
   readonly forwardedReads: ForwardedReads[];
   lastReadContext: number;
 }
 
 /** Describes the known leader, as the reason why this node cannot handle a request. */
-export function whoLeads({ leader, promise }: PaxosState): string {
+export function describeKnownLeader({ leader, promise }: PaxosState): string {
   return leader === null
     ? promise === 0
       ? 'no leader is known yet'
@@ -141,8 +141,8 @@ export function whoLeads({ leader, promise }: PaxosState): string {
 }
 
 /** Returns the reason for redirecting a client to another node. */
-export function redirection(paxos: PaxosState): Reason {
-  const reason = whoLeads(paxos);
+export function redirectReason(paxos: PaxosState): Reason {
+  const reason = describeKnownLeader(paxos);
   return paxos.leader === null || paxos.leader === paxos.id
     ? { reason }
     : { reason, reasonCode: 'other-leader' };

@@ -2,12 +2,12 @@
 import type { LogIndex, Message, NodeId, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { advanceFollowerCommit } from './commit.ts';
-import { logPosition } from './log.ts';
-import { adoptAppended } from './membership.ts';
+import { formatLogPosition } from './log.ts';
+import { adoptAppendedConfiguration } from './membership.ts';
 import type { AppendEntries, AppendEntriesReplyBody } from './messages.ts';
-import { appendEntry, sayAppended, truncateLog } from './persistence.ts';
+import { appendEntry, recordAppended, truncateLog } from './persistence.ts';
 import { becomeFollower, changeLeader } from './roles.ts';
-import { refuse, resetElectionTimer, type RaftState } from './state.ts';
+import { recordRejection, resetElectionTimer, type RaftState } from './state.ts';
 
 /** Handles AppendEntries. The message's term must not be higher than the replica's. */
 export function handleAppendEntries(raft: RaftState, message: AppendEntries): void {
@@ -25,7 +25,7 @@ export function handleAppendEntries(raft: RaftState, message: AppendEntries): vo
     return;
   }
   if (prevLogIndex > lastIndex) {
-    const reason = `entry ${prevLogIndex} is missing: the log ends at ${logPosition(lastIndex, raft.log.lastTerm)}`;
+    const reason = `entry ${prevLogIndex} is missing: the log ends at ${formatLogPosition(lastIndex, raft.log.lastTerm)}`;
     refuseAppend(raft, message, reason, lastIndex + 1);
     return;
   }
@@ -49,16 +49,16 @@ export function followLeader(raft: RaftState, { type, from, term }: Message): bo
   if (raft.leader !== null && raft.leader !== from) {
     // Election Safety (§5.2) rules this out, but a peer that violates the protocol must not crash this
     // replica.
-    refuse(raft, type, from, `${raft.leader} is the leader of term ${raft.term}`);
+    recordRejection(raft, type, from, `${raft.leader} is the leader of term ${raft.term}`);
     return false;
   }
   invariant(raft.role !== 'leader', 'a leader never follows another leader in the same term');
-  const stood = raft.role === 'candidate' || raft.role === 'pre-candidate';
+  const wasCampaigning = raft.role === 'candidate' || raft.role === 'pre-candidate';
   if (raft.role === 'candidate') raft.rules.stepDownInTerm(raft);
-  if (stood) becomeFollower(raft, `${type} for term ${term} from ${from}`);
+  if (wasCampaigning) becomeFollower(raft, `${type} for term ${term} from ${from}`);
   changeLeader(raft, from);
   raft.leaderHeardAt = raft.now;
-  resetElectionTimer(raft, !stood);
+  resetElectionTimer(raft, !wasCampaigning);
   return true;
 }
 
@@ -81,13 +81,13 @@ function storeEntries(raft: RaftState, message: AppendEntries): void {
   for (let at = from; at < entries.length; at++) {
     const entry = entries[at]!;
     if (entry.index > first && entry.term !== log.lastTerm) {
-      sayAppended(raft, first);
+      recordAppended(raft, first);
       first = entry.index;
     }
     appendEntry(raft, entry);
   }
-  sayAppended(raft, first);
-  for (let at = from; at < entries.length; at++) adoptAppended(raft, entries[at]!);
+  recordAppended(raft, first);
+  for (let at = from; at < entries.length; at++) adoptAppendedConfiguration(raft, entries[at]!);
 }
 
 function refuseAppend(
@@ -97,7 +97,7 @@ function refuseAppend(
   conflictIndex?: LogIndex,
   conflictTerm?: Term,
 ): void {
-  refuse(raft, message.type, message.from, reason);
+  recordRejection(raft, message.type, message.from, reason);
   const refusal = { success: false, prevLogIndex: message.body.prevLogIndex, matchIndex: 0, reason };
   if (conflictIndex === undefined || !raft.options.conflictHints) reply(raft, message, refusal);
   else if (conflictTerm === undefined) reply(raft, message, { ...refusal, conflictIndex });

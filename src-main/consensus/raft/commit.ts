@@ -1,24 +1,24 @@
 /** Decides when an entry is committed (§5.3, §5.4.2) and when it is passed to the state machine. */
 import type { Entry, LogIndex } from '../replica.ts';
 import { invariant } from '../invariant.ts';
-import { noteConfigurationsCommitted } from './membership.ts';
-import { noteCommitted } from './proposals.ts';
+import { onConfigurationsCommitted } from './membership.ts';
+import { releaseCommittedBytes } from './proposals.ts';
 import { quorumValue } from '../quorum.ts';
-import { askEarlyReads } from './reads.ts';
-import { configurationOf, type RaftState } from './state.ts';
+import { resumeDeferredReads } from './reads.ts';
+import { activeConfiguration, type RaftState } from './state.ts';
 
 /**
  * Advances the leader's commit index to the highest entry that is durable on a quorum, if the commit rule
  * allows it. The leader counts itself only if it is a voter, and only for entries on its own disk.
  */
 export function advanceLeaderCommit(raft: RaftState): void {
-  const candidate = Math.min(quorumValue(configurationOf(raft), raft.matchOf), raft.log.lastIndex);
+  const candidate = Math.min(quorumValue(activeConfiguration(raft), raft.matchOf), raft.log.lastIndex);
   if (candidate <= raft.commitIndex || !raft.rules.mayCommit(raft, candidate)) return;
   const from = raft.commitIndex;
   raiseCommit(raft, candidate);
-  noteCommitted(raft, from);
-  askEarlyReads(raft);
-  noteConfigurationsCommitted(raft, from);
+  releaseCommittedBytes(raft, from);
+  resumeDeferredReads(raft);
+  onConfigurationsCommitted(raft, from);
 }
 
 /**
@@ -30,7 +30,7 @@ export function advanceFollowerCommit(raft: RaftState, leaderCommit: LogIndex, l
   if (to <= raft.commitIndex) return;
   const from = raft.commitIndex;
   raiseCommit(raft, to);
-  noteConfigurationsCommitted(raft, from);
+  onConfigurationsCommitted(raft, from);
 }
 
 /**

@@ -3,16 +3,16 @@ import { reasonFields, type Reason } from '../reasons.ts';
 import { isVoter, votersOf } from '../members.ts';
 import type { NodeId } from '../replica.ts';
 import { invariant } from '../invariant.ts';
-import { logPosition } from './log.ts';
+import { formatLogPosition } from './log.ts';
 import type { PreVote, PreVoteReply, RequestVote, RequestVoteBody, RequestVoteReply } from './messages.ts';
-import { countVotes, scarcestVotes } from '../quorum.ts';
-import { lead } from './replication.ts';
+import { countVotes, tallyVotes } from '../quorum.ts';
+import { becomeLeader } from './replication.ts';
 import { becomeFollower, changeLeader, changeRole, enterTerm } from './roles.ts';
 import {
-  configurationOf,
-  mayStand,
+  activeConfiguration,
+  mayCampaign,
   mayVote,
-  refuse,
+  recordRejection,
   resetElectionTimer,
   sendReply,
   type RaftState,
@@ -23,8 +23,8 @@ import {
  * be a candidate.
  */
 export function campaign(raft: RaftState, reason: string | Reason): boolean {
-  if (!mayStand(raft)) {
-    refuse(raft, 'campaign', raft.id, refusalToCampaign(raft));
+  if (!mayCampaign(raft)) {
+    recordRejection(raft, 'campaign', raft.id, explainCannotCampaign(raft));
     raft.deadline = undefined;
     return false;
   }
@@ -33,8 +33,8 @@ export function campaign(raft: RaftState, reason: string | Reason): boolean {
   return true;
 }
 
-function refusalToCampaign(raft: RaftState): string {
-  const known = configurationOf(raft).storage[raft.id];
+function explainCannotCampaign(raft: RaftState): string {
+  const known = activeConfiguration(raft).storage[raft.id];
   if (raft.rules.isOwnDisk(raft.storageId, known)) return `${raft.id} is not a voter`;
   return `the configuration expects ${raft.id} to have disk ${known}, but it has disk ${raft.storageId}`;
 }
@@ -48,12 +48,12 @@ function startPreVote(raft: RaftState, reason: string | Reason): void {
   changeLeader(raft, null);
   resetElectionTimer(raft);
   raft.campaignTransfer = false;
-  for (const to of votersOf(configurationOf(raft))) {
+  for (const to of votersOf(activeConfiguration(raft))) {
     if (to === raft.id) continue;
     const body = voteRequest(raft, to);
     raft.out.send.push({ type: 'PreVote', from: raft.id, to, term: raft.term + 1, body });
   }
-  if (isVoter(configurationOf(raft), raft.id)) countVote(raft, raft.id, true);
+  if (isVoter(activeConfiguration(raft), raft.id)) countVote(raft, raft.id, true);
 }
 
 /**
@@ -72,7 +72,7 @@ export function startElection(raft: RaftState, why: string | Reason, transfer = 
   raft.out.transitions.push({ kind: 'vote', term: raft.term, candidate: raft.id, reason });
   resetElectionTimer(raft);
   raft.campaignTransfer = transfer;
-  for (const to of votersOf(configurationOf(raft))) {
+  for (const to of votersOf(activeConfiguration(raft))) {
     if (to === raft.id) continue;
     const body = voteRequest(raft, to);
     raft.out.sendAfterPersist.push({ type: 'RequestVote', from: raft.id, to, term: raft.term, body });
@@ -81,7 +81,7 @@ export function startElection(raft: RaftState, why: string | Reason, transfer = 
 
 function voteRequest(raft: RaftState, to: NodeId): RequestVoteBody {
   const priority = raft.options.priorities[raft.id];
-  const disk = configurationOf(raft).storage[to];
+  const disk = activeConfiguration(raft).storage[to];
   return {
     lastLogIndex: raft.log.lastIndex,
     lastLogTerm: raft.log.lastTerm,
@@ -95,10 +95,10 @@ function voteRequest(raft: RaftState, to: NodeId): RequestVoteBody {
  * Leader stickiness: returns the reason to ignore a vote request because a leader is active, or undefined. If
  * there is a reason, the replica must not adopt the request's term (dissertation §4.2.3).
  */
-export function loyalty(raft: RaftState, message: RequestVote | PreVote): string | undefined {
+export function checkLeaderStickiness(raft: RaftState, message: RequestVote | PreVote): string | undefined {
   if (message.body.transfer === true || !raft.rules.checksQuorum(raft)) return undefined;
   if (raft.role === 'leader') return `${raft.id} is the leader of term ${raft.term}`;
-  if (!hearsLeader(raft)) return undefined;
+  if (!heardLeaderRecently(raft)) return undefined;
   const agoMs = Math.round(raft.now - raft.leaderHeardAt);
   const leader = raft.leader ?? 'a leader';
   return `heard from ${leader} only ${agoMs} ms ago (leader stickiness)`;
@@ -108,7 +108,7 @@ export function loyalty(raft: RaftState, message: RequestVote | PreVote): string
  * True if a leader was heard from within the minimum election timeout. During that time, the leader's lease
  * may depend on this replica.
  */
-export function hearsLeader(raft: RaftState): boolean {
+export function heardLeaderRecently(raft: RaftState): boolean {
   return raft.now - raft.leaderHeardAt < raft.options.electionTimeoutMs.min;
 }
 
@@ -117,40 +117,40 @@ export function hearsLeader(raft: RaftState): boolean {
  * voter's. The message's term must not be higher than the replica's.
  */
 export function handleRequestVote(raft: RaftState, message: RequestVote): void {
-  const refusal = refusalOfVote(raft, message);
+  const refusal = checkVoteRequest(raft, message);
   if (refusal === undefined) grantVote(raft, message);
-  else refuse(raft, message.type, message.from, refusal);
+  else recordRejection(raft, message.type, message.from, refusal);
   const body =
     refusal === undefined ? { granted: true } : { granted: false, reason: reasonFields(refusal).reason };
   const { id: from, term } = raft;
   raft.rules.sendVoteReply(raft, { type: 'RequestVoteReply', from, to: message.from, term, body });
 }
 
-function refusalOfVote(raft: RaftState, message: RequestVote): string | Reason | undefined {
+function checkVoteRequest(raft: RaftState, message: RequestVote): string | Reason | undefined {
   if (message.term < raft.term) return `term ${message.term} is older than the current term ${raft.term}`;
   if (raft.votedFor !== null && raft.votedFor !== message.from)
     return `already voted for ${raft.votedFor} in term ${raft.term}`;
-  return refusalOfDisk(raft, message.body) ?? refusalOfLog(raft, message.body);
+  return checkVoterDisk(raft, message.body) ?? checkCandidateLog(raft, message.body);
 }
 
 /**
  * Rejects the vote if this node's disk was replaced. The node has lost its votes and its log, so it cannot
  * vote until it is added again.
  */
-function refusalOfDisk(raft: RaftState, { disk }: RequestVoteBody): string | undefined {
+function checkVoterDisk(raft: RaftState, { disk }: RequestVoteBody): string | undefined {
   // Prefer the disk that the candidate expects, because the local configuration may be out of date.
-  const known = disk ?? configurationOf(raft).storage[raft.id];
+  const known = disk ?? activeConfiguration(raft).storage[raft.id];
   if (raft.rules.isOwnDisk(raft.storageId, known)) return undefined;
   return `the configuration expects ${raft.id} to have disk ${known}, but it has disk ${raft.storageId}`;
 }
 
 /** Applies the election restriction (§5.4.1), and then priorities as in tikv/raft-rs. */
-function refusalOfLog(raft: RaftState, body: RequestVoteBody): string | Reason | undefined {
+function checkCandidateLog(raft: RaftState, body: RequestVoteBody): string | Reason | undefined {
   const { lastLogIndex, lastLogTerm, priority = 0 } = body;
   const { lastIndex, lastTerm } = raft.log;
   if (lastLogTerm < lastTerm || (lastLogTerm === lastTerm && lastLogIndex < lastIndex))
     return {
-      reason: `the candidate's log ends at ${logPosition(lastLogIndex, lastLogTerm)}, behind the voter's at ${logPosition(lastIndex, lastTerm)}`,
+      reason: `the candidate's log ends at ${formatLogPosition(lastLogIndex, lastLogTerm)}, behind the voter's at ${formatLogPosition(lastIndex, lastTerm)}`,
       reasonCode: 'log-behind',
       logs: {
         candidate: { index: lastLogIndex, term: lastLogTerm },
@@ -173,7 +173,7 @@ function grantVote(raft: RaftState, message: RequestVote): void {
     raft.votedFor = message.from;
     raft.metaChanged = true;
     const { lastLogIndex, lastLogTerm } = message.body;
-    const reason = `the candidate's log (${logPosition(lastLogIndex, lastLogTerm)}) is at least as up to date as the voter's (${logPosition(raft.log.lastIndex, raft.log.lastTerm)})`;
+    const reason = `the candidate's log (${formatLogPosition(lastLogIndex, lastLogTerm)}) is at least as up to date as the voter's (${formatLogPosition(raft.log.lastIndex, raft.log.lastTerm)})`;
     raft.out.transitions.push({ kind: 'vote', term: raft.term, candidate: message.from, reason });
   }
   resetElectionTimer(raft);
@@ -182,7 +182,7 @@ function grantVote(raft: RaftState, message: RequestVote): void {
 /** Replies with how a RequestVote would be answered, without granting a vote or resetting the timer. */
 export function handlePreVote(raft: RaftState, message: PreVote): void {
   if (message.term < raft.term && !raft.rules.answersOldPreVote(raft, message)) {
-    refuse(
+    recordRejection(
       raft,
       message.type,
       message.from,
@@ -190,8 +190,8 @@ export function handlePreVote(raft: RaftState, message: PreVote): void {
     );
     return;
   }
-  const refusal = refusalOfPreVote(raft, message);
-  if (refusal !== undefined) refuse(raft, message.type, message.from, refusal);
+  const refusal = checkPreVote(raft, message);
+  if (refusal !== undefined) recordRejection(raft, message.type, message.from, refusal);
   // As in etcd-io/raft, a grant carries the requested term and a rejection carries the voter's own term.
   const term = refusal === undefined ? message.term : raft.term;
   const body =
@@ -199,16 +199,16 @@ export function handlePreVote(raft: RaftState, message: PreVote): void {
   sendReply(raft, { type: 'PreVoteReply', from: raft.id, to: message.from, term, body });
 }
 
-function refusalOfPreVote(raft: RaftState, message: PreVote): string | Reason | undefined {
-  const loyal = loyalty(raft, message);
-  if (loyal !== undefined) return loyal;
+function checkPreVote(raft: RaftState, message: PreVote): string | Reason | undefined {
+  const stickiness = checkLeaderStickiness(raft, message);
+  if (stickiness !== undefined) return stickiness;
   if (message.term < raft.term) return `term ${message.term} is older than the current term ${raft.term}`;
   if (message.term === raft.term) {
     if (raft.votedFor !== null && raft.votedFor !== message.from)
       return `already voted for ${raft.votedFor} in term ${raft.term}`;
     if (raft.leader !== null) return `${raft.leader} is the leader of term ${raft.term}`;
   }
-  return refusalOfDisk(raft, message.body) ?? refusalOfLog(raft, message.body);
+  return checkVoterDisk(raft, message.body) ?? checkCandidateLog(raft, message.body);
 }
 
 /**
@@ -239,20 +239,20 @@ export function countVote(raft: RaftState, voter: NodeId, granted: boolean): voi
   invariant(pre || raft.role === 'candidate', 'only a candidate counts votes');
   if (raft.votes.get(voter) === true) return;
   raft.votes.set(voter, granted);
-  const configuration = configurationOf(raft);
+  const configuration = activeConfiguration(raft);
   raft.out.transitions.push({
     kind: 'tally',
     term: pre ? raft.term + 1 : raft.term,
     ...(pre ? { pre: true as const } : undefined),
     voter,
     granted,
-    ...scarcestVotes(configuration, raft.votes),
+    ...tallyVotes(configuration, raft.votes),
   });
   const result = countVotes(configuration, raft.votes);
   if (result === 'pending') return;
   const names = grantedBy(raft).sort().join(', ');
   if (result === 'won' && pre) startElection(raft, `pre-votes from ${names}`);
-  else if (result === 'won') lead(raft, `votes from ${names}`);
+  else if (result === 'won') becomeLeader(raft, `votes from ${names}`);
   else if (pre) becomeFollower(raft, `not enough pre-votes (granted by ${names === '' ? 'no node' : names})`);
 }
 

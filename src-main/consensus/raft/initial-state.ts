@@ -1,33 +1,33 @@
 /**
  * Builds the initial state of a Raft replica from its persisted rows. Volatile state starts as in Figure 2.
  */
-import type { LogIndex, SnapshotMark } from '../replica.ts';
-import { flawOfConfiguration, readConfiguration } from '../configuration.ts';
-import { noDecisions } from '../decisions.ts';
+import type { LogIndex, SnapshotMetadata } from '../replica.ts';
+import { validateConfiguration, readConfiguration } from '../configuration.ts';
+import { createEffectBuffer } from '../decisions.ts';
 import type { ReplicaConfig } from '../protocol-record.ts';
 import type { ConfigurationEntry } from '../status.ts';
 import { RaftLog } from './log.ts';
-import { resolveRaftOptions, type RaftOptionsGiven } from './options.ts';
-import { rulesWith, type RaftBug } from './planted-bugs.ts';
+import { resolveRaftOptions, type RaftOptionsInput } from './options.ts';
+import { rulesWithBug, type RaftBug } from './planted-bugs.ts';
 import { restoreReplica } from './restore.ts';
 import { mayVote, resetElectionTimer, type RaftState } from './state.ts';
 
 /** The configuration of a new replica. Omitted options use their defaults. */
-export type RaftConfig = ReplicaConfig<RaftOptionsGiven, RaftBug>;
+export type RaftConfig = ReplicaConfig<RaftOptionsInput, RaftBug>;
 
-export function initialRaft(config: RaftConfig): RaftState {
+export function createRaftState(config: RaftConfig): RaftState {
   const { id, applied, now } = config;
   const log = new RaftLog();
   const { term, votedFor, snapshot } = restoreReplica(config.rows, log);
   assertApplied(applied, snapshot, log);
   const options = resolveRaftOptions(config.options);
-  const flaw = flawOfConfiguration(config.configuration);
+  const flaw = validateConfiguration(config.configuration);
   if (flaw !== undefined) throw new RangeError(`The initial configuration of ${id} is invalid: ${flaw}`);
   const raft: RaftState = {
     id,
     storageId: config.storageId,
     options,
-    rules: rulesWith(config.bug),
+    rules: rulesWithBug(config.bug),
     random: config.random,
     matchOf: (voter) => (voter === id ? raft.durableIndex : (raft.progress.get(voter)?.match ?? 0)),
     heardAtOf: (voter) => (voter === id ? raft.now : (raft.progress.get(voter)?.heardAt ?? -Infinity)),
@@ -60,7 +60,7 @@ export function initialRaft(config: RaftConfig): RaftState {
     confirmedAt: -Infinity,
     leaseHeld: false,
     leaseForfeited: false,
-    partedIn: new Map(),
+    droppedInRound: new Map(),
     uncommittedBytes: 0,
     transfer: null,
     pendingReads: [],
@@ -69,7 +69,7 @@ export function initialRaft(config: RaftConfig): RaftState {
     lastReadContext: 0,
     incoming: null,
     savingSnapshot: 0,
-    out: noDecisions(),
+    out: createEffectBuffer(),
     metaChanged: false,
   };
   if (!mayVote(raft)) raft.role = 'learner';
@@ -77,7 +77,7 @@ export function initialRaft(config: RaftConfig): RaftState {
   return raft;
 }
 
-function assertApplied(applied: LogIndex, snapshot: SnapshotMark | null, log: RaftLog): void {
+function assertApplied(applied: LogIndex, snapshot: SnapshotMetadata | null, log: RaftLog): void {
   if (applied > log.lastIndex)
     throw new Error(
       `The state machine has applied entry ${applied}, but the log ends at ${log.lastIndex}: entries are missing from the disk`,
@@ -91,12 +91,12 @@ function assertApplied(applied: LogIndex, snapshot: SnapshotMark | null, log: Ra
 /** Returns the initial or snapshot configuration, followed by the configurations in later log entries. */
 function restoreConfigurations(
   { configuration, bug, applied }: RaftConfig,
-  snapshot: SnapshotMark | null,
+  snapshot: SnapshotMetadata | null,
   log: RaftLog,
 ): ConfigurationEntry[] {
   const first = snapshot ?? { index: 0, configuration };
   const found: ConfigurationEntry[] = [{ index: first.index, configuration: first.configuration }];
-  const to = rulesWith(bug).adoptsOnAppend ? log.lastIndex : applied;
+  const to = rulesWithBug(bug).adoptsOnAppend ? log.lastIndex : applied;
   for (let index = first.index + 1; index <= to; index++) {
     const entry = log.entryAt(index);
     if (entry.kind === 'configuration') found.push({ index, configuration: readConfiguration(entry.data) });

@@ -140,6 +140,6 @@ export class RaftLog implements LogView {
 }
 
 /** Formats the end of a log. For example, `9@3` means that the last entry has index 9 and term 3. */
-export function logPosition(lastIndex: LogIndex, lastTerm: Term): string {
+export function formatLogPosition(lastIndex: LogIndex, lastTerm: Term): string {
   return `${lastIndex}@${lastTerm}`;
 }

@@ -7,55 +7,64 @@ import type { ConfigurationEntry } from '../status.ts';
 import type { Configuration, Entry, LogIndex, MembershipChange, NodeId } from '../replica.ts';
 import {
   changeConfiguration,
-  configurationText,
-  isRefused,
+  serializeConfiguration,
+  isChangeRejected,
   leaveJoint,
   readConfiguration,
-  type Changed,
+  type ConfigurationChangeResult,
 } from '../configuration.ts';
-import { appendEntry, sayAppended } from './persistence.ts';
+import { appendEntry, recordAppended } from './persistence.ts';
 import { newProgress } from './progress.ts';
-import { beginRound, sayProgress, sendHeartbeat, sendPending, startHeartbeats } from './replication.ts';
+import { beginRound, recordProgress, sendHeartbeat, sendPending, startHeartbeats } from './replication.ts';
 import { becomeFollower, stepDown } from './roles.ts';
-import { configurationOf, mayVote, refuse, resetElectionTimer, whoLeads, type RaftState } from './state.ts';
+import {
+  activeConfiguration,
+  mayVote,
+  recordRejection,
+  resetElectionTimer,
+  describeKnownLeader,
+  type RaftState,
+} from './state.ts';
 
 export function changeMembership(
   raft: RaftState,
   changes: readonly MembershipChange[],
   transition: 'auto' | 'simple' | 'joint' | 'joint-explicit',
 ): void {
-  propose(raft, 'change-membership', () => changeConfiguration(configurationOf(raft), changes, transition));
+  propose(raft, 'change-membership', () =>
+    changeConfiguration(activeConfiguration(raft), changes, transition),
+  );
 }
 
-export function leaveJointByHand(raft: RaftState): void {
-  propose(raft, 'leave-joint', () => leaveJoint(configurationOf(raft)));
+export function leaveJointOnRequest(raft: RaftState): void {
+  propose(raft, 'leave-joint', () => leaveJoint(activeConfiguration(raft)));
 }
 
-function propose(raft: RaftState, what: string, change: () => Changed): void {
-  const refusal = refusalOfAny(raft);
-  const changed: Changed = refusal === undefined ? change() : { refusal };
-  if (isRefused(changed)) refuse(raft, what, raft.id, changed.refusal);
+function propose(raft: RaftState, what: string, change: () => ConfigurationChangeResult): void {
+  const refusal = checkChangeAllowed(raft);
+  const changed: ConfigurationChangeResult = refusal === undefined ? change() : { refusal };
+  if (isChangeRejected(changed)) recordRejection(raft, what, raft.id, changed.refusal);
   else appendConfiguration(raft, changed.configuration);
 }
 
-function refusalOfAny(raft: RaftState): string | undefined {
-  if (raft.role !== 'leader') return whoLeads(raft);
+function checkChangeAllowed(raft: RaftState): string | undefined {
+  if (raft.role !== 'leader') return describeKnownLeader(raft);
   if (raft.transfer !== null) return `leadership is being transferred to ${raft.transfer.to}`;
-  return raft.rules.refusalOfChange(raft);
+  return raft.rules.checkMembershipChange(raft);
 }
 
 function appendConfiguration(raft: RaftState, configuration: Configuration): void {
   const index = raft.log.lastIndex + 1;
-  const data = configurationText(configuration);
+  const data = serializeConfiguration(configuration);
   const entry: Entry = { index, term: raft.term, kind: 'configuration', data };
   appendEntry(raft, entry);
-  sayAppended(raft, index, [{ data }]);
-  adoptAppended(raft, entry);
+  recordAppended(raft, index, [{ data }]);
+  adoptAppendedConfiguration(raft, entry);
   for (const progress of raft.progress.values()) sendPending(raft, progress);
 }
 
 /** Activates a newly appended entry if it is a configuration. */
-export function adoptAppended(raft: RaftState, entry: Entry): void {
+export function adoptAppendedConfiguration(raft: RaftState, entry: Entry): void {
   if (entry.kind === 'configuration' && raft.rules.adoptsOnAppend) adopt(raft, entry);
 }
 
@@ -63,7 +72,7 @@ export function adoptAppended(raft: RaftState, entry: Entry): void {
  * Activates the configurations among applied entries `from..to`. This is used only if the rules adopt
  * configurations on apply instead of on append.
  */
-export function adoptApplied(raft: RaftState, from: LogIndex, to: LogIndex): void {
+export function adoptAppliedConfigurations(raft: RaftState, from: LogIndex, to: LogIndex): void {
   if (raft.rules.adoptsOnAppend) return;
   for (let index = Math.max(from, raft.log.start.index + 1); index <= to; index++) {
     const entry = raft.log.entryAt(index);
@@ -129,16 +138,16 @@ function enforce(raft: RaftState, reason: string): void {
  * acknowledged.
  */
 function forgetReplacedDisks(raft: RaftState, { storage }: Configuration): void {
-  const before = configurationOf(raft).storage;
+  const before = activeConfiguration(raft).storage;
   for (const peer of raft.progress.keys()) {
     const replaced = before[peer] !== undefined && storage[peer] !== undefined;
-    if (replaced && before[peer] !== storage[peer]) part(raft, peer);
+    if (replaced && before[peer] !== storage[peer]) dropPeer(raft, peer);
   }
 }
 
-function part(raft: RaftState, peer: NodeId): void {
+function dropPeer(raft: RaftState, peer: NodeId): void {
   raft.progress.delete(peer);
-  raft.partedIn.set(peer, raft.round);
+  raft.droppedInRound.set(peer, raft.round);
 }
 
 /**
@@ -146,7 +155,7 @@ function part(raft: RaftState, peer: NodeId): void {
  * new disk while acknowledgements from the old one are still in flight, so only later rounds are trusted.
  */
 function firstRoundOf(raft: RaftState, peer: NodeId): number {
-  const parted = raft.partedIn.get(peer);
+  const parted = raft.droppedInRound.get(peer);
   if (parted === undefined) return 0;
   if (raft.round === parted) beginRound(raft);
   return raft.round;
@@ -157,11 +166,11 @@ function firstRoundOf(raft: RaftState, peer: NodeId): number {
  * `settleCommittedConfiguration`.
  */
 function followMembers(raft: RaftState): void {
-  for (const peer of membersOf(configurationOf(raft))) {
+  for (const peer of membersOf(activeConfiguration(raft))) {
     if (peer === raft.id || raft.progress.has(peer)) continue;
     const progress = newProgress(peer, raft.log.lastIndex, raft.now, firstRoundOf(raft, peer));
     raft.progress.set(peer, progress);
-    sayProgress(raft, progress);
+    recordProgress(raft, progress);
     if (!sendPending(raft, progress)) sendHeartbeat(raft, progress);
   }
   if (raft.deadline === undefined) startHeartbeats(raft);
@@ -171,7 +180,7 @@ function followMembers(raft: RaftState): void {
  * Called when the commit index advances past `from`. Records the newly committed configurations and acts on
  * them.
  */
-export function noteConfigurationsCommitted(raft: RaftState, from: LogIndex): void {
+export function onConfigurationsCommitted(raft: RaftState, from: LogIndex): void {
   const { configurations, commitIndex } = raft;
   for (let at = 1; at < configurations.length; at++) {
     const { index, configuration } = configurations[at]!;
@@ -193,12 +202,12 @@ export function settleCommittedConfiguration(raft: RaftState): void {
     if (isMember(configuration, progress.peer)) continue;
     // Send one last message, from which the peer may learn that it was removed.
     sendHeartbeat(raft, progress);
-    part(raft, progress.peer);
+    dropPeer(raft, progress.peer);
   }
   if (isJoint(configuration)) {
-    const mayLeave = configuration.autoLeave && raft.rules.refusalOfChange(raft) === undefined;
+    const mayLeave = configuration.autoLeave && raft.rules.checkMembershipChange(raft) === undefined;
     const left = mayLeave ? leaveJoint(configuration) : undefined;
-    if (left !== undefined && !isRefused(left)) appendConfiguration(raft, left.configuration);
+    if (left !== undefined && !isChangeRejected(left)) appendConfiguration(raft, left.configuration);
   } else if (!isVoter(configuration, raft.id) && raft.options.stepDownOnRemoval) {
     stepDown(raft, `the configuration in entry ${index} is committed, and ${raft.id} is no longer a voter`);
   }

@@ -12,7 +12,7 @@ import type {
   StorageId,
   Term,
 } from '../replica.ts';
-import { flawOfConfiguration } from '../configuration.ts';
+import { validateConfiguration } from '../configuration.ts';
 
 /** The body of RequestVote and PreVote. A PreVote carries the term that the pre-candidate would enter. */
 export interface RequestVoteBody {
@@ -150,38 +150,38 @@ type Fields = { readonly [field: string]: unknown };
  */
 export function readRaftMessage(message: Message): RaftMessage | string {
   const { type, term, body } = message;
-  if (typeof type !== 'string') return `${shown(type)} is not a Raft message`;
+  if (typeof type !== 'string') return `${formatValue(type)} is not a Raft message`;
   // A node that is still in term 0 can reject a PreVote.
-  if (!isNatural(term) || (term === 0 && type !== 'PreVoteReply'))
-    return `${shown(term)} is not a valid term`;
+  if (!isNonNegativeInteger(term) || (term === 0 && type !== 'PreVoteReply'))
+    return `${formatValue(term)} is not a valid term`;
   if (typeof body !== 'object' || body === null) return `malformed ${type}`;
-  const flaw = flawOf(type, term, body as Fields);
+  const flaw = validateBody(type, term, body as Fields);
   return flaw ?? (message as RaftMessage);
 }
 
-function flawOf(type: string, term: Term, fields: Fields): string | undefined {
+function validateBody(type: string, term: Term, fields: Fields): string | undefined {
   switch (type) {
     case 'AppendEntries':
-      return flawOfAppendEntries(term, fields);
+      return validateAppendEntries(term, fields);
     case 'AppendEntriesReply':
-      return flawOfAppendEntriesReply(fields);
+      return validateAppendEntriesReply(fields);
     case 'RequestVote':
     case 'PreVote':
-      return flawOfRequestVote(type, fields);
+      return validateRequestVote(type, fields);
     case 'RequestVoteReply':
     case 'PreVoteReply':
       return typeof fields['granted'] === 'boolean' ? undefined : `malformed ${type}`;
     case 'TimeoutNow':
       return undefined;
     case 'InstallSnapshot':
-      return flawOfInstallSnapshot(fields);
+      return validateInstallSnapshot(fields);
     case 'InstallSnapshotReply':
-      return flawOfInstallSnapshotReply(fields);
+      return validateInstallSnapshotReply(fields);
     case 'ReadIndex':
-      return isNatural(fields['context']) ? undefined : 'malformed ReadIndex';
+      return isNonNegativeInteger(fields['context']) ? undefined : 'malformed ReadIndex';
     case 'ReadIndexReply': {
       const { context, index } = fields;
-      return isNatural(context) && (index === null || isNatural(index))
+      return isNonNegativeInteger(context) && (index === null || isNonNegativeInteger(index))
         ? undefined
         : 'malformed ReadIndexReply';
     }
@@ -190,34 +190,39 @@ function flawOf(type: string, term: Term, fields: Fields): string | undefined {
   }
 }
 
-function flawOfRequestVote(type: string, fields: Fields): string | undefined {
+function validateRequestVote(type: string, fields: Fields): string | undefined {
   const { lastLogIndex, lastLogTerm, transfer, priority, disk } = fields;
   const sound =
-    isNatural(lastLogIndex) &&
-    isNatural(lastLogTerm) &&
+    isNonNegativeInteger(lastLogIndex) &&
+    isNonNegativeInteger(lastLogTerm) &&
     (transfer === undefined || transfer === true) &&
     (priority === undefined || Number.isSafeInteger(priority)) &&
     (disk === undefined || typeof disk === 'string');
   return sound ? undefined : `malformed ${type}`;
 }
 
-function flawOfAppendEntriesReply(fields: Fields): string | undefined {
+function validateAppendEntriesReply(fields: Fields): string | undefined {
   const { success, prevLogIndex, matchIndex, round, conflictIndex, conflictTerm, disk } = fields;
-  if (typeof success !== 'boolean' || !isNatural(prevLogIndex) || !isNatural(matchIndex) || !isNatural(round))
+  if (
+    typeof success !== 'boolean' ||
+    !isNonNegativeInteger(prevLogIndex) ||
+    !isNonNegativeInteger(matchIndex) ||
+    !isNonNegativeInteger(round)
+  )
     return 'malformed AppendEntriesReply';
-  if (conflictIndex !== undefined && !isNatural(conflictIndex)) return 'malformed conflictIndex';
-  if (conflictTerm !== undefined && !isNatural(conflictTerm)) return 'malformed conflictTerm';
+  if (conflictIndex !== undefined && !isNonNegativeInteger(conflictIndex)) return 'malformed conflictIndex';
+  if (conflictTerm !== undefined && !isNonNegativeInteger(conflictTerm)) return 'malformed conflictTerm';
   if (disk !== undefined && typeof disk !== 'string') return 'malformed disk';
   return undefined;
 }
 
-function flawOfAppendEntries(leaderTerm: Term, fields: Fields): string | undefined {
+function validateAppendEntries(leaderTerm: Term, fields: Fields): string | undefined {
   const { prevLogIndex, prevLogTerm, leaderCommit, entries, round } = fields;
   if (
-    !isNatural(prevLogIndex) ||
-    !isNatural(prevLogTerm) ||
-    !isNatural(leaderCommit) ||
-    !isNatural(round) ||
+    !isNonNegativeInteger(prevLogIndex) ||
+    !isNonNegativeInteger(prevLogTerm) ||
+    !isNonNegativeInteger(leaderCommit) ||
+    !isNonNegativeInteger(round) ||
     !Array.isArray(entries)
   )
     return 'malformed AppendEntries';
@@ -228,13 +233,13 @@ function flawOfAppendEntries(leaderTerm: Term, fields: Fields): string | undefin
   for (const entry of entries as readonly (Partial<Entry> | null)[]) {
     index += 1;
     if (typeof entry !== 'object' || entry === null) return `entry ${index} is malformed`;
-    if (entry.index !== index) return `expected entry ${index}, but found entry ${shown(entry.index)}`;
-    if (!isNatural(entry.term) || entry.term < term || entry.term > leaderTerm)
-      return `entry ${index} has the invalid term ${shown(entry.term)} after term ${term}`;
+    if (entry.index !== index) return `expected entry ${index}, but found entry ${formatValue(entry.index)}`;
+    if (!isNonNegativeInteger(entry.term) || entry.term < term || entry.term > leaderTerm)
+      return `entry ${index} has the invalid term ${formatValue(entry.term)} after term ${term}`;
     if (!isEntryKind(entry.kind) || typeof entry.data !== 'string') return `entry ${index} is malformed`;
     if (entry.id !== undefined && typeof entry.id !== 'string') return `entry ${index} has a malformed id`;
     if (entry.kind === 'configuration') {
-      const flaw = flawOfConfiguration(entry.data);
+      const flaw = validateConfiguration(entry.data);
       if (flaw !== undefined) return `entry ${index} has an invalid configuration: ${flaw}`;
     }
     term = entry.term;
@@ -242,36 +247,36 @@ function flawOfAppendEntries(leaderTerm: Term, fields: Fields): string | undefin
   return undefined;
 }
 
-function flawOfInstallSnapshot(fields: Fields): string | undefined {
+function validateInstallSnapshot(fields: Fields): string | undefined {
   const { lastIndex, lastTerm, hash, configuration, offset, data, total, round } = fields;
   const sound =
-    isNatural(lastIndex) &&
+    isNonNegativeInteger(lastIndex) &&
     lastIndex > 0 &&
-    isNatural(lastTerm) &&
-    isNatural(hash) &&
-    isNatural(offset) &&
-    isNatural(total) &&
-    isNatural(round) &&
+    isNonNegativeInteger(lastTerm) &&
+    isNonNegativeInteger(hash) &&
+    isNonNegativeInteger(offset) &&
+    isNonNegativeInteger(total) &&
+    isNonNegativeInteger(round) &&
     data instanceof Uint8Array &&
     offset + data.length <= total;
   if (!sound) return 'malformed InstallSnapshot';
-  const flaw = flawOfConfiguration(configuration);
+  const flaw = validateConfiguration(configuration);
   return flaw === undefined ? undefined : `the snapshot has an invalid configuration: ${flaw}`;
 }
 
-function flawOfInstallSnapshotReply(fields: Fields): string | undefined {
+function validateInstallSnapshotReply(fields: Fields): string | undefined {
   const { lastIndex, next, installed, round, disk } = fields;
   const sound =
-    isNatural(lastIndex) &&
-    isNatural(next) &&
+    isNonNegativeInteger(lastIndex) &&
+    isNonNegativeInteger(next) &&
     typeof installed === 'boolean' &&
-    isNatural(round) &&
+    isNonNegativeInteger(round) &&
     (disk === undefined || typeof disk === 'string');
   return sound ? undefined : 'malformed InstallSnapshotReply';
 }
 
 /** Formats an unexpected value for an error message. */
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   return typeof value === 'object' && value !== null ? 'an object' : String(value);
 }
 
@@ -279,6 +284,6 @@ export function isEntryKind(kind: unknown): kind is Entry['kind'] {
   return kind === 'command' || kind === 'no-op' || kind === 'configuration';
 }
 
-export function isNatural(value: unknown): value is number {
+export function isNonNegativeInteger(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }

@@ -2,17 +2,17 @@
 import type { OperatorInput } from '../replica.ts';
 import { changeOptions } from './change-options.ts';
 import { campaign } from './election.ts';
-import { changeMembership, leaveJointByHand } from './membership.ts';
+import { changeMembership, leaveJointOnRequest } from './membership.ts';
 import { changeLeader } from './roles.ts';
-import { snapshotByHand } from './snapshot.ts';
-import { refuse, whoLeads, type RaftState } from './state.ts';
-import { promiseToLeader, transferLeadership } from './transfer.ts';
+import { snapshotOnRequest } from './snapshot.ts';
+import { recordRejection, describeKnownLeader, type RaftState } from './state.ts';
+import { checkLeaderLease, transferLeadership } from './transfer.ts';
 
 /** Executes an operator command, or records why it was rejected. */
-export function obeyOperator(raft: RaftState, command: OperatorInput): void {
+export function handleOperatorCommand(raft: RaftState, command: OperatorInput): void {
   switch (command.kind) {
     case 'campaign':
-      campaignByHand(raft);
+      campaignOnRequest(raft);
       return;
     case 'transfer-leadership':
       transferLeadership(raft, command.to);
@@ -21,10 +21,10 @@ export function obeyOperator(raft: RaftState, command: OperatorInput): void {
       changeMembership(raft, command.changes, command.transition);
       return;
     case 'leave-joint':
-      leaveJointByHand(raft);
+      leaveJointOnRequest(raft);
       return;
     case 'snapshot':
-      snapshotByHand(raft);
+      snapshotOnRequest(raft);
       return;
     case 'forget-leader':
       forgetLeader(raft);
@@ -34,11 +34,11 @@ export function obeyOperator(raft: RaftState, command: OperatorInput): void {
   }
 }
 
-function campaignByHand(raft: RaftState): void {
+function campaignOnRequest(raft: RaftState): void {
   const refusal =
-    raft.role === 'leader' ? `${raft.id} is already the leader of term ${raft.term}` : promiseToLeader(raft);
+    raft.role === 'leader' ? `${raft.id} is already the leader of term ${raft.term}` : checkLeaderLease(raft);
   if (refusal !== undefined) {
-    refuse(raft, 'campaign', raft.id, refusal);
+    recordRejection(raft, 'campaign', raft.id, refusal);
     return;
   }
   // Drop leader stickiness, so that a quorum of nodes given this command can elect a new leader (as in
@@ -56,10 +56,10 @@ function forgetLeader(raft: RaftState): void {
     raft.role === 'leader'
       ? `${raft.id} is the leader of term ${raft.term}`
       : raft.leader === null
-        ? whoLeads(raft)
-        : promiseToLeader(raft);
+        ? describeKnownLeader(raft)
+        : checkLeaderLease(raft);
   if (refusal !== undefined) {
-    refuse(raft, 'forget-leader', raft.id, refusal);
+    recordRejection(raft, 'forget-leader', raft.id, refusal);
     return;
   }
   raft.leaderHeardAt = -Infinity;

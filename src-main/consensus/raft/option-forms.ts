@@ -1,17 +1,17 @@
 /** The allowed values of each Raft option. */
-import { LOG_OPTION_FORMS, ON_OFF, whole } from '../log-options.ts';
-import type { OptionForm } from '../option-form.ts';
+import { LOG_OPTION_SCHEMAS, BOOLEAN_OPTION, integerOption } from '../log-options.ts';
+import type { OptionSchema } from '../option-form.ts';
 import type { RaftOptions } from './options.ts';
 
-export const RAFT_OPTION_FORMS: Readonly<Record<keyof RaftOptions, OptionForm>> = {
-  ...LOG_OPTION_FORMS,
-  termStartNoOp: ON_OFF,
-  preVote: ON_OFF,
+export const RAFT_OPTION_SCHEMAS: Readonly<Record<keyof RaftOptions, OptionSchema>> = {
+  ...LOG_OPTION_SCHEMAS,
+  termStartNoOp: BOOLEAN_OPTION,
+  preVote: BOOLEAN_OPTION,
   priorities: {
     kind: 'by-node',
-    of: whole('a whole number', -1_000, 1_000),
+    of: integerOption('a whole number', -1_000, 1_000),
     example: 'priorities by node, such as { n1: 2 }',
   },
-  stepDownOnRemoval: ON_OFF,
-  conflictHints: ON_OFF,
+  stepDownOnRemoval: BOOLEAN_OPTION,
+  conflictHints: BOOLEAN_OPTION,
 };

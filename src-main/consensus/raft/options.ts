@@ -1,5 +1,5 @@
 /** The timers and options of a Raft replica, and their validation. */
-import { flawOfLogOptions, LOG_DEFAULTS, withoutUndefined, type LogOptions } from '../log-options.ts';
+import { validateLogOptions, LOG_DEFAULTS, withoutUndefined, type LogOptions } from '../log-options.ts';
 import type { NodeId } from '../replica.ts';
 
 /** The complete options of a Raft replica. A profile resolves to these. */
@@ -29,7 +29,7 @@ export interface RaftOptions extends LogOptions {
 }
 
 /** Options as the caller provides them. The timers are required, and the rest have defaults. */
-export type RaftOptionsGiven = Pick<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> & Partial<RaftOptions>;
+export type RaftOptionsInput = Pick<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> & Partial<RaftOptions>;
 
 /**
  * The defaults follow the Raft paper. Extensions are off, except for flow control, snapshots and sessions.
@@ -48,9 +48,9 @@ export const RAFT_DEFAULTS: Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs
  *
  * @throws RangeError that names the option if a value is invalid or a combination is unsafe.
  */
-export function resolveRaftOptions(given: RaftOptionsGiven): RaftOptions {
+export function resolveRaftOptions(given: RaftOptionsInput): RaftOptions {
   const options: RaftOptions = { ...RAFT_DEFAULTS, ...withoutUndefined(given) };
-  const flaw = flawOfRaftOptions(options);
+  const flaw = validateRaftOptions(options);
   if (flaw !== undefined) throw new RangeError(`Raft option ${flaw}`);
   return options;
 }
@@ -59,11 +59,11 @@ export function resolveRaftOptions(given: RaftOptionsGiven): RaftOptions {
  * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
  * starts with the option's name.
  */
-export function flawOfRaftOptions(options: RaftOptions): string | undefined {
-  return flawOfLogOptions(options) ?? flawOfPriorities(options);
+export function validateRaftOptions(options: RaftOptions): string | undefined {
+  return validateLogOptions(options) ?? validatePriorities(options);
 }
 
-function flawOfPriorities({ priorities }: RaftOptions): string | undefined {
+function validatePriorities({ priorities }: RaftOptions): string | undefined {
   for (const [node, priority] of Object.entries(priorities)) {
     if (!Number.isSafeInteger(priority))
       return `priorities.${node} must be an integer, but it is ${priority}`;

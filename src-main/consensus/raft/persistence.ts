@@ -6,7 +6,14 @@
  * - `log/<index>`: `{ term, kind, data, id?, hash }`.
  * - `snapshot/0`: the metadata of the latest snapshot, with the entry just before the log in `start`.
  */
-import type { Entry, LogIndex, OperationId, Persist, PersistId, SnapshotMark } from '../replica.ts';
+import type {
+  Entry,
+  LogIndex,
+  OperationId,
+  PersistRequest,
+  PersistId,
+  SnapshotMetadata,
+} from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { takeRows } from '../decisions.ts';
 import { rollBackConfigurations } from './membership.ts';
@@ -24,7 +31,7 @@ export function appendEntry(raft: RaftState, entry: Entry): void {
  * Records in the trace that entries from `first` to the end of the log were appended, all in one term. The
  * node that created them also passes their content.
  */
-export function sayAppended(
+export function recordAppended(
   { log, out }: RaftState,
   first: LogIndex,
   entries?: readonly { readonly id?: OperationId; readonly data: string }[],
@@ -48,7 +55,7 @@ export function truncateLog(raft: RaftState, first: LogIndex, reason: string): v
 }
 
 /** Silently discards the entries after `kept`. Only a planted bug does this. */
-export function dropLogBehind(raft: RaftState, kept: LogIndex): void {
+export function dropEntriesAfter(raft: RaftState, kept: LogIndex): void {
   cutFrom(raft, kept + 1);
 }
 
@@ -79,7 +86,7 @@ function forgetConfigurations({ configurations, snapshot }: RaftState): void {
 }
 
 /** Replaces the whole log with a snapshot from the leader, in one write. */
-export function replaceLog(raft: RaftState, mark: SnapshotMark): void {
+export function replaceLog(raft: RaftState, mark: SnapshotMetadata): void {
   const { start, lastIndex } = raft.log;
   if (lastIndex > start.index) raft.out.deletes.push({ space: 'log', from: start.index + 1, to: lastIndex });
   raft.log.restartAt(mark);
@@ -97,7 +104,7 @@ function putSnapshot(raft: RaftState): void {
 }
 
 /** Returns the write that this step requests, if any. */
-export function takePersist(raft: RaftState): Persist | undefined {
+export function takePersist(raft: RaftState): PersistRequest | undefined {
   const { metaChanged, out } = raft;
   if (!metaChanged && out.deletes.length === 0 && out.puts.length === 0) return undefined;
   raft.metaChanged = false;
@@ -117,7 +124,7 @@ export function takePersist(raft: RaftState): Persist | undefined {
  *
  * @returns True if this made the replica's vote for itself in the current term durable.
  */
-export function notePersisted(raft: RaftState, id: PersistId): boolean {
+export function markPersisted(raft: RaftState, id: PersistId): boolean {
   invariant(id <= raft.lastPersistId, 'only requested writes are reported as durable');
   let ownVote = false;
   let pending = raft.pendingPersists[0];

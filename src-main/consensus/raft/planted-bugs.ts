@@ -2,7 +2,7 @@
  * Planted bugs, modelled on bugs in real systems. Each replaces one rule. They prove that the checks can
  * fail, and they are used in exercises. A bug is off unless it is requested by name.
  */
-import { SOUND, type Rules } from './rules.ts';
+import { CORRECT_RULES, type RaftRules } from './rules.ts';
 
 const MUTATIONS = {
   /**
@@ -30,7 +30,7 @@ const MUTATIONS = {
    * 2015-07-10).
    */
   'change-without-own-commit': {
-    refusalOfChange(raft) {
+    checkMembershipChange(raft) {
       const { index } = raft.configurations[raft.configurations.length - 1]!;
       return index > raft.commitIndex
         ? `the membership change in entry ${index} is not committed yet`
@@ -59,12 +59,12 @@ const MUTATIONS = {
   'ack-before-durable': { sendAppendReply: (raft, message) => raft.out.send.push(message) },
   /** A node votes even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
-} satisfies Record<string, Partial<Rules>>;
+} satisfies Record<string, Partial<RaftRules>>;
 
 export type RaftBug = keyof typeof MUTATIONS;
 
 export const RAFT_BUGS = Object.keys(MUTATIONS) as readonly RaftBug[];
 
-export function rulesWith(bug: RaftBug | undefined): Rules {
-  return bug === undefined ? SOUND : { ...SOUND, ...MUTATIONS[bug] };
+export function rulesWithBug(bug: RaftBug | undefined): RaftRules {
+  return bug === undefined ? CORRECT_RULES : { ...CORRECT_RULES, ...MUTATIONS[bug] };
 }

@@ -6,12 +6,12 @@ import type { OutgoingSnapshot } from '../snapshot-chunks.ts';
 import type { LogIndex, Milliseconds, NodeId, ProgressState, Term } from '../replica.ts';
 
 /** An unacknowledged message with entries. */
-interface Sent {
+interface InFlightMessage {
   readonly last: LogIndex;
   readonly bytes: number;
 }
 
-export interface Progress {
+export interface ReplicationProgress {
   readonly peer: NodeId;
   state: ProgressState;
   /** The follower's durable log matches the leader's up to this index (matchIndex in Figure 2). */
@@ -21,7 +21,7 @@ export interface Progress {
   /** True in the probe state while a probe is waiting for its reply. */
   probeSent: boolean;
   /** Unacknowledged messages with entries, oldest first. */
-  readonly inFlight: Sent[];
+  readonly inFlight: InFlightMessage[];
   inFlightBytes: number;
   /** When the follower last replied in this term. */
   heardAt: Milliseconds;
@@ -37,7 +37,12 @@ export interface Progress {
  * Creates the initial progress of a follower (Figure 2: nextIndex is the last log index + 1, and matchIndex
  * is 0).
  */
-export function newProgress(peer: NodeId, next: LogIndex, now: Milliseconds, sinceRound = 0): Progress {
+export function newProgress(
+  peer: NodeId,
+  next: LogIndex,
+  now: Milliseconds,
+  sinceRound = 0,
+): ReplicationProgress {
   return {
     peer,
     state: 'probe',
@@ -53,7 +58,7 @@ export function newProgress(peer: NodeId, next: LogIndex, now: Milliseconds, sin
   };
 }
 
-export function becomeProbe(progress: Progress): void {
+export function becomeProbe(progress: ReplicationProgress): void {
   progress.state = 'probe';
   progress.next = Math.max(progress.match + 1, progress.next);
   progress.probeSent = false;
@@ -61,7 +66,7 @@ export function becomeProbe(progress: Progress): void {
   clearInFlight(progress);
 }
 
-export function becomeReplicate(progress: Progress): void {
+export function becomeReplicate(progress: ReplicationProgress): void {
   progress.state = 'replicate';
   progress.next = Math.max(progress.match + 1, progress.next);
   progress.probeSent = false;
@@ -69,20 +74,20 @@ export function becomeReplicate(progress: Progress): void {
   clearInFlight(progress);
 }
 
-export function becomeSnapshot(progress: Progress, index: LogIndex, term: Term): void {
+export function becomeSnapshot(progress: ReplicationProgress, index: LogIndex, term: Term): void {
   progress.state = 'snapshot';
   progress.probeSent = false;
   progress.sending = { index, term, offset: 0, busySince: null };
   clearInFlight(progress);
 }
 
-export function noteSent(progress: Progress, last: LogIndex, bytes: number): void {
+export function addInFlight(progress: ReplicationProgress, last: LogIndex, bytes: number): void {
   progress.inFlight.push({ last, bytes });
   progress.inFlightBytes += bytes;
 }
 
 /** Removes the messages acknowledged up to `match` from the in-flight window. */
-export function noteAnswered(progress: Progress, match: LogIndex): void {
+export function freeInFlight(progress: ReplicationProgress, match: LogIndex): void {
   const { inFlight } = progress;
   let answered = 0;
   while (answered < inFlight.length && inFlight[answered]!.last <= match) {
@@ -93,7 +98,7 @@ export function noteAnswered(progress: Progress, match: LogIndex): void {
 }
 
 /** True if flow control currently prevents sending more entries. */
-export function isPaused(progress: Progress, maxMessages: number, maxBytes: number): boolean {
+export function isPaused(progress: ReplicationProgress, maxMessages: number, maxBytes: number): boolean {
   switch (progress.state) {
     case 'probe':
       return progress.probeSent;
@@ -104,7 +109,7 @@ export function isPaused(progress: Progress, maxMessages: number, maxBytes: numb
   }
 }
 
-function clearInFlight(progress: Progress): void {
+function clearInFlight(progress: ReplicationProgress): void {
   progress.inFlight.length = 0;
   progress.inFlightBytes = 0;
 }

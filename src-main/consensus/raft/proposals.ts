@@ -1,9 +1,9 @@
 /** Appends client commands to the log (§5.3), or rejects them with a reason. */
-import { weightOf } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-weight.ts';
 import type { LogIndex, Proposal } from '../replica.ts';
-import { appendEntry, sayAppended } from './persistence.ts';
+import { appendEntry, recordAppended } from './persistence.ts';
 import { sendPending } from './replication.ts';
-import { redirection, refuse, type RaftState } from './state.ts';
+import { redirectReason, recordRejection, type RaftState } from './state.ts';
 
 /** Appends all proposals of one turn and sends them to each follower, within its flow control window. */
 export function propose(raft: RaftState, proposals: readonly Proposal[]): void {
@@ -37,7 +37,7 @@ function append(raft: RaftState, proposals: readonly Proposal[]): void {
     last += 1;
     appendEntry(raft, { index: last, term: raft.term, kind: 'command', data, id });
   }
-  sayAppended(raft, first, proposals);
+  recordAppended(raft, first, proposals);
 }
 
 /**
@@ -46,7 +46,7 @@ function append(raft: RaftState, proposals: readonly Proposal[]): void {
  */
 function withinLimit(raft: RaftState, proposals: readonly Proposal[]): readonly Proposal[] {
   for (let at = 0; at < proposals.length; at++) {
-    const weight = weightOf(proposals[at]!);
+    const weight = estimateEntrySize(proposals[at]!);
     const { uncommittedBytes } = raft;
     if (uncommittedBytes > 0 && uncommittedBytes + weight > raft.options.maxUncommittedBytes)
       return proposals.slice(0, at);
@@ -56,27 +56,33 @@ function withinLimit(raft: RaftState, proposals: readonly Proposal[]): readonly 
 }
 
 /** Subtracts the entries committed after `from` from the leader's uncommitted size. */
-export function noteCommitted(raft: RaftState, from: LogIndex): void {
+export function releaseCommittedBytes(raft: RaftState, from: LogIndex): void {
   if (raft.uncommittedBytes === 0) return;
   for (let index = from + 1; index <= raft.commitIndex; index++) {
     const entry = raft.log.entryAt(index);
     // Entries from earlier terms and the protocol's own entries were never counted.
-    if (entry.term === raft.term && entry.kind === 'command') raft.uncommittedBytes -= weightOf(entry);
+    if (entry.term === raft.term && entry.kind === 'command')
+      raft.uncommittedBytes -= estimateEntrySize(entry);
   }
 }
 
 function redirect(raft: RaftState, proposals: readonly Proposal[]): void {
   const leader = raft.leader ?? undefined;
-  const why = redirection(raft);
+  const why = redirectReason(raft);
   for (const { id } of proposals) raft.out.replies.push({ kind: 'redirect', id, leader, ...why });
-  sayRefused(raft, proposals, why.reason);
+  recordRejectedProposals(raft, proposals, why.reason);
 }
 
 function refuseProposals(raft: RaftState, proposals: readonly Proposal[], reason: string): void {
   for (const { id } of proposals) raft.out.replies.push({ kind: 'refused', id, reason });
-  sayRefused(raft, proposals, reason);
+  recordRejectedProposals(raft, proposals, reason);
 }
 
-function sayRefused(raft: RaftState, proposals: readonly Proposal[], reason: string): void {
-  refuse(raft, proposals.length === 1 ? 'proposal' : `${proposals.length} proposals`, raft.id, reason);
+function recordRejectedProposals(raft: RaftState, proposals: readonly Proposal[], reason: string): void {
+  recordRejection(
+    raft,
+    proposals.length === 1 ? 'proposal' : `${proposals.length} proposals`,
+    raft.id,
+    reason,
+  );
 }

@@ -6,17 +6,17 @@
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, ReadRequest } from '../replica.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
-import { leaseMs } from '../log-options.ts';
+import { leaseDurationMs } from '../log-options.ts';
 import { quorumValue } from '../quorum.ts';
-import { startRound } from './replication.ts';
+import { startHeartbeatRound } from './replication.ts';
 import {
-  configurationOf,
-  refuse,
+  activeConfiguration,
+  recordRejection,
   sendReply,
-  redirection,
+  redirectReason,
   type PendingReads,
   type RaftState,
-  type ReadQuestion,
+  type ReadBatch,
 } from './state.ts';
 
 const FORWARDED_MAX = 1024;
@@ -28,40 +28,40 @@ const READ_CONTEXTS = 2 ** 48;
  */
 const ROUNDS_MAX = 256;
 
-export function read(raft: RaftState, reads: readonly ReadRequest[]): void {
+export function handleReads(raft: RaftState, reads: readonly ReadRequest[]): void {
   for (const mode of ['read-index', 'lease'] as const) {
     const ids = reads.filter((each) => each.mode === mode).map(({ id }) => id);
     if (ids.length === 0) continue;
     if (mode === 'lease' && raft.options.reads !== 'lease') {
       refuseReads(raft, { mode, ids }, 'lease reads require the options reads: lease and checkQuorum');
-    } else if (raft.role === 'leader') ask(raft, { mode, ids });
+    } else if (raft.role === 'leader') processLeaderRead(raft, { mode, ids });
     else forward(raft, { mode, ids });
   }
 }
 
 /** Handles a read request on the leader. */
-function ask(raft: RaftState, question: ReadQuestion): void {
+function processLeaderRead(raft: RaftState, request: ReadBatch): void {
   // Step 1: a leader does not know the true commit index until it has committed an entry in its own term
   // (§8).
   if (raft.log.termAt(raft.commitIndex) !== raft.term) {
-    raft.earlyReads.push(question);
-    sayAsked(raft, question, 0);
+    raft.earlyReads.push(request);
+    recordReadRequested(raft, request, 0);
     return;
   }
   const atIndex = raft.commitIndex;
-  const byLease = question.mode === 'lease' && holdsLease(raft);
+  const byLease = request.mode === 'lease' && holdsLease(raft);
   if (byLease || !raft.rules.readNeedsRound(raft)) {
-    confirm(raft, { ...question, round: raft.confirmedRound, atIndex });
+    confirm(raft, { ...request, round: raft.confirmedRound, atIndex });
     return;
   }
   // Reads that arrive while a round is in flight share the next round.
   const isFirst = raft.pendingReads.length === 0;
-  raft.pendingReads.push({ ...question, round: raft.round + 1, atIndex });
-  sayAsked(raft, question, raft.round + 1);
-  if (isFirst) startRound(raft);
+  raft.pendingReads.push({ ...request, round: raft.round + 1, atIndex });
+  recordReadRequested(raft, request, raft.round + 1);
+  if (isFirst) startHeartbeatRound(raft);
 }
 
-function sayAsked(raft: RaftState, { mode, ids }: ReadQuestion, round: number): void {
+function recordReadRequested(raft: RaftState, { mode, ids }: ReadBatch, round: number): void {
   raft.out.transitions.push({ kind: 'reads', stage: 'asked', mode, ids, atIndex: raft.commitIndex, round });
 }
 
@@ -72,17 +72,17 @@ function confirm(raft: RaftState, { mode, ids, asker, atIndex, round }: PendingR
 }
 
 /** Resumes the reads that were waiting for the first commit in the leader's term. */
-export function askEarlyReads(raft: RaftState): void {
+export function resumeDeferredReads(raft: RaftState): void {
   if (raft.earlyReads.length === 0) return;
-  for (const question of raft.earlyReads.splice(0)) ask(raft, question);
+  for (const request of raft.earlyReads.splice(0)) processLeaderRead(raft, request);
 }
 
 /**
  * Called when a follower acknowledges a heartbeat round. Confirms reads and renews the lease if a quorum has
  * now done so.
  */
-export function noteRoundAnswered(raft: RaftState): void {
-  const confirmed = quorumValue(configurationOf(raft), raft.answeredRoundOf);
+export function onRoundAcknowledged(raft: RaftState): void {
+  const confirmed = quorumValue(activeConfiguration(raft), raft.answeredRoundOf);
   if (confirmed <= raft.confirmedRound) return;
   raft.confirmedRound = confirmed;
   const sent = raft.roundSentAt;
@@ -95,10 +95,10 @@ export function noteRoundAnswered(raft: RaftState): void {
   let answered = 0;
   while (answered < pending.length && pending[answered]!.round <= confirmed) answered++;
   for (const reads of pending.splice(0, answered)) confirm(raft, reads);
-  if (pending.length > 0 && pending[0]!.round > raft.round) startRound(raft);
+  if (pending.length > 0 && pending[0]!.round > raft.round) startHeartbeatRound(raft);
 }
 
-export function noteRoundSent(raft: RaftState): void {
+export function recordRoundSent(raft: RaftState): void {
   raft.roundSentAt.push({ round: raft.round, at: raft.now });
   if (raft.roundSentAt.length > ROUNDS_MAX) raft.roundSentAt.shift();
 }
@@ -109,7 +109,7 @@ export function noteRoundSent(raft: RaftState): void {
  */
 export function holdsLease(raft: RaftState): boolean {
   if (raft.options.reads !== 'lease' || raft.leaseForfeited || !raft.rules.checksQuorum(raft)) return false;
-  return raft.now < raft.confirmedAt + leaseMs(raft.options);
+  return raft.now < raft.confirmedAt + leaseDurationMs(raft.options);
 }
 
 /** Records a transition if the lease was gained or lost since the last check. */
@@ -118,19 +118,19 @@ export function updateLease(raft: RaftState, reason: string): void {
   const held = raft.role === 'leader' && holdsLease(raft);
   if (held === raft.leaseHeld) return;
   raft.leaseHeld = held;
-  const forMs = held ? raft.confirmedAt + leaseMs(raft.options) - raft.now : 0;
+  const forMs = held ? raft.confirmedAt + leaseDurationMs(raft.options) - raft.now : 0;
   raft.out.transitions.push({ kind: 'lease', held, forMs, reason });
 }
 
 /** Handles a read request on a follower, which asks the leader for its commit index. */
-function forward(raft: RaftState, question: ReadQuestion): void {
+function forward(raft: RaftState, request: ReadBatch): void {
   const { leader } = raft;
   if (leader === null) {
-    refuseReads(raft, question, redirection(raft));
+    refuseReads(raft, request, redirectReason(raft));
     return;
   }
   const context = nextContext(raft);
-  raft.forwardedReads.push({ context, ids: question.ids });
+  raft.forwardedReads.push({ context, ids: request.ids });
   if (raft.forwardedReads.length > FORWARDED_MAX) {
     const { ids } = raft.forwardedReads.shift()!;
     refuseReads(
@@ -139,7 +139,7 @@ function forward(raft: RaftState, question: ReadQuestion): void {
       `${leader} has not answered the last ${FORWARDED_MAX} ReadIndex requests`,
     );
   }
-  sayAsked(raft, question, 0);
+  recordReadRequested(raft, request, 0);
   raft.out.send.push({ type: 'ReadIndex', from: raft.id, to: leader, term: raft.term, body: { context } });
 }
 
@@ -154,7 +154,7 @@ function nextContext(raft: RaftState): number {
 
 export function handleReadIndex(raft: RaftState, message: ReadIndex): void {
   const asker = { peer: message.from, context: message.body.context };
-  if (raft.role === 'leader') ask(raft, { mode: 'read-index', ids: [], asker });
+  if (raft.role === 'leader') processLeaderRead(raft, { mode: 'read-index', ids: [], asker });
   else answer(raft, asker, { index: null, reason: `${raft.id} is not the leader of term ${raft.term}` });
 }
 
@@ -188,20 +188,20 @@ export function handleReadIndexReply(raft: RaftState, message: ReadIndexReply): 
 }
 
 /** Rejects all pending reads after a leader change, because the old leader will not confirm them. */
-export function endReads(raft: RaftState): void {
+export function abortPendingReads(raft: RaftState): void {
   const waiting = raft.pendingReads.length + raft.earlyReads.length + raft.forwardedReads.length;
   if (waiting === 0) return;
-  const reason = redirection(raft);
-  const ended: ReadQuestion[] = [...raft.pendingReads.splice(0), ...raft.earlyReads.splice(0)];
+  const reason = redirectReason(raft);
+  const ended: ReadBatch[] = [...raft.pendingReads.splice(0), ...raft.earlyReads.splice(0)];
   for (const { ids } of raft.forwardedReads.splice(0)) ended.push({ mode: 'read-index', ids });
-  for (const question of ended) refuseReads(raft, question, reason);
+  for (const request of ended) refuseReads(raft, request, reason);
 }
 
-function refuseReads(raft: RaftState, { mode, ids, asker }: ReadQuestion, why: string | Reason): void {
+function refuseReads(raft: RaftState, { mode, ids, asker }: ReadBatch, why: string | Reason): void {
   const fields = reasonFields(why);
   const { reason } = fields;
   const leader = raft.leader ?? undefined;
   for (const id of ids) raft.out.replies.push({ kind: 'redirect', id, leader, ...fields });
   if (asker !== undefined) answer(raft, asker, { index: null, reason });
-  refuse(raft, mode === 'lease' ? 'lease read' : 'ReadIndex read', asker?.peer ?? raft.id, reason);
+  recordRejection(raft, mode === 'lease' ? 'lease read' : 'ReadIndex read', asker?.peer ?? raft.id, reason);
 }

@@ -4,10 +4,10 @@
  * Bare section numbers in this folder refer to the paper.
  */
 import { isVoter } from '../members.ts';
-import type { Effects, Input, LogIndex, MachineAnswer, Message, Milliseconds } from '../replica.ts';
+import type { Effects, Input, LogIndex, StateMachineResponse, Message, Milliseconds } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { takeEffects } from '../decisions.ts';
-import type { ReplicaStatus, WatchedReplica } from '../status.ts';
+import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAppendEntries } from './append.ts';
 import { advanceLeaderCommit, takeCommitted } from './commit.ts';
 import {
@@ -17,37 +17,43 @@ import {
   handlePreVoteReply,
   handleRequestVote,
   handleRequestVoteReply,
-  loyalty,
+  checkLeaderStickiness,
 } from './election.ts';
-import { initialRaft, type RaftConfig } from './initial-state.ts';
+import { createRaftState, type RaftConfig } from './initial-state.ts';
 import type { RaftLog } from './log.ts';
-import { adoptApplied } from './membership.ts';
+import { adoptAppliedConfigurations } from './membership.ts';
 import {
   readRaftMessage,
   type AppendEntriesReply,
   type InstallSnapshotReply,
   type RaftMessage,
 } from './messages.ts';
-import { obeyOperator } from './operator-commands.ts';
-import { notePersisted, takePersist } from './persistence.ts';
-import type { Progress } from './progress.ts';
+import { handleOperatorCommand } from './operator-commands.ts';
+import { markPersisted, takePersist } from './persistence.ts';
+import type { ReplicationProgress } from './progress.ts';
 import { propose } from './proposals.ts';
-import { handleReadIndex, handleReadIndexReply, holdsLease, read } from './reads.ts';
-import { handleAppendEntriesReply, heartbeat } from './replication.ts';
-import { stepDownTo } from './roles.ts';
+import { handleReadIndex, handleReadIndexReply, holdsLease, handleReads } from './reads.ts';
+import { handleAppendEntriesReply, onHeartbeatTimeout } from './replication.ts';
+import { stepDownToTerm } from './roles.ts';
 import { handleChunk, handleInstallSnapshotReply } from './snapshot-sending.ts';
-import { handleInstallSnapshot, handleKept, handleRefused, handleSaved, snapshotIfDue } from './snapshot.ts';
-import { configurationOf, refuse, type RaftState } from './state.ts';
+import {
+  handleInstallSnapshot,
+  handleSnapshotStored,
+  handleSnapshotRejected,
+  handleSnapshotSaved,
+  snapshotIfDue,
+} from './snapshot.ts';
+import { activeConfiguration, recordRejection, type RaftState } from './state.ts';
 import { handleTimeoutNow } from './transfer.ts';
 
 export type { RaftConfig } from './initial-state.ts';
 
 export interface RaftStatus extends ReplicaStatus {
   /** The leader's view of each follower. */
-  readonly progress: readonly Readonly<Progress>[];
+  readonly progress: readonly Readonly<ReplicationProgress>[];
 }
 
-export interface RaftReplica extends WatchedReplica {
+export interface RaftReplica extends InspectableReplica {
   readonly status: RaftStatus;
 }
 
@@ -58,7 +64,7 @@ export interface RaftReplica extends WatchedReplica {
  * @throws Error that names the row if the persisted state is corrupt.
  */
 export function createRaft(config: RaftConfig): RaftReplica {
-  return new Raft(initialRaft(config));
+  return new Raft(createRaftState(config));
 }
 
 /**
@@ -89,7 +95,7 @@ class Raft implements RaftReplica {
     invariant(now >= raft.now, "a node's clock never goes backwards between two steps");
     raft.now = now;
     dispatch(raft, input);
-    return effectsOf(raft);
+    return collectEffects(raft);
   }
 }
 
@@ -105,7 +111,7 @@ function dispatch(raft: RaftState, input: Input): void {
       propose(raft, input.proposals);
       return;
     case 'read':
-      read(raft, input.reads);
+      handleReads(raft, input.reads);
       return;
     case 'persisted':
       onPersisted(raft, input.id);
@@ -117,7 +123,7 @@ function dispatch(raft: RaftState, input: Input): void {
       onMachine(raft, input.answer);
       return;
     case 'operator':
-      obeyOperator(raft, input.command);
+      handleOperatorCommand(raft, input.command);
   }
 }
 
@@ -127,7 +133,7 @@ function dispatch(raft: RaftState, input: Input): void {
  */
 function onTimeout(raft: RaftState): void {
   if (raft.deadline === undefined || raft.now < raft.deadline) return;
-  if (raft.role === 'leader') heartbeat(raft);
+  if (raft.role === 'leader') onHeartbeatTimeout(raft);
   else
     campaign(raft, {
       reason: `election timeout after ${Math.round(raft.electionTimeoutMs)} ms`,
@@ -136,8 +142,8 @@ function onTimeout(raft: RaftState): void {
 }
 
 function onPersisted(raft: RaftState, id: number): void {
-  const ownVote = notePersisted(raft, id);
-  if (ownVote && raft.role === 'candidate' && isVoter(configurationOf(raft), raft.id))
+  const ownVote = markPersisted(raft, id);
+  if (ownVote && raft.role === 'candidate' && isVoter(activeConfiguration(raft), raft.id))
     countVote(raft, raft.id, true);
   if (raft.role === 'leader') advanceLeaderCommit(raft);
 }
@@ -146,24 +152,24 @@ function onApplied(raft: RaftState, index: LogIndex): void {
   invariant(index <= raft.handedOut, 'the host applies only entries that the replica returned');
   const from = raft.applied + 1;
   raft.applied = Math.max(raft.applied, index);
-  adoptApplied(raft, from, raft.applied);
+  adoptAppliedConfigurations(raft, from, raft.applied);
   snapshotIfDue(raft);
 }
 
-function onMachine(raft: RaftState, answer: MachineAnswer): void {
+function onMachine(raft: RaftState, answer: StateMachineResponse): void {
   switch (answer.kind) {
     case 'snapshot-saved':
-      handleSaved(raft, answer);
+      handleSnapshotSaved(raft, answer);
       return;
     case 'chunk':
     case 'chunk-gone':
       if (raft.role === 'leader') handleChunk(raft, answer);
       return;
     case 'snapshot-kept':
-      handleKept(raft, answer.index);
+      handleSnapshotStored(raft, answer.index);
       return;
     case 'snapshot-refused':
-      handleRefused(raft, answer.index, answer.reason);
+      handleSnapshotRejected(raft, answer.index, answer.reason);
       return;
     case 'snapshot-restored':
       raft.applied = Math.max(raft.applied, answer.index);
@@ -173,28 +179,28 @@ function onMachine(raft: RaftState, answer: MachineAnswer): void {
 function receive(raft: RaftState, unread: Message): void {
   const { from, to, type, term } = unread;
   if (to !== raft.id || from === raft.id) {
-    refuse(raft, type, from, `the message is not addressed to ${raft.id} by another node`);
+    recordRejection(raft, type, from, `the message is not addressed to ${raft.id} by another node`);
     return;
   }
   const message = readRaftMessage(unread);
   if (typeof message === 'string') {
-    refuse(raft, type, from, message);
+    recordRejection(raft, type, from, message);
     return;
   }
   if (message.type === 'RequestVote' && term > raft.term) {
-    const loyal = loyalty(raft, message);
-    if (loyal !== undefined) {
-      refuse(raft, type, from, loyal);
+    const stickiness = checkLeaderStickiness(raft, message);
+    if (stickiness !== undefined) {
+      recordRejection(raft, type, from, stickiness);
       return;
     }
   }
-  if (term > raft.term && !isAboutFuture(message))
-    stepDownTo(raft, term, `${type} for term ${term} from ${from}`);
+  if (term > raft.term && !hasProspectiveTerm(message))
+    stepDownToTerm(raft, term, `${type} for term ${term} from ${from}`);
   handle(raft, message);
 }
 
 /** True for a PreVote or a granted PreVote, whose term has not been entered yet (dissertation §9.6). */
-function isAboutFuture(message: RaftMessage): boolean {
+function hasProspectiveTerm(message: RaftMessage): boolean {
   return message.type === 'PreVote' || (message.type === 'PreVoteReply' && message.body.granted);
 }
 
@@ -204,7 +210,8 @@ function handle(raft: RaftState, message: RaftMessage): void {
       handleAppendEntries(raft, message);
       return;
     case 'AppendEntriesReply':
-      if (!isStale(raft, message) && !isOfOtherDisk(raft, message)) handleAppendEntriesReply(raft, message);
+      if (!isStale(raft, message) && !isFromReplacedDisk(raft, message))
+        handleAppendEntriesReply(raft, message);
       return;
     case 'RequestVote':
       handleRequestVote(raft, message);
@@ -222,7 +229,8 @@ function handle(raft: RaftState, message: RaftMessage): void {
       handleInstallSnapshot(raft, message);
       return;
     case 'InstallSnapshotReply':
-      if (!isStale(raft, message) && !isOfOtherDisk(raft, message)) handleInstallSnapshotReply(raft, message);
+      if (!isStale(raft, message) && !isFromReplacedDisk(raft, message))
+        handleInstallSnapshotReply(raft, message);
       return;
     case 'TimeoutNow':
       if (!isStale(raft, message)) handleTimeoutNow(raft, message);
@@ -238,7 +246,7 @@ function handle(raft: RaftState, message: RaftMessage): void {
 /** Rejects a message from an earlier term and returns true if it did (§5.1). */
 function isStale(raft: RaftState, message: Message): boolean {
   if (message.term === raft.term) return false;
-  refuse(
+  recordRejection(
     raft,
     message.type,
     message.from,
@@ -252,11 +260,11 @@ function isStale(raft: RaftState, message: Message): boolean {
  * seen, so it must not count until it is added again. Otherwise, a leader from an old term could commit with
  * its help (rethinkdb #5289).
  */
-function isOfOtherDisk(raft: RaftState, message: AppendEntriesReply | InstallSnapshotReply): boolean {
+function isFromReplacedDisk(raft: RaftState, message: AppendEntriesReply | InstallSnapshotReply): boolean {
   const { from, type, body } = message;
-  const known = configurationOf(raft).storage[from];
+  const known = activeConfiguration(raft).storage[from];
   if (raft.rules.isOwnDisk(body.disk, known)) return false;
-  refuse(
+  recordRejection(
     raft,
     type,
     from,
@@ -265,7 +273,7 @@ function isOfOtherDisk(raft: RaftState, message: AppendEntriesReply | InstallSna
   return true;
 }
 
-function effectsOf(raft: RaftState): Effects {
+function collectEffects(raft: RaftState): Effects {
   invariant(raft.commitIndex <= raft.log.lastIndex, 'the commit index is never beyond the last entry');
   const apply = takeCommitted(raft);
   const applyHash = apply.length === 0 ? 0 : raft.log.hashAt(raft.handedOut);

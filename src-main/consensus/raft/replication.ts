@@ -6,27 +6,27 @@
  * messages, because it refers to the last entry sent, which the follower then lacks. A follower that needs
  * compacted entries receives a snapshot.
  */
-import { weightOf } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-weight.ts';
 import { isQuorum, membersOf } from '../members.ts';
 import type { Entry, LogIndex } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { advanceLeaderCommit } from './commit.ts';
 import type { AppendEntriesReply } from './messages.ts';
-import { appendEntry, sayAppended } from './persistence.ts';
+import { appendEntry, recordAppended } from './persistence.ts';
 import {
   becomeProbe,
   becomeReplicate,
   isPaused,
   newProgress,
-  noteAnswered,
-  noteSent,
-  type Progress,
+  freeInFlight,
+  addInFlight,
+  type ReplicationProgress,
 } from './progress.ts';
-import { noteRoundAnswered, noteRoundSent, updateLease } from './reads.ts';
+import { onRoundAcknowledged, recordRoundSent, updateLease } from './reads.ts';
 import { changeLeader, changeRole, stepDown } from './roles.ts';
 import { resumeSnapshot, sendSnapshot } from './snapshot-sending.ts';
-import { configurationOf, refuse, type RaftState } from './state.ts';
-import { advanceTransfer, checkTransfer } from './transfer.ts';
+import { activeConfiguration, recordRejection, type RaftState } from './state.ts';
+import { advanceTransfer, expireTransfer } from './transfer.ts';
 
 const NO_ENTRIES: readonly Entry[] = [];
 
@@ -34,17 +34,17 @@ const NO_ENTRIES: readonly Entry[] = [];
  * Makes the candidate the leader of the current term. Resets the progress of every follower and contacts them
  * all immediately.
  */
-export function lead(raft: RaftState, reason: string): void {
+export function becomeLeader(raft: RaftState, reason: string): void {
   invariant(raft.role === 'candidate', 'only a candidate becomes leader');
   changeRole(raft, 'leader', reason);
   changeLeader(raft, raft.id);
-  takeOffice(raft);
+  resetLeaderState(raft);
   const next = raft.log.lastIndex + 1;
-  for (const peer of membersOf(configurationOf(raft))) {
+  for (const peer of membersOf(activeConfiguration(raft))) {
     if (peer === raft.id) continue;
     const progress = newProgress(peer, next, raft.now);
     raft.progress.set(peer, progress);
-    sayProgress(raft, progress);
+    recordProgress(raft, progress);
   }
   startHeartbeats(raft);
   if (raft.options.termStartNoOp) appendNoOp(raft, next);
@@ -52,34 +52,34 @@ export function lead(raft: RaftState, reason: string): void {
   for (const progress of raft.progress.values()) {
     if (!sendPending(raft, progress)) sendHeartbeat(raft, progress);
   }
-  noteRoundAnswered(raft);
+  onRoundAcknowledged(raft);
 }
 
-function takeOffice(raft: RaftState): void {
+function resetLeaderState(raft: RaftState): void {
   raft.round = 0;
   raft.roundSentAt.length = 0;
   raft.confirmedRound = 0;
   raft.confirmedAt = -Infinity;
   raft.leaseHeld = false;
   raft.leaseForfeited = false;
-  raft.partedIn.clear();
+  raft.droppedInRound.clear();
   raft.uncommittedBytes = 0;
   raft.transfer = null;
 }
 
 function appendNoOp(raft: RaftState, index: LogIndex): void {
   appendEntry(raft, { index, term: raft.term, kind: 'no-op', data: '' });
-  sayAppended(raft, index, [{ data: '' }]);
+  recordAppended(raft, index, [{ data: '' }]);
 }
 
 /**
  * Handles the heartbeat timer: contacts every follower, or steps down if CheckQuorum is on and the quorum is
  * lost.
  */
-export function heartbeat(raft: RaftState): void {
+export function onHeartbeatTimeout(raft: RaftState): void {
   armHeartbeat(raft);
   if (!keepsQuorum(raft)) return;
-  checkTransfer(raft);
+  expireTransfer(raft);
   beginRound(raft);
   for (const progress of raft.progress.values()) {
     sendHeartbeat(raft, progress);
@@ -87,7 +87,7 @@ export function heartbeat(raft: RaftState): void {
     if (progress.state !== 'snapshot' && progress.next <= raft.log.start.index) sendSnapshot(raft, progress);
     else resumeSnapshot(raft, progress);
   }
-  noteRoundAnswered(raft);
+  onRoundAcknowledged(raft);
   updateLease(raft, 'no quorum replied in time');
 }
 
@@ -99,7 +99,7 @@ function keepsQuorum(raft: RaftState): boolean {
   if (!raft.rules.checksQuorum(raft)) return true;
   const { min } = raft.options.electionTimeoutMs;
   const since = raft.now - min;
-  if (isQuorum(configurationOf(raft), (voter) => raft.heardAtOf(voter) > since)) return true;
+  if (isQuorum(activeConfiguration(raft), (voter) => raft.heardAtOf(voter) > since)) return true;
   stepDown(raft, `has not heard from a quorum for ${min} ms`);
   return false;
 }
@@ -118,15 +118,15 @@ function armHeartbeat(raft: RaftState): void {
 }
 
 /** Starts a heartbeat round immediately, to confirm leadership without waiting for the timer. */
-export function startRound(raft: RaftState): void {
+export function startHeartbeatRound(raft: RaftState): void {
   beginRound(raft);
   for (const progress of raft.progress.values()) sendHeartbeat(raft, progress);
-  noteRoundAnswered(raft);
+  onRoundAcknowledged(raft);
 }
 
 export function beginRound(raft: RaftState): void {
   raft.round += 1;
-  noteRoundSent(raft);
+  recordRoundSent(raft);
 }
 
 /** Handles an AppendEntries reply, which must be from the current term. */
@@ -134,11 +134,11 @@ export function handleAppendEntriesReply(raft: RaftState, message: AppendEntries
   const progress = raft.progress.get(message.from);
   if (raft.role !== 'leader' || progress === undefined || message.body.round < progress.sinceRound) return;
   const { match, next, state } = progress;
-  noteHeard(raft, progress, message.body.round);
-  if (message.body.success) noteMatch(raft, progress, message.body.matchIndex);
+  recordReply(raft, progress, message.body.round);
+  if (message.body.success) updateMatchIndex(raft, progress, message.body.matchIndex);
   else if (!backUp(raft, progress, message)) return;
   if (progress.match !== match || progress.next !== next || progress.state !== state)
-    sayProgress(raft, progress);
+    recordProgress(raft, progress);
   if (progress.match !== match) advanceLeaderCommit(raft);
   if (raft.role !== 'leader') return;
   advanceTransfer(raft);
@@ -146,20 +146,20 @@ export function handleAppendEntriesReply(raft: RaftState, message: AppendEntries
 }
 
 /** Records that the follower replied to a message from heartbeat round `round`. */
-export function noteHeard(raft: RaftState, progress: Progress, round: number): void {
+export function recordReply(raft: RaftState, progress: ReplicationProgress, round: number): void {
   progress.heardAt = raft.now;
   if (round <= progress.answeredRound || round > raft.round) return;
   progress.answeredRound = round;
-  noteRoundAnswered(raft);
+  onRoundAcknowledged(raft);
 }
 
-export function noteMatch(raft: RaftState, progress: Progress, matchIndex: LogIndex): void {
+export function updateMatchIndex(raft: RaftState, progress: ReplicationProgress, matchIndex: LogIndex): void {
   if (matchIndex > raft.log.lastIndex) {
     const reason = `match index ${matchIndex} is beyond the leader's log, which ends at ${raft.log.lastIndex}`;
-    refuse(raft, 'AppendEntriesReply', progress.peer, reason);
+    recordRejection(raft, 'AppendEntriesReply', progress.peer, reason);
     return;
   }
-  noteAnswered(progress, matchIndex);
+  freeInFlight(progress, matchIndex);
   progress.match = Math.max(progress.match, matchIndex);
   progress.next = Math.max(progress.next, progress.match + 1);
   if (progress.state === 'probe' && matchIndex >= progress.next - 1) becomeReplicate(progress);
@@ -173,9 +173,9 @@ export function noteMatch(raft: RaftState, progress: Progress, matchIndex: LogIn
  *
  * @returns False if the rejection is stale and was ignored.
  */
-function backUp(raft: RaftState, progress: Progress, message: AppendEntriesReply): boolean {
+function backUp(raft: RaftState, progress: ReplicationProgress, message: AppendEntriesReply): boolean {
   const { prevLogIndex, conflictIndex, conflictTerm, reason } = message.body;
-  refuse(raft, 'AppendEntries', progress.peer, reason ?? 'no reason given');
+  recordRejection(raft, 'AppendEntries', progress.peer, reason ?? 'no reason given');
   // Rejections can be late or duplicated. Entries that the follower has already acknowledged remain valid.
   if (prevLogIndex <= progress.match || progress.state === 'snapshot') return false;
   if (progress.state === 'probe' && prevLogIndex !== progress.next - 1) return false;
@@ -197,7 +197,10 @@ function hintOf(
   return shared > 0 ? shared + 1 : (conflictIndex ?? prevLogIndex);
 }
 
-export function sayProgress(raft: RaftState, { peer, match, next, state, inFlight }: Progress): void {
+export function recordProgress(
+  raft: RaftState,
+  { peer, match, next, state, inFlight }: ReplicationProgress,
+): void {
   raft.out.transitions.push({ kind: 'progress', peer, match, next, state, inFlight: inFlight.length });
 }
 
@@ -206,7 +209,7 @@ export function sayProgress(raft: RaftState, { peer, match, next, state, inFligh
  *
  * @returns True if anything was sent.
  */
-export function sendPending(raft: RaftState, progress: Progress): boolean {
+export function sendPending(raft: RaftState, progress: ReplicationProgress): boolean {
   const { maxInflightMessages, maxInflightBytes } = raft.options;
   let sent = false;
   while (progress.next <= raft.log.lastIndex && !isPaused(progress, maxInflightMessages, maxInflightBytes)) {
@@ -220,7 +223,7 @@ export function sendPending(raft: RaftState, progress: Progress): boolean {
     sent = true;
     if (progress.state === 'probe') progress.probeSent = true;
     else {
-      noteSent(progress, last, batchWeight);
+      addInFlight(progress, last, batchWeight);
       progress.next = last + 1;
     }
   }
@@ -235,7 +238,7 @@ function endOfBatch(raft: RaftState, first: LogIndex): LogIndex {
   const end = Math.min(raft.log.lastIndex, first + maxEntriesPerMessage - 1);
   batchWeight = 0;
   for (let index = first; index <= end; index++) {
-    const weight = weightOf(raft.log.entryAt(index));
+    const weight = estimateEntrySize(raft.log.entryAt(index));
     if (batchWeight > 0 && batchWeight + weight > maxBytesPerMessage) return index - 1;
     batchWeight += weight;
   }
@@ -245,7 +248,7 @@ function endOfBatch(raft: RaftState, first: LogIndex): LogIndex {
 /**
  * Sends an empty AppendEntries. `prevLogIndex` is the entry before `next`, or 0 if that entry is compacted.
  */
-export function sendHeartbeat(raft: RaftState, progress: Progress): void {
+export function sendHeartbeat(raft: RaftState, progress: ReplicationProgress): void {
   const prevLogIndex = progress.next - 1;
   sendAppendEntries(raft, progress, raft.log.knows(prevLogIndex) ? prevLogIndex : 0, NO_ENTRIES);
 }
@@ -256,7 +259,7 @@ export function sendHeartbeat(raft: RaftState, progress: Progress): void {
  */
 function sendAppendEntries(
   raft: RaftState,
-  progress: Progress,
+  progress: ReplicationProgress,
   prevLogIndex: LogIndex,
   entries: readonly Entry[],
 ): void {

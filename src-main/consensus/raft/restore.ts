@@ -1,17 +1,17 @@
 /** Reads and validates the rows that an earlier incarnation wrote (see `persistence.ts`). */
-import type { ChainHash, Entry, NodeId, Row, SnapshotMark, Term } from '../replica.ts';
+import type { ChainHash, Entry, NodeId, Row, SnapshotMetadata, Term } from '../replica.ts';
 import { readConfiguration } from '../configuration.ts';
 import type { LogStart } from '../status.ts';
 import type { RaftLog } from './log.ts';
-import { isEntryKind, isNatural } from './messages.ts';
+import { isEntryKind, isNonNegativeInteger } from './messages.ts';
 
 export interface RestoredReplica {
   readonly term: Term;
   readonly votedFor: NodeId | null;
-  readonly snapshot: SnapshotMark | null;
+  readonly snapshot: SnapshotMetadata | null;
 }
 
-interface SnapshotRow extends SnapshotMark {
+interface SnapshotRow extends SnapshotMetadata {
   readonly start: LogStart;
 }
 
@@ -49,13 +49,13 @@ function assertConsistent(term: Term, snapshot: SnapshotRow | null, log: RaftLog
     throw new Error(`Row snapshot/0 does not match the log: their chain hashes differ at entry ${index}`);
 }
 
-function withoutStart({ index, term, hash, configuration }: SnapshotRow): SnapshotMark {
+function withoutStart({ index, term, hash, configuration }: SnapshotRow): SnapshotMetadata {
   return { index, term, hash, configuration };
 }
 
 function readMeta(value: unknown): { term: Term; votedFor: NodeId | null } {
   const { term, votedFor } = fieldsOf(value, 'meta/0');
-  if (!isNatural(term) || (votedFor !== null && typeof votedFor !== 'string'))
+  if (!isNonNegativeInteger(term) || (votedFor !== null && typeof votedFor !== 'string'))
     throw new Error('Row meta/0 is malformed: it needs a term and a votedFor');
   return { term, votedFor };
 }
@@ -64,12 +64,12 @@ function readSnapshot(value: unknown): SnapshotRow {
   const { index, term, hash, configuration, start } = fieldsOf(value, 'snapshot/0');
   const from = fieldsOf(start, 'snapshot/0');
   const sound =
-    isNatural(index) &&
-    isNatural(term) &&
-    isNatural(hash) &&
-    isNatural(from['index']) &&
-    isNatural(from['term']) &&
-    isNatural(from['hash']) &&
+    isNonNegativeInteger(index) &&
+    isNonNegativeInteger(term) &&
+    isNonNegativeInteger(hash) &&
+    isNonNegativeInteger(from['index']) &&
+    isNonNegativeInteger(from['term']) &&
+    isNonNegativeInteger(from['hash']) &&
     from['index'] <= index;
   if (!sound)
     throw new Error('Row snapshot/0 is malformed: it needs index, term, hash and the start of the log');
@@ -83,7 +83,7 @@ function restoreEntry(row: Row, log: RaftLog): void {
   if (row.key !== index) throw new Error(`Row log/${index} is missing: the next row is ${name}`);
   const { term, kind, data, id, hash } = fieldsOf(row.value, name);
   const typed =
-    isNatural(term) &&
+    isNonNegativeInteger(term) &&
     term > 0 &&
     isEntryKind(kind) &&
     typeof data === 'string' &&

@@ -2,7 +2,7 @@
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
-import { endReads } from './reads.ts';
+import { abortPendingReads } from './reads.ts';
 import { mayVote, resetElectionTimer, type RaftState } from './state.ts';
 import { endTransfer } from './transfer.ts';
 
@@ -19,9 +19,9 @@ export function enterTerm(raft: RaftState, term: Term, reason: string): void {
 }
 
 /** Moves to a higher term as a follower (§5.1). An election timer that is already running is not reset. */
-export function stepDownTo(raft: RaftState, term: Term, reason: string): void {
+export function stepDownToTerm(raft: RaftState, term: Term, reason: string): void {
   const wasLeader = raft.role === 'leader';
-  if (wasLeader) leaveOffice(raft, reason);
+  if (wasLeader) relinquishLeadership(raft, reason);
   enterTerm(raft, term, reason);
   becomeFollower(raft, reason);
   changeLeader(raft, null);
@@ -31,7 +31,7 @@ export function stepDownTo(raft: RaftState, term: Term, reason: string): void {
 /** Makes a leader step down without changing its term. */
 export function stepDown(raft: RaftState, reason: string): void {
   invariant(raft.role === 'leader', 'only a leader steps down');
-  leaveOffice(raft, reason);
+  relinquishLeadership(raft, reason);
   becomeFollower(raft, reason);
   changeLeader(raft, null);
   resetElectionTimer(raft);
@@ -59,10 +59,10 @@ export function changeLeader(raft: RaftState, leader: NodeId | null): void {
   if (raft.leader === leader) return;
   raft.leader = leader;
   raft.out.transitions.push({ kind: 'leader', term: raft.term, leader });
-  if (leader !== raft.id) endReads(raft);
+  if (leader !== raft.id) abortPendingReads(raft);
 }
 
-function leaveOffice(raft: RaftState, reason: string): void {
+function relinquishLeadership(raft: RaftState, reason: string): void {
   abandonProposals(raft, reason);
   if (raft.transfer !== null) endTransfer(raft, `${raft.id} is no longer the leader`);
   if (raft.leaseHeld) {

@@ -7,7 +7,7 @@ import type { Entry, LogIndex, StorageId } from '../replica.ts';
 import type { AppendEntries, AppendEntriesReply, PreVote, RequestVoteReply } from './messages.ts';
 import { sendReply, type RaftState } from './state.ts';
 
-export interface Rules {
+export interface RaftRules {
   /** True if entry `index`, which a quorum has stored, may be committed by counting replicas. */
   mayCommit(raft: RaftState, index: LogIndex): boolean;
   sendVoteReply(raft: RaftState, message: RequestVoteReply): void;
@@ -19,7 +19,7 @@ export interface Rules {
    */
   firstNew(raft: RaftState, message: AppendEntries): number;
   /** Returns why the leader cannot change the membership yet, or undefined if it can. */
-  refusalOfChange(raft: RaftState): string | undefined;
+  checkMembershipChange(raft: RaftState): string | undefined;
   /**
    * If true, a configuration becomes active when it is appended. Otherwise, it becomes active when it is
    * applied.
@@ -37,7 +37,7 @@ export interface Rules {
   isOwnDisk(disk: StorageId | undefined, known: StorageId | undefined): boolean;
 }
 
-export const SOUND: Rules = {
+export const CORRECT_RULES: RaftRules = {
   // Entries from earlier terms commit only together with an entry from the leader's term (§5.4.2, Figure 8).
   mayCommit: (raft, index) => raft.log.termAt(index) === raft.term,
   // The term and vote must be on stable storage before the reply is sent (Figure 2).
@@ -45,10 +45,10 @@ export const SOUND: Rules = {
   sendAppendReply: sendReply,
   // The node keeps its vote for this term, regardless of its role (§5.2).
   stepDownInTerm: () => undefined,
-  firstNew: firstNewOrConflicting,
+  firstNew: findFirstNewEntry,
   // Allow one change at a time (§6), and none until the leader has committed an entry in its term (Ongaro,
   // raft-dev, 2015-07-10).
-  refusalOfChange(raft) {
+  checkMembershipChange(raft) {
     const { index } = raft.configurations[raft.configurations.length - 1]!;
     if (index > raft.commitIndex) return `the membership change in entry ${index} is not committed yet`;
     if (raft.log.termAt(raft.commitIndex) !== raft.term)
@@ -69,7 +69,7 @@ export const SOUND: Rules = {
  * Returns the position of the first entry in the message that is not already in the log (Figure 2,
  * AppendEntries steps 3 and 4).
  */
-export function firstNewOrConflicting(raft: RaftState, message: AppendEntries): number {
+export function findFirstNewEntry(raft: RaftState, message: AppendEntries): number {
   const { log } = raft;
   const { entries } = message.body;
   let at = 0;

@@ -2,41 +2,41 @@
  * The leader's side of InstallSnapshot (§7, Figure 13). It sends one chunk at a time, at the offset that the
  * follower requests.
  */
-import type { MachineAnswer } from '../replica.ts';
-import { isChunkDue, nextChunk } from '../snapshot-chunks.ts';
+import type { StateMachineResponse } from '../replica.ts';
+import { isChunkDue, requestNextChunk } from '../snapshot-chunks.ts';
 import type { InstallSnapshotReply } from './messages.ts';
-import { becomeProbe, becomeSnapshot, type Progress } from './progress.ts';
-import { noteHeard, noteMatch, sayProgress, sendPending } from './replication.ts';
+import { becomeProbe, becomeSnapshot, type ReplicationProgress } from './progress.ts';
+import { recordReply, updateMatchIndex, recordProgress, sendPending } from './replication.ts';
 import { advanceLeaderCommit } from './commit.ts';
 import { invariant } from '../invariant.ts';
 import type { RaftState } from './state.ts';
 import { advanceTransfer } from './transfer.ts';
 
 /** Starts sending the snapshot to a follower that needs compacted entries. */
-export function sendSnapshot(raft: RaftState, progress: Progress): void {
+export function sendSnapshot(raft: RaftState, progress: ReplicationProgress): void {
   const { snapshot } = raft;
   invariant(snapshot !== null, 'a compacted log always has a snapshot');
   becomeSnapshot(progress, snapshot.index, snapshot.term);
-  sayProgress(raft, progress);
-  say(raft, progress, 'sending');
+  recordProgress(raft, progress);
+  recordSnapshotStage(raft, progress, 'sending');
   askForChunk(raft, progress);
 }
 
 /** Called on each heartbeat. Resends the pending chunk if it has timed out. */
-export function resumeSnapshot(raft: RaftState, progress: Progress): void {
+export function resumeSnapshot(raft: RaftState, progress: ReplicationProgress): void {
   const { sending } = progress;
   if (sending === null) return;
   if (isChunkDue(sending, raft.now, raft.options.electionTimeoutMs.min)) askForChunk(raft, progress);
 }
 
-function askForChunk(raft: RaftState, { peer, sending }: Progress): void {
+function askForChunk(raft: RaftState, { peer, sending }: ReplicationProgress): void {
   if (sending === null) return;
-  raft.out.machine.push(nextChunk(sending, peer, raft.options.snapshotChunkBytes, raft.now));
+  raft.out.machine.push(requestNextChunk(sending, peer, raft.options.snapshotChunkBytes, raft.now));
 }
 
 export function handleChunk(
   raft: RaftState,
-  answer: Extract<MachineAnswer, { kind: 'chunk' | 'chunk-gone' }>,
+  answer: Extract<StateMachineResponse, { kind: 'chunk' | 'chunk-gone' }>,
 ): void {
   const progress = raft.progress.get(answer.peer);
   const { snapshot } = raft;
@@ -48,7 +48,7 @@ export function handleChunk(
   }
   if (answer.kind === 'chunk-gone') {
     // Only the host can make the image available again. The request is retried after a timeout.
-    say(raft, progress, 'abandoned', `the snapshot at entry ${answer.index} cannot be read`);
+    recordSnapshotStage(raft, progress, 'abandoned', `the snapshot at entry ${answer.index} cannot be read`);
     return;
   }
   const { offset, data, total } = answer;
@@ -64,33 +64,33 @@ export function handleInstallSnapshotReply(raft: RaftState, message: InstallSnap
   if (raft.role !== 'leader' || progress === undefined) return;
   const { lastIndex, next, installed, round, reason } = message.body;
   if (round < progress.sinceRound) return;
-  noteHeard(raft, progress, round);
+  recordReply(raft, progress, round);
   if (installed) {
     finish(raft, progress, lastIndex);
     return;
   }
   const { sending } = progress;
   if (sending?.index !== lastIndex) return;
-  if (reason !== undefined) say(raft, progress, 'abandoned', reason);
+  if (reason !== undefined) recordSnapshotStage(raft, progress, 'abandoned', reason);
   sending.offset = next;
   askForChunk(raft, progress);
 }
 
-function finish(raft: RaftState, progress: Progress, lastIndex: number): void {
+function finish(raft: RaftState, progress: ReplicationProgress, lastIndex: number): void {
   const { match } = progress;
-  if (progress.sending?.index === lastIndex) say(raft, progress, 'sent');
-  if (lastIndex <= raft.log.lastIndex) noteMatch(raft, progress, lastIndex);
+  if (progress.sending?.index === lastIndex) recordSnapshotStage(raft, progress, 'sent');
+  if (lastIndex <= raft.log.lastIndex) updateMatchIndex(raft, progress, lastIndex);
   if (progress.state === 'snapshot' && progress.sending?.index === lastIndex) becomeProbe(progress);
-  sayProgress(raft, progress);
+  recordProgress(raft, progress);
   if (progress.match !== match) advanceLeaderCommit(raft);
   if (raft.role !== 'leader') return;
   advanceTransfer(raft);
   sendPending(raft, progress);
 }
 
-function say(
+function recordSnapshotStage(
   raft: RaftState,
-  { peer, sending }: Progress,
+  { peer, sending }: ReplicationProgress,
   stage: 'sending' | 'sent' | 'abandoned',
   reason?: string,
 ): void {

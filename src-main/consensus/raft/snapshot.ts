@@ -1,13 +1,18 @@
 /** Saving snapshots, compacting the log (§7) and installing a snapshot from the leader (Figure 13). */
-import type { LogIndex, MachineAnswer, SnapshotMark } from '../replica.ts';
-import { incomingSnapshot, isSameSnapshot, takeChunk, type IncomingSnapshot } from '../snapshot-chunks.ts';
+import type { LogIndex, StateMachineResponse, SnapshotMetadata } from '../replica.ts';
+import {
+  createIncomingSnapshot,
+  isSameSnapshot,
+  appendChunk,
+  type IncomingSnapshot,
+} from '../snapshot-chunks.ts';
 import { followLeader } from './append.ts';
 import { advanceFollowerCommit } from './commit.ts';
-import { logPosition } from './log.ts';
+import { formatLogPosition } from './log.ts';
 import { configurationAt, restoreConfiguration } from './membership.ts';
 import type { InstallSnapshot } from './messages.ts';
-import { compactLog, dropLogBehind, replaceLog } from './persistence.ts';
-import { refuse, sendReply, type RaftState } from './state.ts';
+import { compactLog, dropEntriesAfter, replaceLog } from './persistence.ts';
+import { recordRejection, sendReply, type RaftState } from './state.ts';
 
 /** Saves a snapshot if enough entries were applied since the last one. */
 export function snapshotIfDue(raft: RaftState): void {
@@ -16,12 +21,17 @@ export function snapshotIfDue(raft: RaftState): void {
   if (raft.applied - (raft.snapshot?.index ?? 0) >= snapshotEveryEntries) save(raft);
 }
 
-export function snapshotByHand(raft: RaftState): void {
+export function snapshotOnRequest(raft: RaftState): void {
   const index = raft.snapshot?.index ?? 0;
   if (raft.savingSnapshot > 0)
-    refuse(raft, 'snapshot', raft.id, `a snapshot at entry ${raft.savingSnapshot} is already being saved`);
+    recordRejection(
+      raft,
+      'snapshot',
+      raft.id,
+      `a snapshot at entry ${raft.savingSnapshot} is already being saved`,
+    );
   else if (raft.applied <= index)
-    refuse(
+    recordRejection(
       raft,
       'snapshot',
       raft.id,
@@ -42,9 +52,9 @@ function save(raft: RaftState): void {
 /**
  * Called when a snapshot is durable. Compacts the log, but keeps recent entries for lagging followers (§7).
  */
-export function handleSaved(
+export function handleSnapshotSaved(
   raft: RaftState,
-  { index, bytes }: Extract<MachineAnswer, { kind: 'snapshot-saved' }>,
+  { index, bytes }: Extract<StateMachineResponse, { kind: 'snapshot-saved' }>,
 ): void {
   raft.savingSnapshot = 0;
   if (index <= (raft.snapshot?.index ?? 0) || !raft.log.knows(index)) return;
@@ -53,7 +63,7 @@ export function handleSaved(
   raft.snapshot = { index, term, hash, configuration: configurationAt(raft, index) };
   raft.out.transitions.push({ kind: 'snapshot', stage: 'saved', index, term, hash, bytes });
   const kept = raft.rules.lastKeptBySnapshot(raft, index);
-  if (kept < raft.log.lastIndex) dropLogBehind(raft, kept);
+  if (kept < raft.log.lastIndex) dropEntriesAfter(raft, kept);
   compactLog(raft, index - raft.options.snapshotKeepEntries);
 }
 
@@ -77,11 +87,11 @@ export function handleInstallSnapshot(raft: RaftState, message: InstallSnapshot)
     return;
   }
   const mark = { index: lastIndex, term: lastTerm, hash, configuration };
-  const incoming = takeUp(raft, mark, total);
+  const incoming = startOrResumeTransfer(raft, mark, total);
   incoming.from = message.from;
   incoming.round = round;
   if (incoming.keeping) return;
-  if (takeChunk(incoming, offset, data)) sayReceiving(raft, incoming);
+  if (appendChunk(incoming, offset, data)) recordReceiving(raft, incoming);
   if (incoming.received < total) {
     answer(raft, message.from, { lastIndex, next: incoming.received, installed: false, round });
     return;
@@ -94,7 +104,7 @@ function holds(raft: RaftState, index: LogIndex, term: number): boolean {
   return index <= raft.commitIndex || (raft.log.knows(index) && raft.log.termAt(index) === term);
 }
 
-function takeUp(raft: RaftState, mark: SnapshotMark, total: number): IncomingSnapshot {
+function startOrResumeTransfer(raft: RaftState, mark: SnapshotMetadata, total: number): IncomingSnapshot {
   const { incoming } = raft;
   if (incoming !== null && isSameSnapshot(incoming, mark, total)) return incoming;
   if (incoming !== null) {
@@ -102,11 +112,11 @@ function takeUp(raft: RaftState, mark: SnapshotMark, total: number): IncomingSna
     const reason = `replaced by a snapshot at entry ${mark.index}`;
     raft.out.transitions.push({ kind: 'snapshot', stage: 'abandoned', index, term, hash, reason });
   }
-  raft.incoming = incomingSnapshot(mark, total);
+  raft.incoming = createIncomingSnapshot(mark, total);
   return raft.incoming;
 }
 
-function sayReceiving(raft: RaftState, { mark, from, received, total }: IncomingSnapshot): void {
+function recordReceiving(raft: RaftState, { mark, from, received, total }: IncomingSnapshot): void {
   const { index, term, hash } = mark;
   raft.out.transitions.push({
     kind: 'snapshot',
@@ -124,7 +134,7 @@ function sayReceiving(raft: RaftState, { mark, from, received, total }: Incoming
  * Called when a received snapshot is durable. It replaces the log in one write, and the state machine is
  * restored once that write is durable too.
  */
-export function handleKept(raft: RaftState, index: LogIndex): void {
+export function handleSnapshotStored(raft: RaftState, index: LogIndex): void {
   const { incoming } = raft;
   if (incoming?.mark.index !== index || !incoming.keeping) return;
   raft.incoming = null;
@@ -156,7 +166,7 @@ export function handleKept(raft: RaftState, index: LogIndex): void {
   answer(raft, from, reply);
 }
 
-export function handleRefused(raft: RaftState, index: LogIndex, reason: string): void {
+export function handleSnapshotRejected(raft: RaftState, index: LogIndex, reason: string): void {
   const { incoming } = raft;
   if (incoming?.mark.index !== index) return;
   raft.incoming = null;
@@ -178,11 +188,11 @@ function answer(
     ...(storageId === undefined ? undefined : { disk: storageId }),
   };
   if (reason !== undefined)
-    refuse(
+    recordRejection(
       raft,
       'InstallSnapshot',
       to,
-      `${reason} (the local log ends at ${logPosition(raft.log.lastIndex, raft.log.lastTerm)})`,
+      `${reason} (the local log ends at ${formatLogPosition(raft.log.lastIndex, raft.log.lastTerm)})`,
     );
   sendReply(raft, { type: 'InstallSnapshotReply', from: raft.id, to, term: raft.term, body: whole });
 }

@@ -13,18 +13,18 @@ import type {
   ReadId,
   ReadMode,
   Role,
-  SnapshotMark,
+  SnapshotMetadata,
   StorageId,
   Term,
 } from '../replica.ts';
 import type { IncomingSnapshot } from '../snapshot-chunks.ts';
-import type { Decisions } from '../decisions.ts';
+import type { EffectBuffer } from '../decisions.ts';
 import type { ConfigurationEntry } from '../status.ts';
 import type { RaftLog } from './log.ts';
 import type { RaftMessage } from './messages.ts';
 import type { RaftOptions } from './options.ts';
-import type { Progress } from './progress.ts';
-import type { Rules } from './rules.ts';
+import type { ReplicationProgress } from './progress.ts';
+import type { RaftRules } from './rules.ts';
 
 /** A write that the host has not yet reported as durable. */
 export interface PendingPersist {
@@ -36,14 +36,14 @@ export interface PendingPersist {
 }
 
 /** A batch of reads, either from this node's clients or forwarded by a follower. */
-export interface ReadQuestion {
+export interface ReadBatch {
   readonly mode: ReadMode;
   readonly ids: readonly ReadId[];
   readonly asker?: { readonly peer: NodeId; readonly context: number };
 }
 
 /** Reads that wait for a quorum to acknowledge a heartbeat round. */
-export interface PendingReads extends ReadQuestion {
+export interface PendingReads extends ReadBatch {
   readonly round: number;
   readonly atIndex: LogIndex;
 }
@@ -54,7 +54,7 @@ export interface ForwardedReads {
   readonly ids: readonly ReadId[];
 }
 
-export interface Transfer {
+export interface LeadershipTransfer {
   readonly to: NodeId;
   readonly startedAt: Milliseconds;
   /** True once TimeoutNow has been sent. */
@@ -66,7 +66,7 @@ export interface RaftState {
   readonly storageId: StorageId | undefined;
   /** The whole object is replaced when options change at runtime. */
   options: RaftOptions;
-  readonly rules: Rules;
+  readonly rules: RaftRules;
   readonly random: () => number;
   /**
    * Accessors for the leader's view of each voter, including itself. They are created once, because quorums
@@ -90,7 +90,7 @@ export interface RaftState {
   votedFor: NodeId | null;
   readonly log: RaftLog;
   /** The latest snapshot whose metadata is on disk or being written. */
-  snapshot: SnapshotMark | null;
+  snapshot: SnapshotMetadata | null;
 
   /**
    * The known configurations in log order. The first is the snapshot's or the initial one, and the last is
@@ -126,7 +126,7 @@ export interface RaftState {
 
   // Leader state
   /** The progress of all other members. Empty unless this node is the leader. */
-  readonly progress: Map<NodeId, Progress>;
+  readonly progress: Map<NodeId, ReplicationProgress>;
   /**
    * The latest heartbeat round. `roundSentAt` holds the send time of each round that no quorum has
    * acknowledged yet.
@@ -146,12 +146,12 @@ export interface RaftState {
    */
   leaseForfeited: boolean;
   /** For each member that the leader has dropped, the heartbeat round in which it did so. */
-  readonly partedIn: Map<NodeId, number>;
+  readonly droppedInRound: Map<NodeId, number>;
   uncommittedBytes: number;
-  transfer: Transfer | null;
+  transfer: LeadershipTransfer | null;
   readonly pendingReads: PendingReads[];
   /** Reads that wait for the first commit in the leader's term. */
-  readonly earlyReads: ReadQuestion[];
+  readonly earlyReads: ReadBatch[];
 
   // Follower state
   readonly forwardedReads: ForwardedReads[];
@@ -160,7 +160,7 @@ export interface RaftState {
   /** The index of the snapshot that the state machine is saving, or 0 if there is none. */
   savingSnapshot: LogIndex;
 
-  readonly out: Decisions;
+  readonly out: EffectBuffer;
   /** True if this step changed the term or the vote. */
   metaChanged: boolean;
 }
@@ -168,20 +168,20 @@ export interface RaftState {
 /**
  * Returns the active configuration, which is the latest one in the log, whether or not it is committed (§6).
  */
-export function configurationOf(raft: RaftState): Configuration {
+export function activeConfiguration(raft: RaftState): Configuration {
   return raft.configurations[raft.configurations.length - 1]!.configuration;
 }
 
 /** True if the node is a voter and has the disk that the configuration expects. */
 export function mayVote(raft: RaftState): boolean {
-  return hasVoteIn(raft, configurationOf(raft));
+  return hasVoteIn(raft, activeConfiguration(raft));
 }
 
 /**
  * True if the node may start an election. That includes a voter whose removal is not known to be committed,
  * because it may be the only node whose log can win (dissertation §4.2.2, Figure 4.6).
  */
-export function mayStand(raft: RaftState): boolean {
+export function mayCampaign(raft: RaftState): boolean {
   for (let at = raft.configurations.length - 1; at >= 0; at--) {
     const { index, configuration } = raft.configurations[at]!;
     if (hasVoteIn(raft, configuration)) return true;
@@ -197,20 +197,20 @@ function hasVoteIn(raft: RaftState, configuration: Configuration): boolean {
 }
 
 /** Describes the known leader, as the reason why this node cannot handle a request. */
-export function whoLeads({ leader, term }: RaftState): string {
+export function describeKnownLeader({ leader, term }: RaftState): string {
   return leader === null ? `no leader is known in term ${term}` : `${leader} is the leader of term ${term}`;
 }
 
 /** Returns the reason for redirecting a client to another node. */
-export function redirection(raft: RaftState): Reason {
-  const reason = whoLeads(raft);
+export function redirectReason(raft: RaftState): Reason {
+  const reason = describeKnownLeader(raft);
   return raft.leader === null || raft.leader === raft.id
     ? { reason }
     : { reason, reasonCode: 'other-leader' };
 }
 
 /** Records a rejection and its reason in the trace. */
-export function refuse(raft: RaftState, what: string, peer: NodeId, reason: string | Reason): void {
+export function recordRejection(raft: RaftState, what: string, peer: NodeId, reason: string | Reason): void {
   raft.out.transitions.push({ kind: 'refuse', what, peer, ...reasonFields(reason) });
 }
 
@@ -227,7 +227,7 @@ export function sendReply(raft: RaftState, message: RaftMessage): void {
  * frequent resets, such as on heartbeats, which would flood the trace.
  */
 export function resetElectionTimer(raft: RaftState, silent = false): void {
-  if (!mayStand(raft)) {
+  if (!mayCampaign(raft)) {
     raft.deadline = undefined;
     return;
   }

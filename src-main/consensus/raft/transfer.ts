@@ -1,20 +1,26 @@
 /** Leadership transfer to a specific voter (dissertation §3.10). */
 import { isVoter } from '../members.ts';
 import type { NodeId } from '../replica.ts';
-import { hearsLeader, startElection } from './election.ts';
+import { heardLeaderRecently, startElection } from './election.ts';
 import type { TimeoutNow } from './messages.ts';
 import { updateLease } from './reads.ts';
 import { sendPending } from './replication.ts';
-import { configurationOf, mayVote, refuse, whoLeads, type RaftState } from './state.ts';
+import {
+  activeConfiguration,
+  mayVote,
+  recordRejection,
+  describeKnownLeader,
+  type RaftState,
+} from './state.ts';
 
 /**
  * Brings the target's log up to date and then sends it TimeoutNow. The leader rejects proposals during the
  * transfer.
  */
 export function transferLeadership(raft: RaftState, to: NodeId): void {
-  const refusal = refusalOfTransfer(raft, to);
+  const refusal = checkTransferAllowed(raft, to);
   if (refusal !== undefined) {
-    refuse(raft, 'transfer-leadership', raft.id, refusal);
+    recordRejection(raft, 'transfer-leadership', raft.id, refusal);
     return;
   }
   if (raft.transfer !== null) endTransfer(raft, `transferring leadership to ${to} instead`);
@@ -27,10 +33,10 @@ export function transferLeadership(raft: RaftState, to: NodeId): void {
   if (raft.transfer !== null && !raft.transfer.sent && progress !== undefined) sendPending(raft, progress);
 }
 
-function refusalOfTransfer(raft: RaftState, to: NodeId): string | undefined {
-  if (raft.role !== 'leader') return whoLeads(raft);
+function checkTransferAllowed(raft: RaftState, to: NodeId): string | undefined {
+  if (raft.role !== 'leader') return describeKnownLeader(raft);
   if (to === raft.id) return `${to} is already the leader`;
-  if (!isVoter(configurationOf(raft), to)) return `${to} is not a voter`;
+  if (!isVoter(activeConfiguration(raft), to)) return `${to} is not a voter`;
   if (raft.transfer?.to === to) return `leadership is already being transferred to ${to}`;
   return undefined;
 }
@@ -51,13 +57,13 @@ export function advanceTransfer(raft: RaftState): void {
  * Aborts a transfer after the minimum election timeout, by which time the target should have won
  * (dissertation §3.10).
  */
-export function checkTransfer(raft: RaftState): void {
+export function expireTransfer(raft: RaftState): void {
   const { transfer } = raft;
   if (transfer === null) return;
   const { min } = raft.options.electionTimeoutMs;
   if (raft.now - transfer.startedAt >= min)
     endTransfer(raft, `${transfer.to} did not take over within ${min} ms`);
-  else if (!isVoter(configurationOf(raft), transfer.to))
+  else if (!isVoter(activeConfiguration(raft), transfer.to))
     endTransfer(raft, `${transfer.to} is no longer a voter`);
 }
 
@@ -71,7 +77,7 @@ export function endTransfer(raft: RaftState, reason: string): void {
 export function handleTimeoutNow(raft: RaftState, message: TimeoutNow): void {
   if (raft.role === 'leader') return;
   if (!mayVote(raft)) {
-    refuse(raft, message.type, message.from, `${raft.id} is not a voter`);
+    recordRejection(raft, message.type, message.from, `${raft.id} is not a voter`);
     return;
   }
   startElection(raft, `leadership transfer from ${message.from}`, true);
@@ -81,8 +87,8 @@ export function handleTimeoutNow(raft: RaftState, message: TimeoutNow): void {
  * Returns why the replica cannot start an election or forget its leader on an operator's request, or
  * undefined if it can. The leader's lease may depend on this replica (dissertation §6.4.1).
  */
-export function promiseToLeader(raft: RaftState): string | undefined {
-  if (raft.options.reads !== 'lease' || !hearsLeader(raft)) return undefined;
+export function checkLeaderLease(raft: RaftState): string | undefined {
+  if (raft.options.reads !== 'lease' || !heardLeaderRecently(raft)) return undefined;
   const agoMs = Math.round(raft.now - raft.leaderHeardAt);
   return `the leader's lease may depend on ${raft.id}, which heard from it ${agoMs} ms ago; wait ${raft.options.electionTimeoutMs.min} ms or transfer leadership instead`;
 }

@@ -2,25 +2,25 @@
  * A simulated cluster that scenarios can control. It applies operator actions to simulated nodes in virtual
  * time.
  */
-import { underLeader } from '../../consensus/log-options.ts';
+import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { RecordedCommand } from '../../trace/model/commands.ts';
-import { Refused } from '../../trace/model/refused.ts';
-import type { Healed } from '../../cluster/fault-book.ts';
+import { RejectedError } from '../../trace/model/refused.ts';
+import type { HealResult } from '../../cluster/fault-book.ts';
 import type { Workload } from '../../cluster/load.ts';
 import type { OptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
-import { missesPoint } from '../../node/faults/missed-points.ts';
-import { diskOf, type Disk, type LogContents } from '../../node/audit/disk.ts';
+import { validateCrashPoint } from '../../node/faults/missed-points.ts';
+import { createAuditedDisk, type AuditedDisk, type LogContents } from '../../node/audit/disk.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
-import type { CallResult, ClientCall, ReleaseHow, WhichHeld } from '../../node/node-messages.ts';
-import { joined } from '../../simulation/engine/journal.ts';
+import type { CallResult, ClientCall, ReleaseAction, HeldMessageSelector } from '../../node/node-messages.ts';
+import { toJournalListener } from '../../simulation/engine/journal.ts';
 import { Simulation } from '../../simulation/engine/simulation.ts';
 import type { SimNode } from '../../simulation/engine/sim-node.ts';
-import type { Bug } from '../../simulation/schedule/bias.ts';
+import type { SimulatedBug } from '../../simulation/schedule/bias.ts';
 import {
   SCHEDULE_FORMAT,
   SCHEDULE_VERSION,
-  type Environment,
+  type SimulatedEnvironment,
   type Schedule,
 } from '../../simulation/schedule/schedule.ts';
 import type {
@@ -30,24 +30,24 @@ import type {
   SimulatedScenario,
   TraceEvent,
 } from '../../trace/model/events.ts';
-import type { ActingFault, Fault } from '../../trace/model/faults/fault.ts';
-import { noSuchNode } from '../../trace/model/faults/refusals.ts';
-import { nobodyLeads } from '../../trace/model/protocols.ts';
-import { byNumber } from '../../trace/model/reducer.ts';
-import type { StagedNode } from '../../cluster/member.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
-import type { StageClock } from '../stage.ts';
+import type { InjectedFault, Fault } from '../../trace/model/faults/fault.ts';
+import { unknownNodeMessage } from '../../trace/model/faults/refusals.ts';
+import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
+import { compareNodeIds } from '../../trace/model/reducer.ts';
+import type { ControlledNode } from '../../cluster/member.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
+import type { ControlClock } from '../stage.ts';
 import { SimulatedLoad } from './simulated-load.ts';
-import { SimulatedStepping } from './simulated-stepping.ts';
+import { SimulatedStepMode } from './simulated-stepping.ts';
 
-export interface SimulatedPlan {
+export interface SimulatedClusterConfig {
   readonly nodes: readonly NodeId[];
   readonly protocol: ProtocolId;
   readonly options: ProtocolOptions;
   readonly seed: number;
-  readonly bug?: Bug;
+  readonly bug?: SimulatedBug;
   /** Defaults to the speed of loopback and a fast disk. */
-  readonly environment?: Environment;
+  readonly environment?: SimulatedEnvironment;
   readonly operationTimeoutMs: number;
 }
 
@@ -61,23 +61,23 @@ export interface SimulatedEvents {
 
 const MS = 1e6;
 
-export class SimulatedCluster implements StagedCluster {
-  readonly clock: StageClock;
+export class SimulatedCluster implements ControllableCluster {
+  readonly clock: ControlClock;
   readonly protocol: ProtocolId;
   readonly #simulation: Simulation;
   readonly #load: SimulatedLoad;
-  readonly #stepping: SimulatedStepping;
+  readonly #stepping: SimulatedStepMode;
   /** The removed nodes, by name. */
   readonly #removed = new Map<NodeId, SimNode>();
 
-  constructor(plan: SimulatedPlan, events: SimulatedEvents) {
+  constructor(plan: SimulatedClusterConfig, events: SimulatedEvents) {
     this.#simulation = new Simulation(
       scheduleOf(plan),
-      joined((event) => events.event(event)),
+      toJournalListener((event) => events.event(event)),
       (node, error) => events.failed(node, error),
     );
     this.protocol = plan.protocol;
-    this.#stepping = new SimulatedStepping(this.#simulation);
+    this.#stepping = new SimulatedStepMode(this.#simulation);
     const { timeline } = this.#simulation;
     this.clock = {
       nowMs: () => timeline.nowNs / MS,
@@ -92,10 +92,10 @@ export class SimulatedCluster implements StagedCluster {
       },
     };
     const { operationTimeoutMs: timeoutMs, options } = plan;
-    const { reads, clientSessions: retries } = underLeader(options);
+    const { reads, clientSessions: retries } = withLeaderDefaults(options);
     this.#load = new SimulatedLoad(
       this.#simulation,
-      { timeoutMs, reads, asksAny: nobodyLeads(plan.protocol), retries },
+      { timeoutMs, reads, asksAny: isLeaderlessProtocol(plan.protocol), retries },
       () => events.woken(),
     );
   }
@@ -118,8 +118,8 @@ export class SimulatedCluster implements StagedCluster {
    * Returns why the options cannot be changed at runtime, or undefined if they can. The message starts with
    * the option's name.
    */
-  flawOfOptions(changes: OptionChanges): string | undefined {
-    return this.#simulation.protocol.options.flawOfChanges(this.options, changes);
+  validateOptionChanges(changes: OptionChanges): string | undefined {
+    return this.#simulation.protocol.options.validateChanges(this.options, changes);
   }
 
   /** Returns a random stream derived from the run's current seed. */
@@ -138,11 +138,11 @@ export class SimulatedCluster implements StagedCluster {
       throw new Error('The simulation has no more scheduled events.');
   }
 
-  get nodes(): readonly StagedNode[] {
-    return [...this.#simulation.nodes.values()].sort((a, b) => byNumber(a.id, b.id));
+  get nodes(): readonly ControlledNode[] {
+    return [...this.#simulation.nodes.values()].sort((a, b) => compareNodeIds(a.id, b.id));
   }
 
-  node(id: NodeId): StagedNode {
+  node(id: NodeId): ControlledNode {
     return this.#node(id);
   }
 
@@ -170,8 +170,8 @@ export class SimulatedCluster implements StagedCluster {
 
   inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId> {
     return attempt(() => {
-      const missed = missesPoint(this.protocol, fault);
-      if (missed !== undefined) throw new Refused(`This fault would never trigger: ${missed}.`);
+      const missed = validateCrashPoint(this.protocol, fault);
+      if (missed !== undefined) throw new RejectedError(`This fault would never trigger: ${missed}.`);
       return this.#book.inject(fault, cause, forMs === undefined ? undefined : forMs * MS);
     });
   }
@@ -180,11 +180,11 @@ export class SimulatedCluster implements StagedCluster {
     return attempt(() => this.#book.end(id, cause));
   }
 
-  get faults(): readonly ActingFault[] {
+  get faults(): readonly InjectedFault[] {
     return this.#book.acting;
   }
 
-  release(node: NodeId, which: WhichHeld, how: ReleaseHow, cause: EventId): Promise<number> {
+  release(node: NodeId, which: HeldMessageSelector, how: ReleaseAction, cause: EventId): Promise<number> {
     return attempt(() => this.#book.release(node, which, how, cause));
   }
 
@@ -199,7 +199,7 @@ export class SimulatedCluster implements StagedCluster {
   copyDisk(id: NodeId, _cause?: EventId): Promise<void> {
     return attempt(() => {
       this.#node(id);
-      throw new Refused('Disks cannot be copied in the simulation.');
+      throw new RejectedError('Disks cannot be copied in the simulation.');
     });
   }
 
@@ -214,13 +214,13 @@ export class SimulatedCluster implements StagedCluster {
   operate(id: NodeId, command: OperatorInput, cause: EventId): void {
     const node = this.#node(id);
     if (!node.running)
-      throw new Refused(`${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`);
+      throw new RejectedError(`${id} is ${node.alive ? 'paused' : 'down'} and cannot receive commands.`);
     node.operator(command, cause);
   }
 
   addNode(id: NodeId, cause?: EventId): Promise<unknown> {
     return attempt(() => {
-      if (this.#simulation.nodes.has(id)) throw new Refused(`This cluster already has a node ${id}.`);
+      if (this.#simulation.nodes.has(id)) throw new RejectedError(`This cluster already has a node ${id}.`);
       const known = this.#removed.get(id);
       if (known === undefined) {
         this.#simulation.join(id, cause);
@@ -255,8 +255,8 @@ export class SimulatedCluster implements StagedCluster {
     });
   }
 
-  heal(cause?: EventId): Promise<Healed> {
-    return attempt(() => ({ mended: this.#book.endAll(cause), refused: [] }));
+  heal(cause?: EventId): Promise<HealResult> {
+    return attempt(() => ({ healed: this.#book.endAll(cause), refused: [] }));
   }
 
   setOptions(changes: OptionChanges, cause: EventId): void {
@@ -274,15 +274,15 @@ export class SimulatedCluster implements StagedCluster {
   /** Ends the run. Clients finish their operations in flight, and then every node stops. */
   stop(reason: string): void {
     this.#load.end();
-    while (this.#load.underWay > 0) this.advance();
+    while (this.#load.inFlight > 0) this.advance();
     for (const node of this.#simulation.nodes.values()) if (node.alive) node.stop();
     this.#simulation.record({ kind: 'run-stopped', reason });
   }
 
   /** The contents of every node's disk. */
-  get disks(): Disk[] {
+  get disks(): AuditedDisk[] {
     return [...this.#simulation.nodes.values(), ...this.#removed.values()]
-      .sort((a, b) => byNumber(a.id, b.id))
+      .sort((a, b) => compareNodeIds(a.id, b.id))
       .map((node) => {
         const { rows, store } = node.contents;
         const mark = rows.find(({ space }) => space === 'snapshot')?.value as
@@ -291,7 +291,7 @@ export class SimulatedCluster implements StagedCluster {
         const log = rows
           .filter(({ space }) => space === 'log')
           .map(({ key: index, value }) => ({ index, value: value as LogContents['rows'][number]['value'] }));
-        return diskOf(
+        return createAuditedDisk(
           node.id,
           {
             snapshot: mark?.index ?? null,
@@ -311,8 +311,10 @@ export class SimulatedCluster implements StagedCluster {
     const node = this.#simulation.nodes.get(id);
     if (node !== undefined) return node;
     const there = this.nodes.map((present) => present.id);
-    if (!this.#removed.has(id)) throw new Refused(noSuchNode(id, there));
-    throw new Refused(`${id} was removed from this cluster. The remaining nodes are ${there.join(', ')}.`);
+    if (!this.#removed.has(id)) throw new RejectedError(unknownNodeMessage(id, there));
+    throw new RejectedError(
+      `${id} was removed from this cluster. The remaining nodes are ${there.join(', ')}.`,
+    );
   }
 }
 
@@ -321,7 +323,7 @@ function attempt<T>(act: () => T): Promise<T> {
 }
 
 const LINKS = { delayNs: { min: 0.1 * MS, max: 0.6 * MS }, loss: 0, duplicate: 0, straggle: 0 };
-const QUICK: Environment = {
+const QUICK: SimulatedEnvironment = {
   links: LINKS,
   clientLinks: LINKS,
   writeNs: { min: 0.2 * MS, max: MS },
@@ -329,7 +331,14 @@ const QUICK: Environment = {
   drift: 0,
 };
 
-function scheduleOf({ nodes, protocol, options, seed, bug, environment = QUICK }: SimulatedPlan): Schedule {
+function scheduleOf({
+  nodes,
+  protocol,
+  options,
+  seed,
+  bug,
+  environment = QUICK,
+}: SimulatedClusterConfig): Schedule {
   return {
     format: SCHEDULE_FORMAT,
     version: SCHEDULE_VERSION,

@@ -32,8 +32,8 @@ export class SimulatedLoad {
   }
 
   /** The number of operations in flight. */
-  get underWay(): number {
-    return this.#session.underWay;
+  get inFlight(): number {
+    return this.#session.inFlight;
   }
 
   setWorkload(shape: Shape): void {

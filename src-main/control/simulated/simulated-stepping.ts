@@ -2,11 +2,11 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Simulation } from '../../simulation/engine/simulation.ts';
 import type { EventId, FaultId } from '../../trace/model/events.ts';
-import { linksNotKept } from '../../trace/model/faults/conflicts.ts';
+import { linksWithoutHold } from '../../trace/model/faults/conflicts.ts';
 import { allLinks } from '../../trace/model/faults/links.ts';
-import { Refused } from '../../trace/model/refused.ts';
+import { RejectedError } from '../../trace/model/refused.ts';
 
-export class SimulatedStepping {
+export class SimulatedStepMode {
   readonly #simulation: Simulation;
   /** The faults that implement step mode. */
   #ids: FaultId[] = [];
@@ -16,9 +16,9 @@ export class SimulatedStepping {
   }
 
   begin(cause?: EventId): void {
-    if (this.#isOn) throw new Refused('The cluster is already in step mode.');
+    if (this.#isOn) throw new RejectedError('The cluster is already in step mode.');
     const { nodes, book } = this.#simulation;
-    const links = linksNotKept(allLinks([...nodes.keys()]), book.acting);
+    const links = linksWithoutHold(allLinks([...nodes.keys()]), book.acting);
     this.#ids = [...nodes.values()].flatMap(({ id: node, alive }) => {
       const isFrozen = book.acting.some(({ fault }) => fault.type === 'clock-freeze' && fault.node === node);
       return alive && !isFrozen ? [book.inject({ type: 'clock-freeze', node }, cause)] : [];
@@ -27,7 +27,7 @@ export class SimulatedStepping {
   }
 
   end(cause?: EventId): void {
-    if (!this.#isOn) throw new Refused('The cluster is not in step mode.');
+    if (!this.#isOn) throw new RejectedError('The cluster is not in step mode.');
     const { book } = this.#simulation;
     for (const { id } of book.acting) if (this.#ids.includes(id)) book.end(id, cause);
     this.#ids = [];
@@ -39,7 +39,7 @@ export class SimulatedStepping {
     let next: { readonly id: NodeId; readonly sinceNs: number } | undefined;
     for (const { id, heldSinceNs: sinceNs } of nodes.values())
       if (sinceNs !== undefined && (next === undefined || sinceNs < next.sinceNs)) next = { id, sinceNs };
-    if (next === undefined) throw new Refused('There are no held messages.');
+    if (next === undefined) throw new RejectedError('There are no held messages.');
     book.release(next.id, 'next', 'deliver', cause);
     return next.id;
   }

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 
 /** Why Electron cannot start and how to fix it, as one clause each. */
-export interface Obstacle {
+export interface StartupProblem {
   readonly reason: string;
   readonly remedy: string;
 }
@@ -58,7 +58,7 @@ export const thisMachine: Machine = {
 };
 
 /** Checks that an X or Wayland display is available. */
-export function displayObstacle(machine: Machine): Obstacle | undefined {
+export function checkDisplay(machine: Machine): StartupProblem | undefined {
   if (machine.platform !== 'linux') return undefined;
   const { DISPLAY: x, WAYLAND_DISPLAY: wayland, XDG_RUNTIME_DIR: runtime } = machine.environment;
   if (wayland) {
@@ -97,10 +97,10 @@ function setuidRoot(file: string): boolean {
  * Checks that Chromium's sandbox can start. It needs a non-root user, and either user namespaces or a setuid
  * helper.
  */
-export async function sandboxObstacle(
+export async function checkSandbox(
   machine: Machine,
   executable: string | undefined,
-): Promise<Obstacle | undefined> {
+): Promise<StartupProblem | undefined> {
   if (machine.platform !== 'linux') return undefined;
   if (machine.isRoot) {
     return {
@@ -165,7 +165,10 @@ function packagesOf(libraries: readonly string[], machine: Machine): string[] {
 /**
  * Checks that the binary runs: its shared libraries are installed and it matches this machine's architecture.
  */
-export async function binaryObstacle(machine: Machine, executable: string): Promise<Obstacle | undefined> {
+export async function checkElectronBinary(
+  machine: Machine,
+  executable: string,
+): Promise<StartupProblem | undefined> {
   const asNode = { ...machine.environment, ELECTRON_RUN_AS_NODE: '1' };
   const tried = await machine.run(executable, ['-p', 'process.versions.electron'], asNode);
   if (tried?.code === 0) return undefined;

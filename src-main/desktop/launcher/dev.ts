@@ -7,7 +7,7 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { createServer } from 'vite';
 import config from '../../../electron.vite.config.ts';
-import { endWithNpm } from '../../runtime/npm.ts';
+import { exitWhenNpmExits } from '../../runtime/npm.ts';
 import { ensureBuilt } from './build.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
@@ -52,7 +52,7 @@ async function main(): Promise<void> {
   console.log(`Quorum Lab is at ${new URL(lab.search, address).href}`);
 }
 
-endWithNpm('dev');
+exitWhenNpmExits('dev');
 try {
   await main();
 } catch (error) {

@@ -8,7 +8,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { makeScratch } from '../../runtime/scratch.ts';
+import { createScratchFolder } from '../../runtime/scratch.ts';
 
 export type ElectronBinary =
   | { readonly found: true; readonly executable: string }
@@ -88,7 +88,7 @@ export async function downloadElectron(
   const folder = electronPackage(root);
   const none = (reason: string): ElectronBinary => ({ found: false, reason, remedy: REMEDY });
   if (!folder) return none('the npm package electron is not installed');
-  const scratch = makeScratch('electron');
+  const scratch = createScratchFolder('electron');
   const temporary = scratch.folder;
   const installer = spawn(process.execPath, [path.join(folder, 'install.js')], {
     stdio: ['ignore', 'ignore', 'pipe'],
@@ -100,10 +100,10 @@ export async function downloadElectron(
       TMP: temporary,
     },
   });
-  let lastWords = '';
+  let errorOutput = '';
   installer.stderr.on(
     'data',
-    (chunk: Buffer) => (lastWords = `${lastWords}${chunk.toString()}`.slice(-4_000)),
+    (chunk: Buffer) => (errorOutput = `${errorOutput}${chunk.toString()}`.slice(-4_000)),
   );
   const ended = new Promise<number>((resolve) => {
     installer.once('error', () => resolve(1));
@@ -113,14 +113,14 @@ export async function downloadElectron(
   const startedAt = performance.now();
   let grewAt = startedAt;
   let bytes = 0;
-  let saidMb = -1;
+  let reportedMb = -1;
   try {
     for (;;) {
       const tick = new Promise<undefined>((resolve) => setTimeout(resolve, 500, undefined));
       const code = await Promise.race([ended, tick]);
       if (code === 0) return findElectron(root) ?? none('the Electron installer did not produce a binary');
       if (code !== undefined)
-        return none(`the Electron binary could not be downloaded (${sentence(lastWords)})`);
+        return none(`the Electron binary could not be downloaded (${extractErrorLine(errorOutput)})`);
       const now = performance.now();
       const seen = (await bytesBelow(temporary)) + (await bytesBelow(path.join(folder, 'dist')));
       if (seen !== bytes) {
@@ -131,8 +131,8 @@ export async function downloadElectron(
       if (now - grewAt > allowed)
         return none(`the download of the Electron binary stalled for ${Math.round((now - grewAt) / 1000)} s`);
       const mb = Math.floor(bytes / 10_000_000) * 10;
-      if (mb > saidMb && bytes > 0) {
-        saidMb = mb;
+      if (mb > reportedMb && bytes > 0) {
+        reportedMb = mb;
         say(`downloading Electron: ${Math.round(bytes / 1_000_000)} MB`);
       }
     }
@@ -143,9 +143,9 @@ export async function downloadElectron(
 }
 
 /** Extracts the most informative line from the installer's error output. */
-function sentence(words: string): string {
+function extractErrorLine(words: string): string {
   const lines = words.split('\n').map((line) => line.trim());
   const cause = lines.find((line) => /\b(E[A-Z]{4,}|ENOTFOUND|HTTPError|Response code)\b/.test(line));
-  const told = cause ?? lines.find((line) => /error/i.test(line)) ?? 'no reason given';
-  return told.replace(/^\[?cause\]?:\s*/, '').slice(0, 160);
+  const chosen = cause ?? lines.find((line) => /error/i.test(line)) ?? 'no reason given';
+  return chosen.replace(/^\[?cause\]?:\s*/, '').slice(0, 160);
 }

@@ -6,10 +6,16 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
-import { endWithNpm } from '../../runtime/npm.ts';
+import { exitWhenNpmExits } from '../../runtime/npm.ts';
 import { parseArguments, USAGE, type StartArguments } from './arguments.ts';
 import { ensureBuilt } from './build.ts';
-import { binaryObstacle, displayObstacle, sandboxObstacle, thisMachine, type Obstacle } from './can-start.ts';
+import {
+  checkElectronBinary,
+  checkDisplay,
+  checkSandbox,
+  thisMachine,
+  type StartupProblem,
+} from './can-start.ts';
 import { downloadElectron, findElectron } from './electron-binary.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
@@ -18,40 +24,40 @@ const say = (line: string) => console.error(line);
 /** If Electron fails within this time, it is assumed never to have shown a usable window. */
 const EARLY_MS = 10_000;
 
-type Decision = { readonly executable: string } | Obstacle;
+type Decision = { readonly executable: string } | StartupProblem;
 
 /**
  * Runs the checks from cheapest to most expensive, so that nothing is downloaded for a machine that cannot
  * use it.
  */
 async function decide(given: StartArguments): Promise<Decision> {
-  const noDisplay = displayObstacle(thisMachine);
+  const noDisplay = checkDisplay(thisMachine);
   if (noDisplay) return noDisplay;
   const installed = findElectron(root);
   if (installed && !installed.found) return installed;
   if (!given.noSandbox) {
-    const noSandbox = await sandboxObstacle(thisMachine, installed?.executable);
+    const noSandbox = await checkSandbox(thisMachine, installed?.executable);
     if (noSandbox) return noSandbox;
   }
   const binary = installed ?? (await downloadElectron(root, say));
   if (!binary.found) return binary;
-  return (await binaryObstacle(thisMachine, binary.executable)) ?? binary;
+  return (await checkElectronBinary(thisMachine, binary.executable)) ?? binary;
 }
 
 /** True once this process has been asked to stop. The browser fallback is then skipped. */
-let told = false;
+let isStopping = false;
 
 /** Forwards signals to the child and resolves with its exit code. */
 function follow(child: ChildProcess): Promise<number> {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(signal, () => {
-      told = true;
+      isStopping = true;
       child.kill(signal);
     });
   }
   return new Promise((resolve, reject) => {
     child.once('error', reject);
-    child.once('exit', (code) => resolve(told ? 0 : (code ?? 1)));
+    child.once('exit', (code) => resolve(isStopping ? 0 : (code ?? 1)));
   });
 }
 
@@ -67,7 +73,7 @@ function serveToBrowser(given: StartArguments): Promise<number> {
   return follow(spawn(process.execPath, command, { stdio: ['inherit', 'inherit', 'inherit', 'ipc'] }));
 }
 
-const instead = ({ reason, remedy }: Obstacle) =>
+const reportFallback = ({ reason, remedy }: StartupProblem) =>
   say(
     `Cannot open the desktop window: ${reason}. To fix this, ${remedy}. Serving the window to a browser instead.`,
   );
@@ -86,18 +92,18 @@ async function main(): Promise<number> {
   if (decision && 'executable' in decision) {
     const startedAt = performance.now();
     const code = await openDesktop(decision.executable, given);
-    if (code === 0 || told || performance.now() - startedAt > EARLY_MS) return code;
-    instead({
+    if (code === 0 || isStopping || performance.now() - startedAt > EARLY_MS) return code;
+    reportFallback({
       reason: `Electron exited with code ${code} right after it started`,
       remedy: 'see its output above',
     });
   } else if (decision) {
-    instead(decision);
+    reportFallback(decision);
   }
   return serveToBrowser(given);
 }
 
-endWithNpm('start');
+exitWhenNpmExits('start');
 try {
   process.exitCode = await main();
 } catch (error) {

@@ -14,11 +14,11 @@ import { gzipSync } from 'node:zlib';
 import { flipFuses } from '@electron/fuses';
 import { packager, type Options } from '@electron/packager';
 import { fuses } from '../fuses.ts';
-import { reasonOf } from '../../runtime/reason.ts';
-import { GIVEN_ELECTRON_SYNTAX, type GivenElectron } from './given-electron.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
+import { LOCAL_ELECTRON_SYNTAX, type LocalElectronArchive } from './given-electron.ts';
 
 /** The platform-specific packaging settings. */
-export interface AppForm {
+export interface PlatformPackaging {
   readonly platform: 'linux' | 'win32' | 'darwin';
   readonly arch: 'x64' | 'arm64';
   /** The path of the binary whose fuses are set, or of the bundle that contains it. */
@@ -39,8 +39,8 @@ export async function packApp(
   root: string,
   staged: string,
   destination: string,
-  form: AppForm,
-  given?: GivenElectron,
+  form: PlatformPackaging,
+  given?: LocalElectronArchive,
 ): Promise<string> {
   addSqlite(root, staged, form, given?.sqliteBinding);
   const electronVersion = given?.version ?? installedElectron(root);
@@ -82,9 +82,9 @@ function explainDownload(error: unknown, archive: string): unknown {
   if (!(error instanceof Error)) return error;
   const isNetworkError = error instanceof TypeError && ['fetch failed', 'terminated'].includes(error.message);
   if (!isNetworkError && !('response' in error)) return error;
-  const why = (isNetworkError && reasonOf(error.cause ?? '')) || error.message;
+  const why = (isNetworkError && getErrorMessage(error.cause ?? '')) || error.message;
   return new Error(
-    `Could not download ${archive} (${why}). Check the network connection, or put that archive in a folder and set ${GIVEN_ELECTRON_SYNTAX}.`,
+    `Could not download ${archive} (${why}). Check the network connection, or put that archive in a folder and set ${LOCAL_ELECTRON_SYNTAX}.`,
     { cause: error },
   );
 }
@@ -100,7 +100,7 @@ function installedElectron(root: string): string {
 export function addSqlite(
   root: string,
   staged: string,
-  form: Pick<AppForm, 'platform' | 'arch'>,
+  form: Pick<PlatformPackaging, 'platform' | 'arch'>,
   binding?: string,
 ): void {
   const from = path.join(root, SQLITE);

@@ -1,7 +1,7 @@
 /** `QUORUM_LAB_ELECTRON` names a local Electron archive, for machines that cannot download one. */
 
 /** A local Electron archive to use instead of downloading one. */
-export interface GivenElectron {
+export interface LocalElectronArchive {
   readonly version: string;
   /** The folder that contains `electron-v<version>-<platform>-<arch>.zip`. */
   readonly zipFolder: string;
@@ -9,7 +9,7 @@ export interface GivenElectron {
   readonly sqliteBinding?: string;
 }
 
-export const GIVEN_ELECTRON_SYNTAX = 'QUORUM_LAB_ELECTRON=VERSION:FOLDER[:SQLITE]';
+export const LOCAL_ELECTRON_SYNTAX = 'QUORUM_LAB_ELECTRON=VERSION:FOLDER[:SQLITE]';
 
 /**
  * Parses the variable. Returns undefined if it is unset or empty. On Windows, the colon after a drive letter
@@ -17,17 +17,17 @@ export const GIVEN_ELECTRON_SYNTAX = 'QUORUM_LAB_ELECTRON=VERSION:FOLDER[:SQLITE
  *
  * @throws If the value is malformed.
  */
-export function parseGivenElectron(
+export function parseLocalElectron(
   value: string | undefined,
   platform: NodeJS.Platform = process.platform,
-): GivenElectron | undefined {
+): LocalElectronArchive | undefined {
   if (value === undefined || value === '') return undefined;
   const drive = platform === 'win32' ? String.raw`(?:[A-Za-z]:[\\/])?` : '';
   const [, version, zipFolder, sqliteBinding] =
     new RegExp(`^([^:]+):(${drive}[^:]+)(?::(.+))?$`).exec(value) ?? [];
   if (version === undefined || zipFolder === undefined)
     throw new Error(
-      `QUORUM_LAB_ELECTRON has the invalid value "${value}". Use ${GIVEN_ELECTRON_SYNTAX}, or unset it.`,
+      `QUORUM_LAB_ELECTRON has the invalid value "${value}". Use ${LOCAL_ELECTRON_SYNTAX}, or unset it.`,
     );
   return { version, zipFolder, ...(sqliteBinding === undefined ? {} : { sqliteBinding }) };
 }

@@ -2,7 +2,7 @@
 import { chmodSync, copyFileSync } from 'node:fs';
 import path from 'node:path';
 import { packApp } from './app.ts';
-import type { GivenElectron } from './given-electron.ts';
+import type { LocalElectronArchive } from './given-electron.ts';
 
 const EXECUTABLE = 'quorum-lab-window';
 
@@ -11,7 +11,7 @@ export function packLinuxApp(
   root: string,
   staged: string,
   destination: string,
-  given?: GivenElectron,
+  given?: LocalElectronArchive,
 ): Promise<string> {
   const packaging = path.join(root, 'resources/packaging');
   const complete = (folder: string) => {

@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, cpSync, mkdirSync, rmSync, symlinkSync } from 
 import path from 'node:path';
 import type { Options } from '@electron/packager';
 import { packApp } from './app.ts';
-import type { GivenElectron } from './given-electron.ts';
+import type { LocalElectronArchive } from './given-electron.ts';
 import { runTool } from './tool.ts';
 
 const BUNDLE = 'Quorum Lab.app';
@@ -43,7 +43,7 @@ export async function packMacApp(
   staged: string,
   destination: string,
   signing: Pick<Options, 'osxSign' | 'osxNotarize'>,
-  given?: GivenElectron,
+  given?: LocalElectronArchive,
 ): Promise<string> {
   const packaging = path.join(root, 'resources/packaging');
   const options: Partial<Options> = {

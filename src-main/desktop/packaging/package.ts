@@ -1,15 +1,15 @@
 /** `npm run package -- FORMAT…`: builds installable packages in `dist/`. */
 import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { reasonOf } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import { build } from '../launcher/build.ts';
 import { packDeb } from './deb.ts';
-import { GIVEN_ELECTRON_SYNTAX, parseGivenElectron, type GivenElectron } from './given-electron.ts';
+import { LOCAL_ELECTRON_SYNTAX, parseLocalElectron, type LocalElectronArchive } from './given-electron.ts';
 import { packLinuxApp } from './linux-app.ts';
 import { packDmg, packMacApp, packMacZip } from './mac.ts';
 import { packNpm } from './npm.ts';
 import { macSigning, signForWindows } from './signing.ts';
-import { stage } from './stage.ts';
+import { stagePackageFiles } from './stage.ts';
 import { hasTool, runTool } from './tool.ts';
 import { packInstaller, packWindowsApp, packWindowsZip } from './windows.ts';
 
@@ -18,7 +18,8 @@ const dist = path.join(root, 'dist');
 const staged = path.join(dist, 'stage');
 const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string };
 
-const givenElectron = (): GivenElectron | undefined => parseGivenElectron(process.env['QUORUM_LAB_ELECTRON']);
+const givenElectron = (): LocalElectronArchive | undefined =>
+  parseLocalElectron(process.env['QUORUM_LAB_ELECTRON']);
 
 /** Memoizes a build step, because several formats contain the same app. */
 function once(make: () => Promise<string>): () => Promise<string> {
@@ -92,7 +93,7 @@ const HELP = `Usage: ${USAGE}
 Builds the app once and writes each named package to dist/. You can name several.
 
 The desktop packages download Electron. To use a local archive instead, set
-  ${GIVEN_ELECTRON_SYNTAX}
+  ${LOCAL_ELECTRON_SYNTAX}
 FOLDER contains electron-vVERSION-PLATFORM-ARCH.zip. SQLITE is an optional build of better-sqlite3.
 
 resources/packaging/README.md describes the formats and code signing.`;
@@ -125,7 +126,7 @@ async function main(names: readonly string[]): Promise<number> {
   const warnings = await build(root);
   if (warnings) console.error(warnings);
   mkdirSync(dist, { recursive: true });
-  stage(root, staged);
+  stagePackageFiles(root, staged);
   for (const name of names) {
     const file = await FORMATS[name]?.make();
     if (file === undefined) continue;
@@ -137,6 +138,6 @@ async function main(names: readonly string[]): Promise<number> {
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {
-  console.error(reasonOf(error));
+  console.error(getErrorMessage(error));
   process.exitCode = 1;
 }

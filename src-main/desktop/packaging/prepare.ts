@@ -5,7 +5,7 @@
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { reasonOf } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import { ensureBuilt } from '../launcher/build.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
@@ -14,7 +14,7 @@ if (existsSync(path.join(root, 'node_modules/electron-vite'))) {
   try {
     await ensureBuilt(root, (line) => console.error(line));
   } catch (error) {
-    console.error(reasonOf(error));
+    console.error(getErrorMessage(error));
     process.exitCode = 1;
   }
 }

@@ -24,7 +24,7 @@ const NATIVE = 'better-sqlite3';
 const LEFT_OUT = new Set(['out/.built-from', 'resources/packaging']);
 
 /** Empties `folder` and fills it from a finished build. */
-export function stage(root: string, folder: string): void {
+export function stagePackageFiles(root: string, folder: string): void {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   for (const name of ['out', 'resources', 'LICENSE'])

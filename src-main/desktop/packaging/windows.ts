@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { packApp } from './app.ts';
-import type { GivenElectron } from './given-electron.ts';
+import type { LocalElectronArchive } from './given-electron.ts';
 import { runTool } from './tool.ts';
 
 const EXECUTABLE = 'Quorum Lab.exe';
@@ -12,7 +12,7 @@ export function packWindowsApp(
   root: string,
   staged: string,
   destination: string,
-  given?: GivenElectron,
+  given?: LocalElectronArchive,
 ): Promise<string> {
   const packaging = path.join(root, 'resources/packaging');
   const complete = (folder: string) => {

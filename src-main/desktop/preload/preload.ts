@@ -3,7 +3,7 @@
  * with no access to Electron.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
-import { channels, type Reply, type SnapshotMessage } from '../channels.ts';
+import { channels, type IpcReply, type SnapshotMessage } from '../channels.ts';
 
 /** The acknowledgement delay of a hidden window, which limits how often it receives snapshots. */
 const HIDDEN_ACKNOWLEDGE_MS = 1_000;
@@ -19,7 +19,7 @@ let subscriptionsMade = 0;
 
 /** Sends a request to the main process and returns the result as JSON text. */
 async function ask(channel: string, ...parameters: unknown[]): Promise<string> {
-  const reply = (await ipcRenderer.invoke(channel, ...parameters)) as Reply;
+  const reply = (await ipcRenderer.invoke(channel, ...parameters)) as IpcReply;
   if (reply.ok) return reply.json;
   throw new Error(reply.error);
 }

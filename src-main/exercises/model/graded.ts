@@ -41,7 +41,7 @@ export interface HelpTaken {
   readonly isStuck: boolean;
 }
 
-export interface Graded {
+export interface AttemptGrade {
   readonly exercise: string;
   /**
    * The number of the selected bug, starting at 1. Null if the exercise has no bugs or is still being set up.
@@ -65,6 +65,6 @@ export interface Graded {
 }
 
 /** A graded attempt and the id of its run. */
-export interface GradedRun extends Graded {
+export interface GradedRun extends AttemptGrade {
   readonly runId: string;
 }

@@ -1,5 +1,5 @@
 /** Builds a group's results table, with one row per student and exercise that combines all attempts. */
-import { csvLine, type Cell } from '../../trace/model/csv.ts';
+import { formatCsvRow, type CsvCell } from '../../trace/model/csv.ts';
 import type { GradedObjective, GradedRun } from './graded.ts';
 import type { ObjectiveResult, ResultRow, Student } from './results.ts';
 
@@ -142,7 +142,7 @@ const yes = (is: boolean): string => (is ? 'yes' : 'no');
  * @param each Whether to write one line per exercise or one per objective.
  */
 export function resultsCsv(rows: readonly ResultRow[], each: 'exercise' | 'objective' = 'exercise'): string {
-  const lines: Cell[][] =
+  const lines: CsvCell[][] =
     each === 'objective'
       ? [
           ['seat', 'name', 'exercise', 'version', 'objective', 'met', 'runId', 'bonus'],
@@ -167,5 +167,5 @@ export function resultsCsv(rows: readonly ResultRow[], each: 'exercise' | 'objec
             row.bonus.length === 0 ? null : metIn(row.bonus),
           ]),
         ];
-  return lines.map((cells) => csvLine(cells)).join('');
+  return lines.map((cells) => formatCsvRow(cells)).join('');
 }

@@ -10,11 +10,11 @@ import { MEASURES } from '../measures/measures.ts';
 import type { Claim } from '../model/claim.ts';
 import { experimentFolder, experimentSchema, type Experiment } from '../trials/experiment.ts';
 import { experimentFields, measureName } from '../trials/experiment-fields.ts';
-import { Filling, PLACE_ALONE, type Label } from '../trials/parameters.ts';
+import { PlaceholderResolver, SOLE_PLACEHOLDER, type ParameterLabel } from '../trials/parameters.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYamlFile } from '../../scenarios/yaml-file.ts';
 
-const amount = z.union([z.number(), z.string().regex(PLACE_ALONE)], {
+const amount = z.union([z.number(), z.string().regex(SOLE_PLACEHOLDER)], {
   error: 'expected a number, or an experiment parameter such as <tolerated>',
 });
 const bounds = z
@@ -24,7 +24,7 @@ const bounds = z
   });
 const points = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 
-const figureForm = z
+const claimMetricSchema = z
   .strictObject({
     text: z.string().trim().min(1).max(120),
     /** The name of the experiment to use. Defaults to the claim's first experiment. */
@@ -53,7 +53,7 @@ const figureForm = z
     path: ['elseOnlyWhen'],
     error: '"elseOnlyWhen" requires "is"',
   });
-export type FigureForm = z.infer<typeof figureForm>;
+export type ClaimMetricSpec = z.infer<typeof claimMetricSchema>;
 
 const partFields = experimentFields
   .omit({ format: true, version: true, title: true, rows: true, published: true, closedForm: true })
@@ -75,10 +75,10 @@ export const claimFields = z.strictObject({
   experiments: z
     .record(z.string().regex(/^[a-z][a-z0-9-]*$/, 'expected a name such as "slow-follower"'), partFields)
     .refine((parts) => Object.keys(parts).length > 0, 'at least one experiment is required'),
-  figures: z.array(figureForm).min(1, 'at least one figure is required'),
+  figures: z.array(claimMetricSchema).min(1, 'at least one figure is required'),
 });
 
-export interface ClaimPart {
+export interface ClaimExperiment {
   readonly name: string;
   readonly experiment: Experiment;
   /** The experiment as the text of a standalone experiment file. */
@@ -89,8 +89,8 @@ export interface ClaimFile {
   readonly claim: Claim;
   readonly comment: string | null;
   readonly onlyWhen: string | null;
-  readonly parts: readonly ClaimPart[];
-  readonly figures: readonly FigureForm[];
+  readonly parts: readonly ClaimExperiment[];
+  readonly figures: readonly ClaimMetricSpec[];
 }
 
 /** Reads a claim file. Throws {@link FileError} with the file, line and column. */
@@ -99,9 +99,9 @@ export function readClaim(file: string): ClaimFile {
   const schema = claimFields.transform((fields, context): ClaimFile => {
     const { title, says, where, how, waitsFor = null, onlyWhen = null, comment = null, figures } = fields;
     const parts = Object.entries(fields.experiments).flatMap(([name, part]) => {
-      const said = { format: 'quorum-lab/experiment', version: 1, title: `${title}: ${name}`, ...part };
-      const read = experimentSchema(path.dirname(file)).safeParse(said);
-      if (read.success) return [{ name, experiment: read.data, text: stringify(said) }];
+      const document = { format: 'quorum-lab/experiment', version: 1, title: `${title}: ${name}`, ...part };
+      const read = experimentSchema(path.dirname(file)).safeParse(document);
+      if (read.success) return [{ name, experiment: read.data, text: stringify(document) }];
       for (const { path: at, message } of read.error.issues)
         context.addIssue({ code: 'custom', path: ['experiments', name, ...at], message });
       return [];
@@ -118,7 +118,7 @@ export function claimFolder(): string {
 }
 
 /** Returns all built-in claims, sorted by name. */
-export function claimFiles(): ClaimFile[] {
+export function readBuiltInClaims(): ClaimFile[] {
   return readdirSync(claimFolder())
     .filter((file) => file.endsWith('.yaml'))
     .sort()
@@ -132,7 +132,10 @@ export function needsProcesses({ parts }: Pick<ClaimFile, 'parts'>): boolean {
   );
 }
 
-export function partOf({ parts, claim }: ClaimFile, { of }: Pick<FigureForm, 'of'>): ClaimPart {
+export function findClaimExperiment(
+  { parts, claim }: ClaimFile,
+  { of }: Pick<ClaimMetricSpec, 'of'>,
+): ClaimExperiment {
   const part = of === undefined ? parts[0] : parts.find(({ name }) => name === of);
   if (part !== undefined) return part;
   throw new FileError(`The claim ${claim.id} has no experiment "${of ?? ''}".`);
@@ -141,43 +144,43 @@ export function partOf({ parts, claim }: ClaimFile, { of }: Pick<FigureForm, 'of
 /** Validates that each metric refers to an existing experiment, measure and grid point. */
 function checkFigures(claimed: ClaimFile, context: z.RefinementCtx): void {
   for (const [at, figure] of claimed.figures.entries()) {
-    const say = (field: string, message: string): void =>
+    const report = (field: string, message: string): void =>
       context.addIssue({ code: 'custom', path: ['figures', at, field], message });
     const part = claimed.parts.find(({ name }) => name === (figure.of ?? name));
     if (part === undefined) {
-      say('of', `there is no experiment "${figure.of ?? ''}"`);
+      report('of', `there is no experiment "${figure.of ?? ''}"`);
       continue;
     }
     const { measures, points: all } = part.experiment;
     if (!measures.includes(figure.measure))
-      say('measure', `the experiment ${part.name} does not measure ${figure.measure}`);
+      report('measure', `the experiment ${part.name} does not measure ${figure.measure}`);
     for (const field of ['at', 'timesThat'] as const) {
       const wanted = figure[field];
-      if (wanted !== undefined && !all.some(({ labels }) => matches(labels, wanted)))
-        say(field, `the experiment ${part.name} has no configuration with these values`);
+      if (wanted !== undefined && !all.some(({ labels }) => matchesLabels(labels, wanted)))
+        report(field, `the experiment ${part.name} has no configuration with these values`);
     }
     const { exponentOver } = figure;
     if (
       exponentOver !== undefined &&
       !all.some(({ labels }) => Object.hasOwn(labels, exponentOver.parameter))
     )
-      say('exponentOver', `the experiment ${part.name} has no parameter "${exponentOver.parameter}"`);
+      report('exponentOver', `the experiment ${part.name} has no parameter "${exponentOver.parameter}"`);
     for (const field of ['is', 'shareWithin'] as const) {
-      const bounds = all.map(({ values }) => demandAt({ is: figure[field] }, values));
+      const bounds = all.map(({ values }) => resolveRequiredBounds({ is: figure[field] }, values));
       const wrong = bounds.find((one) => typeof one === 'string');
-      if (wrong !== undefined) say(field, wrong);
+      if (wrong !== undefined) report(field, wrong);
     }
   }
 }
 
-export function matches(
-  labels: Readonly<Record<string, Label>>,
-  wanted: Readonly<Record<string, Label>>,
+export function matchesLabels(
+  labels: Readonly<Record<string, ParameterLabel>>,
+  wanted: Readonly<Record<string, ParameterLabel>>,
 ): boolean {
   return Object.entries(wanted).every(([name, value]) => String(labels[name]) === String(value));
 }
 
-export interface Demand {
+export interface RequiredBounds {
   readonly atLeast: number;
   readonly atMost: number;
 }
@@ -186,12 +189,12 @@ export interface Demand {
  * Returns the bounds required at a grid point, with parameters substituted. Returns null if there is no
  * requirement, or an error message if a parameter is invalid.
  */
-export function demandAt(
-  { is }: Pick<FigureForm, 'is'>,
+export function resolveRequiredBounds(
+  { is }: Pick<ClaimMetricSpec, 'is'>,
   values: Readonly<Record<string, unknown>>,
-): Demand | null | string {
+): RequiredBounds | null | string {
   if (is === undefined) return null;
-  const filling = new Filling(values);
+  const filling = new PlaceholderResolver(values);
   const { atLeast = -Infinity, atMost = Infinity } =
     typeof is === 'object' ? is : { atLeast: is, atMost: is };
   const [low, high] = [filling.fill(atLeast), filling.fill(atMost)];
@@ -201,7 +204,13 @@ export function demandAt(
 }
 
 /** Returns the unit to display for a claim's metric. */
-export function unitOf({ unit, measure, shareWithin, timesThat, exponentOver }: FigureForm): string {
+export function claimMetricUnit({
+  unit,
+  measure,
+  shareWithin,
+  timesThat,
+  exponentOver,
+}: ClaimMetricSpec): string {
   if (shareWithin !== undefined) return '%';
   if (timesThat !== undefined) return 'times';
   if (exponentOver !== undefined) return '';

@@ -1,10 +1,10 @@
 /** Generates the JSON Schema for claims, which editors use for completion and validation. */
 import { z } from 'zod';
-import { sayLabels } from '../trials/json-schema.ts';
-import { claimFields, type FigureForm } from './claim-file.ts';
+import { overrideGridValueSchema } from '../trials/json-schema.ts';
+import { claimFields, type ClaimMetricSpec } from './claim-file.ts';
 
 /** Reference text for each field of an entry in a claim's `figures` list. */
-export const FIGURE_WORDS: Readonly<Record<keyof FigureForm, string>> = {
+export const CLAIM_METRIC_DOCS: Readonly<Record<keyof ClaimMetricSpec, string>> = {
   text: 'the label of the metric',
   of: 'the experiment to use; defaults to the first',
   measure: 'the measure to read from the trials ([Measures](measures.md))',
@@ -21,7 +21,11 @@ export const FIGURE_WORDS: Readonly<Record<keyof FigureForm, string>> = {
 
 export function claimJsonSchema(): object {
   return {
-    ...z.toJSONSchema(claimFields, { io: 'input', unrepresentable: 'any', override: sayLabels }),
+    ...z.toJSONSchema(claimFields, {
+      io: 'input',
+      unrepresentable: 'any',
+      override: overrideGridValueSchema,
+    }),
     title: 'Quorum Lab claim',
     description:
       'A statement about consensus and the experiments that test it. See resources/docs/experiments.md for every field.',

@@ -1,12 +1,12 @@
 /** Computes a claim's verdict from the results of its experiments. */
-import type { ClaimFigure, ClaimReport, ClaimVerdict } from '../model/claim.ts';
+import type { ClaimMetric, ClaimReport, ClaimVerdict } from '../model/claim.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import { partOf, type ClaimFile, type FigureForm } from './claim-file.ts';
-import { takeFigures, type PartTrials } from './take-figures.ts';
+import { findClaimExperiment, type ClaimFile, type ClaimMetricSpec } from './claim-file.ts';
+import { computeClaimMetrics, type ClaimExperimentTrials } from './take-figures.ts';
 
-interface Judged {
-  readonly form: FigureForm;
-  readonly figures: readonly ClaimFigure[];
+interface MetricResults {
+  readonly form: ClaimMetricSpec;
+  readonly figures: readonly ClaimMetric[];
 }
 
 /**
@@ -14,14 +14,14 @@ interface Judged {
  *
  * @param trialsOf The trials of each of the claim's experiments, keyed by name.
  */
-export function judgeClaim(
+export function evaluateClaim(
   claimed: ClaimFile,
-  trialsOf: ReadonlyMap<string, PartTrials>,
+  trialsOf: ReadonlyMap<string, ClaimExperimentTrials>,
 ): Pick<ClaimReport, 'verdict' | 'when' | 'measured'> {
-  const judged = claimed.figures.map((form): Judged => {
-    const { name, experiment } = partOf(claimed, form);
+  const judged = claimed.figures.map((form): MetricResults => {
+    const { name, experiment } = findClaimExperiment(claimed, form);
     const part = trialsOf.get(name);
-    return { form, figures: part === undefined ? [] : takeFigures(form, experiment.points, part) };
+    return { form, figures: part === undefined ? [] : computeClaimMetrics(form, experiment.points, part) };
   });
   const [failure] = [...trialsOf.values()].flatMap(({ trials }) => trials.flat()).flatMap(failuresOf);
   return { ...verdictOf(judged, failure, claimed), measured: judged.flatMap(({ figures }) => figures) };
@@ -37,28 +37,28 @@ function failuresOf({ failure, unmet, readings }: TrialResult): readonly string[
 }
 
 function verdictOf(
-  judged: readonly Judged[],
+  judged: readonly MetricResults[],
   failure: string | undefined,
   { claim: { waitsFor }, onlyWhen }: Pick<ClaimFile, 'claim' | 'onlyWhen'>,
 ): { verdict: ClaimVerdict; when: string | null } {
-  const said = (verdict: ClaimVerdict, when: string | null = null) => ({ verdict, when });
-  const untold = judged.find(
+  const result = (verdict: ClaimVerdict, when: string | null = null) => ({ verdict, when });
+  const unmeasured = judged.find(
     ({ form, figures }) =>
       form.is !== undefined && (figures.length === 0 || figures.some(({ met }) => met === null)),
   );
-  if (untold !== undefined)
-    return said('unknown', failure ?? `no trial produced a value for "${untold.form.text}"`);
+  if (unmeasured !== undefined)
+    return result('unknown', failure ?? `no trial produced a value for "${unmeasured.form.text}"`);
   const missed = judged.filter(({ figures }) => figures.some(({ met }) => met === false));
   const broken = missed.find(({ form }) => form.elseOnlyWhen === undefined);
   const wrong = broken?.figures.find(({ met }) => met === false);
-  if (wrong !== undefined) return said('does not hold', whatIsWrong(wrong));
-  if (failure !== undefined) return said('does not hold', failure);
-  if (waitsFor !== null) return said('waits');
+  if (wrong !== undefined) return result('does not hold', describeMiss(wrong));
+  if (failure !== undefined) return result('does not hold', failure);
+  if (waitsFor !== null) return result('waits');
   const conditions = missed.flatMap(({ form }) => form.elseOnlyWhen ?? []).concat(onlyWhen ?? []);
-  return conditions.length === 0 ? said('holds') : said('holds only when', conditions.join(', and '));
+  return conditions.length === 0 ? result('holds') : result('holds only when', conditions.join(', and '));
 }
 
-function whatIsWrong({ text, at, value, unit, wanted }: ClaimFigure): string {
+function describeMiss({ text, at, value, unit, wanted }: ClaimMetric): string {
   const measured = value === null ? 'the trials timed out' : `${shortened(value)} ${unit}`.trim();
   return `${text}${at === '' ? '' : ` (${at})`}: ${measured}, expected ${wanted ?? ''}`;
 }

@@ -4,8 +4,8 @@ import path from 'node:path';
 import type { Engine } from '../../scenarios/judge.ts';
 import type { ClaimReport, ListedClaim } from '../model/claim.ts';
 import { commandText } from '../../runtime/started-as.ts';
-import { trialOfTrace } from '../trials/trial.ts';
-import { claimFiles, needsProcesses, type ClaimFile } from './claim-file.ts';
+import { parseTrialTracePath } from '../trials/trial.ts';
+import { readBuiltInClaims, needsProcesses, type ClaimFile } from './claim-file.ts';
 
 function fileIn(folder: string, id: string): string {
   return path.join(folder, `${id}.json`);
@@ -51,10 +51,10 @@ export function claimsRoot(experiments: string): string {
  *
  * @param experiments The root folder of all results.
  */
-export function claimReports(experiments: string): ListedClaim[] {
+export function listClaimReports(experiments: string): ListedClaim[] {
   const root = claimsRoot(experiments);
   const folders = existsSync(root) ? readdirSync(root).sort().reverse() : [];
-  return claimFiles().map((claimed): ListedClaim => {
+  return readBuiltInClaims().map((claimed): ListedClaim => {
     const { claim, comment } = claimed;
     const listed = { ...claim, comment, needsProcesses: needsProcesses(claimed) };
     for (const folder of folders) {
@@ -69,7 +69,7 @@ export function claimReports(experiments: string): ListedClaim[] {
       verdict: 'unknown',
       when: 'not measured yet',
       measured: [],
-      command: commandFor(claim.id),
+      command: claimCommand(claim.id),
       measuredAt: null,
       traces: [],
       traceTitles: [],
@@ -82,7 +82,7 @@ export function claimReports(experiments: string): ListedClaim[] {
  * if the claim has several.
  */
 function titleOfTrace({ claim, parts }: ClaimFile, file: string): string {
-  const trial = trialOfTrace(file);
+  const trial = parseTrialTracePath(file);
   const name = path.basename(path.dirname(path.dirname(file))).slice(claim.id.length + 1);
   const part = parts.find((one) => one.name === name);
   if (trial === undefined || part === undefined) return path.basename(file, '.qlab');
@@ -96,7 +96,7 @@ function titleOfTrace({ claim, parts }: ClaimFile, file: string): string {
  *
  * @param engine The engine, if it overrides the one in the claim's file.
  */
-export function commandFor(id: string, engine?: Engine): string {
+export function claimCommand(id: string, engine?: Engine): string {
   const by = engine === undefined ? '' : ` --engine ${engine}`;
   return commandText(`experiment claims --only claim=${id}${by}`);
 }

@@ -2,18 +2,18 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { whereItRuns } from '../../scenarios/header.ts';
+import { describeEnvironment } from '../../scenarios/header.ts';
 import type { Engine } from '../../scenarios/judge.ts';
 import type { ClaimReport } from '../model/claim.ts';
 import { withEngine } from '../trials/experiment.ts';
-import { resultsFileIn, timeName } from '../trials/place.ts';
-import { fingerprintOf } from '../trials/fingerprint.ts';
+import { resultsFileIn, timestampFolderName } from '../trials/place.ts';
+import { experimentFingerprint } from '../trials/fingerprint.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
-import type { ClaimFile, ClaimPart } from './claim-file.ts';
-import { judgeClaim } from './judge-claim.ts';
-import { commandFor, readReport, writeReport } from './reports.ts';
-import type { PartTrials } from './take-figures.ts';
+import type { ClaimFile, ClaimExperiment } from './claim-file.ts';
+import { evaluateClaim } from './judge-claim.ts';
+import { claimCommand, readReport, writeReport } from './reports.ts';
+import type { ClaimExperimentTrials } from './take-figures.ts';
 
 export interface ClaimsRun {
   readonly claims: readonly ClaimFile[];
@@ -30,7 +30,7 @@ export interface ClaimsRun {
 }
 
 /** Switches every experiment that supports `engine` to it. The others keep the engine in their file. */
-export function claimsBy(claims: readonly ClaimFile[], engine: Engine): ClaimFile[] {
+export function withClaimsEngine(claims: readonly ClaimFile[], engine: Engine): ClaimFile[] {
   return claims.map((claim) => ({
     ...claim,
     parts: claim.parts.map((part) => ({
@@ -60,7 +60,7 @@ export async function runClaims(run: ClaimsRun): Promise<ClaimReport[]> {
 /** Runs one claim. Resolves to undefined if it is interrupted. */
 async function runClaim(run: ClaimsRun, claimed: ClaimFile): Promise<ClaimReport | undefined> {
   const { id } = claimed.claim;
-  const trialsOf = new Map<string, PartTrials>();
+  const trialsOf = new Map<string, ClaimExperimentTrials>();
   const traces: string[] = [];
   for (const part of claimed.parts) {
     const ran = await runPart(run, claimed, part);
@@ -71,9 +71,9 @@ async function runClaim(run: ClaimsRun, claimed: ClaimFile): Promise<ClaimReport
   }
   const report: ClaimReport = {
     ...claimed.claim,
-    ...judgeClaim(claimed, trialsOf),
+    ...evaluateClaim(claimed, trialsOf),
     comment: claimed.comment,
-    command: commandFor(id, run.engine),
+    command: claimCommand(id, run.engine),
     measuredAt: new Date().toISOString(),
     traces,
   };
@@ -84,10 +84,10 @@ async function runClaim(run: ClaimsRun, claimed: ClaimFile): Promise<ClaimReport
 async function runPart(
   { folder: root, threads, signal, begun, progress }: ClaimsRun,
   { claim }: ClaimFile,
-  { name, experiment, text }: ClaimPart,
-): Promise<PartTrials | undefined> {
+  { name, experiment, text }: ClaimExperiment,
+): Promise<ClaimExperimentTrials | undefined> {
   const folder = partFolder(root, claim.id, name);
-  const results = ResultsFile.open(resultsFileIn(folder), experiment, { text, ...whereItRuns() });
+  const results = ResultsFile.open(resultsFileIn(folder), experiment, { text, ...describeEnvironment() });
   try {
     begun?.(folder);
     const isWhole = await runExperiment({
@@ -121,7 +121,7 @@ export function folderForClaims(root: string, claims: readonly ClaimFile[]): str
       JSON.stringify([
         claim,
         figures,
-        parts.map(({ experiment }) => [experiment.trials, fingerprintOf(experiment)]),
+        parts.map(({ experiment }) => [experiment.trials, experimentFingerprint(experiment)]),
       ]),
     );
   const mark = asked.digest('hex');
@@ -134,7 +134,7 @@ export function folderForClaims(root: string, claims: readonly ClaimFile[]): str
       return isSame && claims.some(({ claim }) => readReport(folder, claim.id) === undefined);
     });
   if (left !== undefined) return left;
-  const folder = path.join(root, timeName(known));
+  const folder = path.join(root, timestampFolderName(known));
   mkdirSync(folder, { recursive: true });
   writeFileSync(path.join(folder, ASKED), mark);
   return folder;

@@ -1,17 +1,23 @@
 /** Computes a claim's metrics from the trials of its experiments. */
-import type { ClaimFigure } from '../model/claim.ts';
+import type { ClaimMetric } from '../model/claim.ts';
 import { binomialInterval } from '../statistics/binomial.ts';
 import { growthExponent } from '../statistics/growth.ts';
 import { mean, quantile, quantileInterval } from '../statistics/quantiles.ts';
 import type { ExperimentPoint } from '../trials/points.ts';
-import { noiseOf } from '../trials/noise.ts';
+import { summarizeNoise } from '../trials/noise.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import { leastValuesOf, valuesOf } from '../trials/values.ts';
-import { demandAt, matches, unitOf, type Demand, type FigureForm } from './claim-file.ts';
+import { sortedLowerBounds, sortedValues } from '../trials/values.ts';
+import {
+  resolveRequiredBounds,
+  matchesLabels,
+  claimMetricUnit,
+  type RequiredBounds,
+  type ClaimMetricSpec,
+} from './claim-file.ts';
 
 /** The trials of one of a claim's experiments, grouped by grid point in grid order. */
-export interface PartTrials {
-  readonly engine: ClaimFigure['engine'];
+export interface ClaimExperimentTrials {
+  readonly engine: ClaimMetric['engine'];
   readonly trials: readonly (readonly TrialResult[])[];
 }
 
@@ -19,7 +25,7 @@ export interface PartTrials {
  * An estimate with its 95% confidence interval. NaN means unknown, and Infinity means that it falls among
  * trials that timed out.
  */
-interface Taken {
+interface Estimate {
   readonly value: number;
   /** A lower bound that is valid even if trials timed out. */
   readonly least: number;
@@ -28,59 +34,59 @@ interface Taken {
 }
 
 /** Computes one value per grid point, or a single value for all points if the metric is an exponent. */
-export function takeFigures(
-  form: FigureForm,
+export function computeClaimMetrics(
+  form: ClaimMetricSpec,
   points: readonly ExperimentPoint[],
-  part: PartTrials,
-): ClaimFigure[] {
+  part: ClaimExperimentTrials,
+): ClaimMetric[] {
   const chosen = points.flatMap((point, at) =>
-    matches(point.labels, form.at ?? {}) ? [{ point, trials: part.trials[at] ?? [] }] : [],
+    matchesLabels(point.labels, form.at ?? {}) ? [{ point, trials: part.trials[at] ?? [] }] : [],
   );
   if (form.exponentOver !== undefined) {
     const { parameter, less } = form.exponentOver;
     const grown = chosen.map(({ point, trials }) => ({
       x: Number(point.labels[parameter]) - less,
-      y: takenOf(form, trials, point).value,
+      y: estimateOf(form, trials, point).value,
     }));
     const exponent = { ...UNKNOWN, value: growthExponent(grown) };
     const all = chosen.flatMap(({ trials }) => trials);
     return [figureOf(form, part, exponent, all, { labels: {}, values: {} })];
   }
   return chosen.flatMap(({ point, trials }) => {
-    const own = takenOf(form, trials, point);
+    const own = estimateOf(form, trials, point);
     if (form.timesThat === undefined) return [figureOf(form, part, own, trials, point)];
     const wanted = { ...point.labels, ...form.timesThat };
-    const at = points.findIndex(({ labels }) => matches(labels, wanted));
+    const at = points.findIndex(({ labels }) => matchesLabels(labels, wanted));
     const other = points[at];
     // Skip the baseline point, which would be compared with itself.
     if (other === undefined || other === point) return [];
-    const times = ratioOf(own, takenOf(form, part.trials[at] ?? [], other));
+    const times = ratioOf(own, estimateOf(form, part.trials[at] ?? [], other));
     return [figureOf(form, part, times, trials, point)];
   });
 }
 
 function figureOf(
-  form: FigureForm,
-  { engine }: PartTrials,
-  taken: Taken,
+  form: ClaimMetricSpec,
+  { engine }: ClaimExperimentTrials,
+  taken: Estimate,
   trials: readonly TrialResult[],
   { labels, values }: Pick<ExperimentPoint, 'labels' | 'values'>,
-): ClaimFigure {
-  const demand = demandAt(form, values);
+): ClaimMetric {
+  const demand = resolveRequiredBounds(form, values);
   const demanded = typeof demand === 'object' ? demand : null;
-  const noise = noiseOf(trials);
+  const noise = summarizeNoise(trials);
   return {
     text: form.text,
     at: Object.entries(labels)
       .map(([name, label]) => `${name} ${label}`)
       .join(', '),
     value: known(taken.value),
-    unit: unitOf(form),
+    unit: claimMetricUnit(form),
     from: known(taken.low),
     to: known(taken.high),
-    trials: valuesOf(trials, form.measure).length,
+    trials: sortedValues(trials, form.measure).length,
     engine,
-    wanted: demanded === null ? null : inWords(demanded, unitOf(form)),
+    wanted: demanded === null ? null : describeBounds(demanded, claimMetricUnit(form)),
     met: demanded === null ? null : isMet(taken, demanded),
     noise,
     warning: noise?.warning ?? null,
@@ -91,23 +97,23 @@ function figureOf(
  * True if the estimate is within the required bounds. Null if nothing was measured, or if trials timed out
  * before reaching the bound.
  */
-function isMet({ value, least }: Taken, { atLeast, atMost }: Demand): boolean | null {
+function isMet({ value, least }: Estimate, { atLeast, atMost }: RequiredBounds): boolean | null {
   if (Number.isNaN(value)) return null;
   if (value !== Infinity) return value >= atLeast && value <= atMost;
   if (least > atMost) return false;
   return atMost === Infinity ? true : null;
 }
 
-const UNKNOWN: Taken = { value: Number.NaN, least: Number.NaN, low: Number.NaN, high: Number.NaN };
+const UNKNOWN: Estimate = { value: Number.NaN, least: Number.NaN, low: Number.NaN, high: Number.NaN };
 const SHARES = { median: 0.5, p10: 0.1, p90: 0.9, max: 1, min: 0 } as const;
 
-function takenOf(
-  { measure, take, shareWithin }: FigureForm,
+function estimateOf(
+  { measure, take, shareWithin }: ClaimMetricSpec,
   trials: readonly TrialResult[],
   point: Pick<ExperimentPoint, 'values'>,
-): Taken {
-  const values = valuesOf(trials, measure);
-  const bounds = demandAt({ is: shareWithin }, point.values);
+): Estimate {
+  const values = sortedValues(trials, measure);
+  const bounds = resolveRequiredBounds({ is: shareWithin }, point.values);
   if (typeof bounds === 'object' && bounds !== null) {
     // A trial that timed out never counts as within the bounds.
     const isWithin = (value: number): boolean =>
@@ -117,7 +123,7 @@ function takenOf(
     const { low, high } = binomialInterval(within, values.length);
     return { value: share, least: share, low: 100 * low, high: 100 * high };
   }
-  const least = leastValuesOf(trials, measure);
+  const least = sortedLowerBounds(trials, measure);
   if (take === 'mean') return { ...UNKNOWN, value: mean(values), least: mean(least) };
   const share = SHARES[take];
   const found = { value: quantile(values, share), least: quantile(least, share) };
@@ -128,7 +134,7 @@ function takenOf(
  * Divides two estimates, using the widest interval that their own intervals allow. The result is unknown if
  * the divisor is unknown or zero.
  */
-function ratioOf(one: Taken, other: Taken): Taken {
+function ratioOf(one: Estimate, other: Estimate): Estimate {
   if (!Number.isFinite(other.value) || other.value === 0) return UNKNOWN;
   return {
     value: one.value / other.value,
@@ -142,7 +148,7 @@ function known(value: number): number | null {
   return Number.isFinite(value) ? value : null;
 }
 
-function inWords({ atLeast, atMost }: { atLeast: number; atMost: number }, unit: string): string {
+function describeBounds({ atLeast, atMost }: { atLeast: number; atMost: number }, unit: string): string {
   const of = unit === '' ? '' : ` ${unit}`;
   if (atLeast === atMost) return `${atLeast}${of}`;
   if (atLeast === -Infinity) return `at most ${atMost}${of}`;

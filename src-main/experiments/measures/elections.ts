@@ -4,7 +4,7 @@ import { ELECTION_KINDS, ElectionDetector } from '../../trace/model/elections.ts
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { Quorums } from '../../trace/model/quorums.ts';
 import type { ElectionRow } from '../../trace/model/rows.ts';
-import type { Gauge, Reading } from './gauge.ts';
+import type { Gauge, MeasureReading } from './gauge.ts';
 
 const NOTHING = {
   leaderless: null,
@@ -15,7 +15,7 @@ const NOTHING = {
   downtime: null,
   splitVotes: null,
   termsWithoutLeader: null,
-} as const satisfies Record<string, Reading>;
+} as const satisfies Record<string, MeasureReading>;
 
 export class ElectionGauge implements Gauge {
   readonly kinds = ELECTION_KINDS;
@@ -36,28 +36,28 @@ export class ElectionGauge implements Gauge {
     const { source, term } = event;
     if (event.to === 'leader') this.#won.add(term);
     if (event.to !== 'candidate') return;
-    const stood = this.#candidates.get(term);
-    if (stood === undefined) this.#candidates.set(term, new Set([source]));
-    else stood.add(source);
+    const candidates = this.#candidates.get(term);
+    if (candidates === undefined) this.#candidates.set(term, new Set([source]));
+    else candidates.add(source);
   }
 
   /**
    * Returns the last leaderless period caused by a fault, with the phases of the election that ended it. If
    * the period had not ended, its length so far is a lower bound.
    */
-  read(endNs: Nanoseconds): Record<keyof typeof NOTHING, Reading> {
-    const stretches = this.#detector.leaderless();
-    const lastLossNs = stretches.at(-1)?.fromNs ?? 0;
+  read(endNs: Nanoseconds): Record<keyof typeof NOTHING, MeasureReading> {
+    const periods = this.#detector.leaderless();
+    const lastLossNs = periods.at(-1)?.fromNs ?? 0;
     const faultNs = this.#faultsNs.findLast((atNs) => atNs <= lastLossNs) ?? 0;
     // Use the first period after the fault. The new leader may also be lost later, but that is a separate
     // period.
-    const stretch = stretches.find(({ fromNs }) => fromNs >= faultNs);
-    if (stretch === undefined) return NOTHING;
-    const { fromNs, toNs } = stretch;
+    const period = periods.find(({ fromNs }) => fromNs >= faultNs);
+    if (period === undefined) return NOTHING;
+    const { fromNs, toNs } = period;
     const lasted = { atLeast: (endNs - fromNs) / 1e6 };
     const leaderless = toNs === null ? lasted : (toNs - fromNs) / 1e6;
     const rows = this.#detector.elections();
-    const at = rows.findIndex(({ number }) => number === stretch.election);
+    const at = rows.findIndex(({ number }) => number === period.election);
     const row = rows[at];
     if (row !== undefined)
       return { leaderless, ...partsOf(row), ...this.#contested(rows[at - 1]?.term ?? 0, row.term) };
@@ -72,10 +72,10 @@ export class ElectionGauge implements Gauge {
   #contested(from: Term, to: Term): { splitVotes: number; termsWithoutLeader: number } {
     let splitVotes = 0;
     let termsWithoutLeader = 0;
-    for (const [term, stood] of this.#candidates) {
+    for (const [term, candidates] of this.#candidates) {
       if (term <= from || term >= to || this.#won.has(term)) continue;
       termsWithoutLeader++;
-      if (stood.size > 1) splitVotes++;
+      if (candidates.size > 1) splitVotes++;
     }
     return { splitVotes, termsWithoutLeader };
   }

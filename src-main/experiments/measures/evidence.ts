@@ -2,15 +2,15 @@
  * Lists what each measure needs from a trial's trace. If the trace does not record it, the measure has no
  * value.
  */
-import { certaintyFor, MEASURE_NEEDS, type MeasureNeeds } from '../../trace/model/certainty.ts';
+import { certaintyFromNeeds, MEASURE_NEEDS, type MeasureRequirements } from '../../trace/model/certainty.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
-import type { Reading } from './gauge.ts';
+import type { MeasureReading } from './gauge.ts';
 import type { MeasureId } from './meanings.ts';
 
 const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, latency } = MEASURE_NEEDS;
 const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_NEEDS;
 
-const EVIDENCE: Readonly<Record<MeasureId, MeasureNeeds>> = {
+const EVIDENCE: Readonly<Record<MeasureId, MeasureRequirements>> = {
   leaderless,
   election: detection,
   detection,
@@ -55,8 +55,8 @@ const EVIDENCE: Readonly<Record<MeasureId, MeasureNeeds>> = {
 };
 
 /** Adjusts a reading to what the trace's coverage supports: unchanged, a lower bound, or null. */
-export function supportedReading(id: MeasureId, reading: Reading, coverage: Coverage): Reading {
-  const certainty = certaintyFor(EVIDENCE[id], coverage);
+export function supportedReading(id: MeasureId, reading: MeasureReading, coverage: Coverage): MeasureReading {
+  const certainty = certaintyFromNeeds(EVIDENCE[id], coverage);
   if (certainty === 'unknown') return null;
   return certainty === 'at-least' && typeof reading === 'number' ? { atLeast: reading } : reading;
 }

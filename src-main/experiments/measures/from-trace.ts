@@ -1,6 +1,6 @@
 /** Computes measures from a trial's trace with SQL. */
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import type { Reading } from './gauge.ts';
+import type { MeasureReading } from './gauge.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS } from './sql.ts';
 
 /**
@@ -8,9 +8,12 @@ import { MEASURE_QUERIES, MEASURE_VIEWS } from './sql.ts';
  * lasted until the end of the trial, the SQL returns null and a lower bound in the `…AtLeast` column. Throws
  * if no query defines one of the measures.
  */
-export function readFromTrace(trace: SqliteDatabase, ids: readonly string[]): Record<string, Reading> {
+export function readMeasuresFromTrace(
+  trace: SqliteDatabase,
+  ids: readonly string[],
+): Record<string, MeasureReading> {
   const missing = new Set(ids);
-  const readings: Record<string, Reading> = {};
+  const readings: Record<string, MeasureReading> = {};
   if (missing.size === 0) return readings;
   trace.exec(MEASURE_VIEWS);
   for (const query of MEASURE_QUERIES) {

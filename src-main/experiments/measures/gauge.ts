@@ -4,7 +4,7 @@ import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/event
  * A trial's result for one measure: a value, a lower bound if the trial ended first, or null if there is
  * none.
  */
-export type Reading = number | { readonly atLeast: number } | null;
+export type MeasureReading = number | { readonly atLeast: number } | null;
 
 /** Computes measures incrementally from a trial's events, which must be fed in order. */
 export interface Gauge {
@@ -12,5 +12,5 @@ export interface Gauge {
   readonly kinds: ReadonlySet<EventKind>;
   feed(event: TraceEvent): void;
   /** Returns the readings, keyed by measure id. `endNs` is the time at which the trial ended. */
-  read(endNs: Nanoseconds): Readonly<Record<string, Reading>>;
+  read(endNs: Nanoseconds): Readonly<Record<string, MeasureReading>>;
 }

@@ -1,5 +1,5 @@
 /** The definition of each measure, used to generate the table in the manual. */
-export const MEANINGS = {
+export const MEASURE_DEFINITIONS = {
   leaderless: 'from the last time a leader could commit to the next commit by any node',
   election:
     'from the last time a leader could commit until a new leader is elected: `detection` plus `campaign`',
@@ -61,4 +61,4 @@ export const MEANINGS = {
   redirections: 'requests that a server rejected with a redirect to the leader',
 } as const;
 
-export type MeasureId = keyof typeof MEANINGS;
+export type MeasureId = keyof typeof MEASURE_DEFINITIONS;

@@ -1,24 +1,24 @@
 /** The registry of all measures. Their definitions are in `meanings.ts` and their queries in `sql.ts`. */
-import { toldCommand } from '../../trace/model/told-command.ts';
+import { parseRecordedCommand } from '../../trace/model/told-command.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
-import { quorumsIn, type Quorums } from '../../trace/model/quorums.ts';
-import { coverageOf } from '../../trace/coverage-rows.ts';
+import { readQuorums, type Quorums } from '../../trace/model/quorums.ts';
+import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { ElectionGauge } from './elections.ts';
 import { supportedReading } from './evidence.ts';
-import type { Gauge, Reading } from './gauge.ts';
+import type { Gauge, MeasureReading } from './gauge.ts';
 import {
   needsLostLeader,
   needsOperations,
-  needsReturn,
-  needsSeveral,
+  needsRecovery,
+  needsMultipleNodes,
   needsSnapshots,
   needsStaleReads,
   needsWrites,
 } from './needs.ts';
-import { readFromTrace } from './from-trace.ts';
+import { readMeasuresFromTrace } from './from-trace.ts';
 import type { MeasureId } from './meanings.ts';
 
 export interface Measure {
@@ -42,7 +42,7 @@ const LEADER_CHANGE = { missing: needsLostLeader, needsLeader: true } as const;
 const ELECTIONS = { gauge: ElectionGauge, ...LEADER_CHANGE };
 
 const needsCommands = (scenario: Scenario): string | undefined =>
-  needsSeveral(scenario) ?? needsOperations(scenario);
+  needsMultipleNodes(scenario) ?? needsOperations(scenario);
 
 const ALL: readonly Measure[] = [
   { id: 'leaderless', title: 'Leaderless time', unit: 'ms', ...ELECTIONS },
@@ -85,10 +85,15 @@ const ALL: readonly Measure[] = [
     unit: 'count',
     ...LEADER_CHANGE,
   },
-  { id: 'messagesPerHeartbeat', title: 'Messages per heartbeat', unit: 'count', missing: needsSeveral },
-  { id: 'bytesPerHeartbeat', title: 'Bytes per heartbeat', unit: 'bytes', missing: needsSeveral },
-  { id: 'messagesPerDecision', title: 'Messages per committed entry', unit: 'count', missing: needsSeveral },
-  { id: 'bytesPerDecision', title: 'Bytes per committed entry', unit: 'bytes', missing: needsSeveral },
+  { id: 'messagesPerHeartbeat', title: 'Messages per heartbeat', unit: 'count', missing: needsMultipleNodes },
+  { id: 'bytesPerHeartbeat', title: 'Bytes per heartbeat', unit: 'bytes', missing: needsMultipleNodes },
+  {
+    id: 'messagesPerDecision',
+    title: 'Messages per committed entry',
+    unit: 'count',
+    missing: needsMultipleNodes,
+  },
+  { id: 'bytesPerDecision', title: 'Bytes per committed entry', unit: 'bytes', missing: needsMultipleNodes },
   { id: 'messagesPerElection', title: 'Messages per election', unit: 'count', ...LEADER_CHANGE },
   { id: 'bytesPerElection', title: 'Bytes per election', unit: 'bytes', ...LEADER_CHANGE },
   {
@@ -107,21 +112,21 @@ const ALL: readonly Measure[] = [
     id: 'electionRoundTrips',
     title: 'Round trips per election',
     unit: 'count',
-    missing: needsSeveral,
+    missing: needsMultipleNodes,
     needsLeader: true,
   },
   {
     id: 'recoveryRoundTrips',
     title: 'Round trips until a new leader commits',
     unit: 'count',
-    missing: needsSeveral,
+    missing: needsMultipleNodes,
     needsLeader: true,
   },
   {
     id: 'commitRoundTrips',
     title: 'Round trips between servers per write',
     unit: 'count',
-    missing: (scenario) => needsSeveral(scenario) ?? needsWrites(scenario),
+    missing: (scenario) => needsMultipleNodes(scenario) ?? needsWrites(scenario),
   },
   {
     id: 'toleratedFailures',
@@ -129,7 +134,7 @@ const ALL: readonly Measure[] = [
     unit: 'count',
     missing: needsWrites,
   },
-  { id: 'catchUp', title: 'Catch-up time after recovery', unit: 'ms', missing: needsReturn },
+  { id: 'catchUp', title: 'Catch-up time after recovery', unit: 'ms', missing: needsRecovery },
   { id: 'staleness', title: 'Maximum staleness of reads', unit: 'ms', missing: needsStaleReads },
   { id: 'syncsPerDecision', title: 'Fsyncs per committed entry', unit: 'count', missing: () => undefined },
   {
@@ -147,19 +152,19 @@ const ALL: readonly Measure[] = [
     unit: 'count',
     missing: needsLostLeader,
   },
-  { id: 'noOps', title: 'No-op entries', unit: 'count', missing: needsSeveral },
+  { id: 'noOps', title: 'No-op entries', unit: 'count', missing: needsMultipleNodes },
   { id: 'redirections', title: 'Requests redirected to the leader', unit: 'count', missing: needsOperations },
 ];
 
 export const MEASURES: ReadonlyMap<string, Measure> = new Map(ALL.map((measure) => [measure.id, measure]));
 
 /** True if any of these measures requires a recorded trace. */
-export function needTrace(ids: readonly string[]): boolean {
+export function requiresTrace(ids: readonly string[]): boolean {
   return ids.some((id) => MEASURES.get(id)?.gauge === undefined);
 }
 
 /** Collects the requested measures for one trial. */
-export class Readings {
+export class MeasureCollector {
   readonly #ids: readonly string[];
   readonly #gauges: readonly Gauge[];
   #endNs: Nanoseconds = 0;
@@ -169,7 +174,7 @@ export class Readings {
   constructor(ids: readonly string[], options: object) {
     this.#ids = ids;
     const kinds = new Set(ids.map((id) => MEASURES.get(id)?.gauge).filter((kind) => kind !== undefined));
-    const quorums = quorumsIn(options);
+    const quorums = readQuorums(options);
     this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(quorums));
   }
 
@@ -182,7 +187,7 @@ export class Readings {
   feed(event: TraceEvent): void {
     if (this.#isOver) return;
     this.#endNs = event.atNs;
-    this.#isOver = event.kind === 'operator' && toldCommand(event.command)?.kind === 'end';
+    this.#isOver = event.kind === 'operator' && parseRecordedCommand(event.command)?.kind === 'end';
     for (const gauge of this.#gauges) if (gauge.kinds.has(event.kind)) gauge.feed(event);
   }
 
@@ -191,11 +196,11 @@ export class Readings {
    *
    * @param trace The trial's trace. Without it, measures that are computed with SQL are null.
    */
-  read(trace?: SqliteDatabase): Record<string, Reading> {
+  read(trace?: SqliteDatabase): Record<string, MeasureReading> {
     const asked = this.#ids.filter((id) => MEASURES.get(id)?.gauge === undefined);
-    const all = trace === undefined ? {} : readFromTrace(trace, asked);
+    const all = trace === undefined ? {} : readMeasuresFromTrace(trace, asked);
     for (const gauge of this.#gauges) Object.assign(all, gauge.read(this.#endNs));
-    const coverage = trace === undefined ? FULL_COVERAGE : coverageOf(trace);
+    const coverage = trace === undefined ? FULL_COVERAGE : readCoverageTable(trace);
     return Object.fromEntries(
       this.#ids.map((id) => [id, supportedReading(id as MeasureId, all[id] ?? null, coverage)]),
     );

@@ -2,10 +2,15 @@
  * Checks, before anything runs, that a scenario does what a measure needs. Each function returns the reason
  * if it does not.
  */
-import { underLeader } from '../../consensus/log-options.ts';
+import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
-import { targetsIn, type FaultField } from '../../scenarios/language/faults.ts';
-import { callIn, everyStep, faultIn, type ScenarioStep } from '../../scenarios/language/step.ts';
+import { targetsInFault, type FaultField } from '../../scenarios/language/faults.ts';
+import {
+  getCallField,
+  flattenSteps,
+  getStepFault,
+  type ScenarioStep,
+} from '../../scenarios/language/step.ts';
 import { withOverrides } from '../../scenarios/options.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
@@ -28,16 +33,16 @@ const SILENT: readonly FaultField[] = [
 
 export function needsLostLeader({ steps, cluster }: Scenario): string | undefined {
   if (cluster.nodes < 2) return 'a single-node cluster has no other node to take over';
-  const all = everyStep(steps);
+  const all = flattenSteps(steps);
   if (all.some((step) => DEPOSING.some((field) => step[field] !== undefined))) return undefined;
-  const faults = all.map(faultIn).filter((fault) => fault !== undefined);
+  const faults = all.map(getStepFault).filter((fault) => fault !== undefined);
   const followers = ['follower', ...all.flatMap(namesOfFollowers)];
   const options = optionsOf(cluster);
-  const { checkQuorum } = underLeader(options);
+  const { checkQuorum } = withLeaderDefaults(options);
   // With PreVote and CheckQuorum, nodes that still hear from the leader reject a disruptive follower.
   const isSticky = 'preVote' in options && options.preVote && checkQuorum;
   const harmless = faults.filter(({ field, draft }) => {
-    const targets = targetsIn(draft);
+    const targets = targetsInFault(draft);
     const isOnFollower = targets.length > 0 && targets.every((target) => followers.includes(target));
     return HARMLESS.includes(field) || (isOnFollower && (isSticky || SILENT.includes(field)));
   });
@@ -58,37 +63,37 @@ function optionsOf({ profile, protocol, options }: Scenario['cluster']): Protoco
 }
 
 export function needsOperations({ steps, workload }: Scenario): string | undefined {
-  const calls = everyStep(steps).some(
-    (step) => callIn(step) !== undefined || (step.workload?.clients ?? 0) > 0,
+  const calls = flattenSteps(steps).some(
+    (step) => getCallField(step) !== undefined || (step.workload?.clients ?? 0) > 0,
   );
   return workload.clients > 0 || calls
     ? undefined
     : 'there are no client operations; add a workload such as { clients: 8 }';
 }
 
-export function needsSeveral({ cluster }: Scenario): string | undefined {
+export function needsMultipleNodes({ cluster }: Scenario): string | undefined {
   return cluster.nodes < 2 ? 'a single-node cluster sends no messages between servers' : undefined;
 }
 
 export function needsWrites(scenario: Scenario): string | undefined {
   const { steps, workload } = scenario;
-  const calls = everyStep(steps).some((step) => step.put ?? step.cas ?? step.delete);
+  const calls = flattenSteps(steps).some((step) => step.put ?? step.cas ?? step.delete);
   return needsOperations(scenario) ?? (calls || workload.readRatio < 1 ? undefined : 'its clients only read');
 }
 
 /** Requires a step that lets a failed or lagging node recover. */
-export function needsReturn({ steps }: Scenario): string | undefined {
-  const returns = everyStep(steps).some(
+export function needsRecovery({ steps }: Scenario): string | undefined {
+  const returns = flattenSteps(steps).some(
     (step) =>
       [step.heal, step.resume, step.restart, step.replace].some((field) => field !== undefined) ||
-      (faultIn(step) !== undefined && step.for !== undefined) ||
+      (getStepFault(step) !== undefined && step.for !== undefined) ||
       step.nemesis !== undefined,
   );
   return returns ? undefined : 'no node recovers; add a step such as "restart: killed" or "heal: all"';
 }
 
 export function needsStaleReads({ steps }: Scenario): string | undefined {
-  const reads = everyStep(steps).some((step) => step.get?.read === 'stale');
+  const reads = flattenSteps(steps).some((step) => step.get?.read === 'stale');
   return reads
     ? undefined
     : 'there are no stale reads; add a step such as "get: { key: x, read: stale, node: n2 }"';
@@ -96,7 +101,7 @@ export function needsStaleReads({ steps }: Scenario): string | undefined {
 
 export function needsSnapshots({ steps, cluster }: Scenario): string | undefined {
   const { snapshotEveryEntries } = optionsOf(cluster);
-  const asked = everyStep(steps).some((step) => step.snapshot !== undefined);
+  const asked = flattenSteps(steps).some((step) => step.snapshot !== undefined);
   return asked || snapshotEveryEntries > 0
     ? undefined
     : 'no snapshots are taken; set snapshotEveryEntries, or add "snapshot: all"';

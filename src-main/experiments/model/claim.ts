@@ -1,5 +1,5 @@
 /** Types for claims and their test results, shared by the window, the lab and the CLI. */
-import type { NoiseFigures } from './results.ts';
+import type { NoiseMetrics } from './results.ts';
 
 /**
  * A claim's verdict. `holds only when`: it holds under the condition in `when`. `waits`: part of it needs a
@@ -30,7 +30,7 @@ export interface Claim {
   readonly waitsFor: string | null;
 }
 
-export interface ClaimFigure {
+export interface ClaimMetric {
   /** The metric's label, such as `Downtime, median`. */
   readonly text: string;
   /** The grid point, such as `nodes 5`. Empty if there is only one point or the metric covers all of them. */
@@ -48,7 +48,7 @@ export interface ClaimFigure {
   readonly wanted: string | null;
   readonly met: boolean | null;
   /** Machine noise during the trials. Null in virtual time. */
-  readonly noise: NoiseFigures | null;
+  readonly noise: NoiseMetrics | null;
   /** A warning if noise makes the value unreliable. */
   readonly warning: string | null;
 }
@@ -59,7 +59,7 @@ export interface ClaimReport extends Claim {
   readonly when: string | null;
   /** A note on where the article is wrong or incomplete, if any. */
   readonly comment: string | null;
-  readonly measured: readonly ClaimFigure[];
+  readonly measured: readonly ClaimMetric[];
   /** The command that measures the claim again. */
   readonly command: string;
   /** An ISO 8601 timestamp, or null if the claim has not been measured. */

@@ -8,7 +8,7 @@ import type { Comparison } from './results.ts';
  * @param unit Empty for a count.
  * @returns Null if either median is unknown.
  */
-export function effectSize(
+export function formatEffectSize(
   { median, referenceMedian }: Pick<Comparison, 'median' | 'referenceMedian'>,
   unit: string,
 ): string | null {

@@ -68,7 +68,7 @@ export interface RunningExperiment {
 }
 
 /** A 95% confidence interval. A bound is null if it is beyond all observed values. */
-export interface FigureInterval {
+export interface ConfidenceInterval {
   readonly from: number | null;
   readonly to: number | null;
 }
@@ -98,11 +98,11 @@ export interface Comparison {
  * Statistics for one measure at one grid point. A value is null if it falls among trials that timed out or if
  * no trial produced one.
  */
-export interface MeasureFigures {
+export interface MeasureStatistics {
   /** The requested quantiles, keyed `p10`, `p50` and so on. */
   readonly quantiles: Readonly<Record<string, number | null>>;
   /** The confidence interval of each quantile. */
-  readonly intervals: Readonly<Record<string, FigureInterval>>;
+  readonly intervals: Readonly<Record<string, ConfidenceInterval>>;
   readonly max: number | null;
   readonly mean: number | null;
   /** The 95% confidence interval of the median. */
@@ -113,7 +113,7 @@ export interface MeasureFigures {
 }
 
 /** Machine noise during trials on real processes, as medians over the trials. */
-export interface NoiseFigures {
+export interface NoiseMetrics {
   readonly timerLateMsP50: number | null;
   readonly timerLateMsP99: number | null;
   readonly timerLateMsMax: number | null;
@@ -130,14 +130,14 @@ export interface NoiseFigures {
  * The name of the rate that holds the closed-form prediction of `splitVoteRate`, and the assumptions behind
  * it.
  */
-export const SPLITS_EXPECTED = {
+export const EXPECTED_SPLIT_RATE = {
   rate: 'splitVoteRateExpected',
   assumes:
     'predicted by the closed-form model, which assumes a first election in which all timers start together, every vote request takes the same time, and any running server can win',
 } as const;
 
 /** A distribution described by some of its quantiles. */
-export interface KnownCurve {
+export interface QuantileCurve {
   readonly quantiles: readonly { readonly share: number; readonly value: number }[];
   readonly min: number;
   readonly max: number;
@@ -153,7 +153,7 @@ export interface PointOutcome {
   readonly censoredAt: number | null;
   readonly failed: number;
   readonly failure: string | null;
-  readonly figures: Readonly<Record<string, MeasureFigures>>;
+  readonly figures: Readonly<Record<string, MeasureStatistics>>;
   /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
   readonly rates: Readonly<Record<string, number>>;
   /**
@@ -162,8 +162,8 @@ export interface PointOutcome {
    */
   readonly medianNotWithin: number | null;
   readonly ksDistance: number | null;
-  readonly noise: NoiseFigures | null;
-  readonly published: KnownCurve | null;
+  readonly noise: NoiseMetrics | null;
+  readonly published: QuantileCurve | null;
 }
 
 export interface ResultsOutcome extends ResultsSummary {
@@ -211,5 +211,5 @@ export interface PublishedCurves {
   readonly title: string;
   readonly source: string;
   readonly licence: string;
-  readonly curves: readonly (KnownCurve & { readonly name: string })[];
+  readonly curves: readonly (QuantileCurve & { readonly name: string })[];
 }

@@ -1,63 +1,64 @@
 /** Handlers for the experiment queries that a window can send. */
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { claimReports } from '../claims/reports.ts';
+import { listClaimReports } from '../claims/reports.ts';
 import type { ExperimentSummary, ResultsId, ResultsSummary } from '../model/results.ts';
 import { shippedExperiments, trialsMax, withEngine, type Experiment } from '../trials/experiment.ts';
-import { experimentOfRanges } from '../trials/own-ranges.ts';
+import { buildTimeoutExperiment } from '../trials/own-ranges.ts';
 import { resultsFileIn } from '../trials/place.ts';
-import { noteTrace } from '../trials/results-file.ts';
+import { storeTracePath } from '../trials/results-file.ts';
 import { recordSimulatedTrial } from '../trials/simulated-trial.ts';
-import { traceOf, type TrialKey } from '../trials/trial.ts';
-import { folderOfResults, resultsIn } from './folders.ts';
-import { measureSummary, outcomeOf } from './outcome.ts';
+import { trialTracePath, type TrialKey } from '../trials/trial.ts';
+import { folderOfResults, listResultIds } from './folders.ts';
+import { measureSummary, computeOutcome } from './outcome.ts';
 import {
-  keepOwnExperiment,
-  namedExperiment,
-  ownExperiments,
-  removeOwnExperiment,
+  saveUserExperiment,
+  loadExperimentByName,
+  listUserExperiments,
+  removeUserExperiment,
 } from './own-experiments.ts';
-import type { QuestionName, ResultsQuestions } from './result-messages.ts';
+import type { ResultsQueryName, ResultsQueries } from './result-messages.ts';
 import { SavedResults } from './saved-results.ts';
-import { storedExperiment } from './stored-experiment.ts';
+import { loadStoredExperiment } from './stored-experiment.ts';
 
-type Answers = {
-  [Q in QuestionName]: (
+type QueryHandlers = {
+  [Q in ResultsQueryName]: (
     root: string,
-    params: ResultsQuestions[Q]['params'],
-  ) => ResultsQuestions[Q]['answer'] | Promise<ResultsQuestions[Q]['answer']>;
+    params: ResultsQueries[Q]['params'],
+  ) => ResultsQueries[Q]['answer'] | Promise<ResultsQueries[Q]['answer']>;
 };
 
 /**
  * The handler for each query. Handlers throw errors with user-facing messages. `root` is the root folder of
  * all results.
  */
-export const answers: Answers = {
+export const queryHandlers: QueryHandlers = {
   experiments: (root) => [
     ...shippedExperiments().map((name) => summaryOf(root, name)),
-    ...ownExperiments(root).map((name) => summaryOfOwn(root, name)),
+    ...listUserExperiments(root).map((name) => summaryOfOwn(root, name)),
   ],
-  keep: (root, { file, text }) => summaryOfOwn(root, keepOwnExperiment(root, file, text)),
+  keep: (root, { file, text }) => summaryOfOwn(root, saveUserExperiment(root, file, text)),
   compareTimeouts: (root, { ranges }) => {
-    const { file, text } = experimentOfRanges(ranges);
-    return summaryOfOwn(root, keepOwnExperiment(root, file, text));
+    const { file, text } = buildTimeoutExperiment(ranges);
+    return summaryOfOwn(root, saveUserExperiment(root, file, text));
   },
   remove: (root, { name }) => {
-    removeOwnExperiment(root, name);
+    removeUserExperiment(root, name);
     return {};
   },
   results: (root) =>
-    resultsIn(root)
+    listResultIds(root)
       .map((id) => summaryOfResults(root, id))
       .sort((one, other) => other.startedAt.localeCompare(one.startedAt)),
-  outcome: (root, { id, reference }) => reading(root, id, (results) => outcomeOf(results, id, reference)),
+  outcome: (root, { id, reference }) =>
+    withResults(root, id, (results) => computeOutcome(results, id, reference)),
   trials: (root, { id, measures }) =>
-    reading(root, id, (results) =>
+    withResults(root, id, (results) =>
       results.points
         .map(({ counted }, point) => results.trials(point, counted, measures))
         .filter(({ total }) => total > 0),
     ),
-  claims: (root) => claimReports(root),
+  claims: (root) => listClaimReports(root),
   trace: traceOfTrial,
 };
 
@@ -72,7 +73,7 @@ function summaryOfOwn(root: string, name: string): ExperimentSummary {
 }
 
 function summaryOf(root: string, name: string): ExperimentSummary {
-  const { experiment } = namedExperiment(root, name);
+  const { experiment } = loadExperimentByName(root, name);
   const { title, description, engine, points, measures } = experiment;
   const engines = (['simulation', 'process'] as const).filter((one) =>
     points.every(({ scenario }) => scenario.engines.includes(one)),
@@ -90,14 +91,14 @@ function summaryOf(root: string, name: string): ExperimentSummary {
 /** Summarizes a results file. An unreadable file is listed with its error. */
 function summaryOfResults(root: string, id: ResultsId): ResultsSummary {
   try {
-    return reading(root, id, (results) => results.summary(id));
+    return withResults(root, id, (results) => results.summary(id));
   } catch (error) {
     const nothing = { engine: 'simulation', startedAt: '', done: 0, wanted: null, bytes: 0 } as const;
     return { id, title: id, ...nothing, state: 'refused', error: (error as Error).message };
   }
 }
 
-function reading<T>(root: string, id: ResultsId, look: (results: SavedResults) => T): T {
+function withResults<T>(root: string, id: ResultsId, look: (results: SavedResults) => T): T {
   const results = new SavedResults(resultsFileIn(folderOfResults(root, id)));
   try {
     return look(results);
@@ -111,16 +112,16 @@ const recorded = new Map<string, Promise<void>>();
 
 async function traceOfTrial(
   root: string,
-  { id, point, trial }: ResultsQuestions['trace']['params'],
+  { id, point, trial }: ResultsQueries['trace']['params'],
 ): Promise<string> {
   const folder = folderOfResults(root, id);
   const key = { point, number: trial };
-  const { kept, engine } = reading(root, id, (results) => ({
+  const { kept, engine } = withResults(root, id, (results) => ({
     kept: results.read(point, trial).find(({ number }) => number === trial),
     engine: results.head.engine,
   }));
   if (kept === undefined) throw new Error(`This configuration has no trial ${trial}.`);
-  const trace = kept.trace ?? traceOf(key);
+  const trace = kept.trace ?? trialTracePath(key);
   const file = path.join(folder, trace);
   if (kept.trace !== null && existsSync(file)) return file;
   if (engine !== 'simulation')
@@ -131,10 +132,10 @@ async function traceOfTrial(
     );
   const recording =
     recorded.get(file) ??
-    recordAgain(reading(root, id, storedExperiment), key, file).finally(() => recorded.delete(file));
+    recordAgain(withResults(root, id, loadStoredExperiment), key, file).finally(() => recorded.delete(file));
   recorded.set(file, recording);
   await recording;
-  noteTrace(resultsFileIn(folder), key, trace);
+  storeTracePath(resultsFileIn(folder), key, trace);
   return file;
 }
 

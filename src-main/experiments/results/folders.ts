@@ -23,7 +23,7 @@ export function idOfFolder(root: string, folder: string): ResultsId {
 }
 
 /** Returns the ids of all results under `root`. */
-export function resultsIn(root: string): ResultsId[] {
+export function listResultIds(root: string): ResultsId[] {
   const found: ResultsId[] = [];
   const look = (parts: readonly string[]): void => {
     const folder = path.join(root, ...parts);

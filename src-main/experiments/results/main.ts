@@ -1,47 +1,47 @@
 /** Entry point of the child process that reads experiment results or runs an experiment. */
 import { constants, setPriority } from 'node:os';
-import { forkedByLab } from '../../runtime/forked.ts';
-import { reasonOf } from '../../runtime/reason.ts';
-import { answers } from './answers.ts';
-import type { FromExperimenter, RunOrder, ToExperimenter } from './result-messages.ts';
-import { runOrder } from './run.ts';
+import { connectToLab } from '../../runtime/forked.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
+import { queryHandlers } from './answers.ts';
+import type { FromExperimentProcess, ExperimentRequest, ToExperimentProcess } from './result-messages.ts';
+import { runExperimentRequest } from './run.ts';
 
 const ended = new AbortController();
 
-const { say, leave } = forkedByLab<FromExperimenter>();
+const { say, leave } = connectToLab<FromExperimentProcess>();
 
 async function answer({
   id,
   root,
   question,
   params,
-}: Extract<ToExperimenter, { kind: 'ask' }>): Promise<void> {
+}: Extract<ToExperimentProcess, { kind: 'ask' }>): Promise<void> {
   try {
-    const found = answers[question] as (root: string, params: object) => unknown;
+    const found = queryHandlers[question] as (root: string, params: object) => unknown;
     say({ kind: 'answer', id, answer: await found(root, params) });
   } catch (error) {
-    say({ kind: 'error', id, error: reasonOf(error) });
+    say({ kind: 'error', id, error: getErrorMessage(error) });
   }
 }
 
-function run(root: string, order: RunOrder): void {
-  runOrder({
+function run(root: string, order: ExperimentRequest): void {
+  runExperimentRequest({
     root,
     order,
     signal: ended.signal,
     begun: (id, engine) => {
       // Simulations do not depend on real time, so give priority to the window and any running cluster.
-      if (engine === 'simulation') giveWay();
+      if (engine === 'simulation') lowerPriority();
       say({ kind: 'begun', id, engine });
     },
     progress: (at) => say({ kind: 'progress', ...at }),
   }).then(
     () => leave({ kind: 'ended' }),
-    (error: unknown) => leave({ kind: 'failed', error: reasonOf(error) }, 1),
+    (error: unknown) => leave({ kind: 'failed', error: getErrorMessage(error) }, 1),
   );
 }
 
-function giveWay(): void {
+function lowerPriority(): void {
   try {
     setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
   } catch {
@@ -49,7 +49,7 @@ function giveWay(): void {
   }
 }
 
-process.on('message', (message: ToExperimenter) => {
+process.on('message', (message: ToExperimentProcess) => {
   if (message.kind === 'ask') void answer(message);
   else if (message.kind === 'run') run(message.root, message.order);
   else ended.abort();

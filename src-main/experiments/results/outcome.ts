@@ -3,11 +3,11 @@ import { parse } from 'yaml';
 import { TRIALS_MAX } from '../model/results.ts';
 import type { MeasureSummary, PointOutcome, ResultsId, ResultsOutcome } from '../model/results.ts';
 import { MEASURES } from '../measures/measures.ts';
-import { Reference } from '../trials/comparison.ts';
+import { ReferenceSample } from '../trials/comparison.ts';
 import { experimentFields } from '../trials/experiment-fields.ts';
-import { combinationsOf } from '../trials/parameters.ts';
-import { publication, type Publication } from '../trials/published.ts';
-import { summaryOf } from '../trials/summary.ts';
+import { expandGrid } from '../trials/parameters.ts';
+import { readPublication, type Publication } from '../trials/published.ts';
+import { summarizePoint } from '../trials/summary.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import type { SavedResults } from './saved-results.ts';
 
@@ -16,27 +16,29 @@ import type { SavedResults } from './saved-results.ts';
  *
  * @param asked The index of the reference point. Defaults to the first point that has trials.
  */
-export function outcomeOf(results: SavedResults, id: ResultsId, asked?: number): ResultsOutcome {
+export function computeOutcome(results: SavedResults, id: ResultsId, asked?: number): ResultsOutcome {
   // Read the state first, because the experiment may finish while its trials are being read.
   const progress = results.summary(id);
   const { seed, text } = results.head;
-  const said = experimentFields.parse(parse(text));
-  const { description, measures, published } = said;
-  const { quantiles, trials: rule } = results.asked ?? said;
+  const fields = experimentFields.parse(parse(text));
+  const { description, measures, published } = fields;
+  const { quantiles, trials: rule } = results.asked ?? fields;
   const publishedBy = published === undefined ? undefined : known(published.curves);
   const grid = results.points;
-  const combinations = combinationsOf(said.grid ?? {});
+  const combinations = expandGrid(fields.grid ?? {});
   const read = (point: number): TrialResult[] => results.read(point, grid[point]?.counted ?? TRIALS_MAX);
   const reference = grid.length < 2 ? null : (asked ?? results.firstPoint);
   // Compare only complete results. Repeating a significance test as trials arrive produces false positives.
   const against =
-    reference === null || progress.state !== 'complete' ? null : new Reference(read(reference), measures);
+    reference === null || progress.state !== 'complete'
+      ? null
+      : new ReferenceSample(read(reference), measures);
   const points = grid.flatMap(({ labels }, point): PointOutcome[] => {
     const trials = read(point);
     if (trials.length === 0) return [];
     const curve = publishedBy?.curves.get(String(labels[published?.by ?? '']));
-    const { traces: _traces, ...summary } = summaryOf(
-      { measures, quantiles, trials: rule, closedForm: said.closedForm },
+    const { traces: _traces, ...summary } = summarizePoint(
+      { measures, quantiles, trials: rule, closedForm: fields.closedForm },
       { labels, values: combinations[point]?.values ?? {}, published: curve },
       trials,
       point === reference ? null : against,
@@ -59,7 +61,7 @@ export function measureSummary(id: string): MeasureSummary {
 /** Returns undefined if the publication is missing, since a later version may have renamed it. */
 function known(name: string): Publication | undefined {
   try {
-    return publication(name);
+    return readPublication(name);
   } catch {
     return undefined;
   }

@@ -30,7 +30,7 @@ export interface NamedExperiment {
  *
  * @param root The root folder of all results.
  */
-export function ownExperiments(root: string): string[] {
+export function listUserExperiments(root: string): string[] {
   if (!existsSync(root)) return [];
   return readdirSync(root)
     .filter((file) => /^[a-z0-9-]+\.yaml$/.test(file))
@@ -42,7 +42,7 @@ export function ownExperiments(root: string): string[] {
  * Validates and stores an experiment file, replacing any with the same name, and returns its name. Throws
  * {@link FileError} with the line and column if it is invalid.
  */
-export function keepOwnExperiment(root: string, file: string, text: string): string {
+export function saveUserExperiment(root: string, file: string, text: string): string {
   parseExperiment(file, text, null);
   const name = nameOf(file);
   mkdirSync(root, { recursive: true });
@@ -53,20 +53,20 @@ export function keepOwnExperiment(root: string, file: string, text: string): str
 }
 
 /** Removes a user's experiment but keeps its results. */
-export function removeOwnExperiment(root: string, name: string): void {
+export function removeUserExperiment(root: string, name: string): void {
   rmSync(ownFile(root, name));
 }
 
 /** Loads a user's or built-in experiment by name. Throws {@link FileError}. */
-export function namedExperiment(root: string, name: string): NamedExperiment {
-  if (!ownExperiments(root).includes(name)) return readExperiment(shippedExperimentFile(name));
+export function loadExperimentByName(root: string, name: string): NamedExperiment {
+  if (!listUserExperiments(root).includes(name)) return readExperiment(shippedExperimentFile(name));
   const file = ownFile(root, name);
   const text = readText(file);
   return { text, experiment: parseExperiment(path.basename(file), text, null) };
 }
 
 function ownFile(root: string, name: string): string {
-  if (ownExperiments(root).includes(name)) return path.join(root, `${name}${ENDING}`);
+  if (listUserExperiments(root).includes(name)) return path.join(root, `${name}${ENDING}`);
   throw new FileError(`Your experiment "${name}" was not found. It may have been removed.`);
 }
 
@@ -76,15 +76,15 @@ function ownFile(root: string, name: string): string {
  * `studie-uber-f1f60325`.
  */
 function nameOf(file: string): string {
-  const said = file
+  const baseName = file
     .replace(/\.ya?ml$/i, '')
     .normalize('NFC')
     .toLowerCase();
-  const latin = said.normalize('NFKD').replace(/\p{M}/gu, '');
+  const latin = baseName.normalize('NFKD').replace(/\p{M}/gu, '');
   const plain = latin.replace(/[^a-z0-9]+/g, '-').replace(/^-+|-+$/g, '');
   const isWhole = plain !== '' && plain.length <= NAME_CHARS_MAX && !/(?![a-z0-9])[\p{L}\p{N}]/u.test(latin);
   if (!isWhole) {
-    const hash = createHash('sha256').update(said).digest('hex').slice(0, HASH_CHARS);
+    const hash = createHash('sha256').update(baseName).digest('hex').slice(0, HASH_CHARS);
     const begin = plain.slice(0, NAME_CHARS_MAX - HASH_CHARS - 1).replace(/-$/, '');
     return `${begin || 'own'}-${hash}`;
   }

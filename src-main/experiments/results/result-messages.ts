@@ -11,7 +11,7 @@ import type {
 } from '../model/results.ts';
 
 /** The parameters and the result type of each query. */
-export interface ResultsQuestions {
+export interface ResultsQueries {
   /** Lists the built-in experiments, followed by the user's. */
   experiments: { params: object; answer: ExperimentSummary[] };
   /** Stores a user's experiment file and adds it to the list. */
@@ -28,31 +28,31 @@ export interface ResultsQuestions {
   /** Returns the path of a trial's trace. A simulated trial without a trace is run again to record one. */
   trace: { params: { id: ResultsId; point: number; trial: number }; answer: string };
 }
-export type QuestionName = keyof ResultsQuestions;
+export type ResultsQueryName = keyof ResultsQueries;
 
 /**
  * What to run: an experiment by name, interrupted results to resume, or claims by id. Claims are simulated
  * where possible, and an empty list means all claims.
  */
-export type RunOrder =
+export type ExperimentRequest =
   | { readonly name: string; readonly engine: TrialEngine; readonly trials: number }
   | { readonly id: ResultsId }
   | { readonly claims: readonly string[] };
 
-export type ToExperimenter =
+export type ToExperimentProcess =
   /** `root` is the root folder of all results. */
   | {
       readonly kind: 'ask';
       readonly id: number;
       readonly root: string;
-      readonly question: QuestionName;
+      readonly question: ResultsQueryName;
       readonly params: object;
     }
-  | { readonly kind: 'run'; readonly root: string; readonly order: RunOrder }
+  | { readonly kind: 'run'; readonly root: string; readonly order: ExperimentRequest }
   /** Stops the experiment. Completed trials are kept. */
   | { readonly kind: 'stop' };
 
-export type FromExperimenter =
+export type FromExperimentProcess =
   | { readonly kind: 'answer'; readonly id: number; readonly answer: unknown }
   | { readonly kind: 'error'; readonly id: number; readonly error: string }
   | { readonly kind: 'begun'; readonly id: ResultsId; readonly engine: TrialEngine }

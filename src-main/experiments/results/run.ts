@@ -1,25 +1,30 @@
 /** Runs an experiment or claims for a window, as `quorum-lab experiment` does. */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { claimFiles, needsProcesses } from '../claims/claim-file.ts';
+import { readBuiltInClaims, needsProcesses } from '../claims/claim-file.ts';
 import { claimsRoot } from '../claims/reports.ts';
-import { claimsBy, folderForClaims, runClaims } from '../claims/run-claims.ts';
-import { whereItRuns } from '../../scenarios/header.ts';
+import { withClaimsEngine, folderForClaims, runClaims } from '../claims/run-claims.ts';
+import { describeEnvironment } from '../../scenarios/header.ts';
 import type { ResultsId, TrialEngine } from '../model/results.ts';
-import { valuesNeeded } from '../statistics/quantiles.ts';
-import { assertTrialsRunHere, flawOfTrials, withEngine, type Experiment } from '../trials/experiment.ts';
-import { placeFor, resultsFileIn } from '../trials/place.ts';
+import { minSampleSize } from '../statistics/quantiles.ts';
+import {
+  assertTrialsRunHere,
+  validateTrialCount,
+  withEngine,
+  type Experiment,
+} from '../trials/experiment.ts';
+import { chooseResultsFolder, resultsFileIn } from '../trials/place.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
 import { folderOfResults, idOfFolder } from './folders.ts';
-import { namedExperiment } from './own-experiments.ts';
-import type { RunOrder } from './result-messages.ts';
+import { loadExperimentByName } from './own-experiments.ts';
+import type { ExperimentRequest } from './result-messages.ts';
 import { SavedResults } from './saved-results.ts';
-import { storedExperiment } from './stored-experiment.ts';
+import { loadStoredExperiment } from './stored-experiment.ts';
 
-export interface OrderedRun {
+export interface RequestedRun {
   readonly root: string;
-  readonly order: RunOrder;
+  readonly order: ExperimentRequest;
   readonly signal: AbortSignal;
   /** Called when an experiment starts. For claims, it is called once per experiment. */
   readonly begun: (id: ResultsId, engine: TrialEngine) => void;
@@ -33,12 +38,12 @@ interface Planned {
 }
 
 /** Resolves when the work is complete or aborted. Rejects with a user-facing message if it cannot run. */
-export async function runOrder(run: OrderedRun): Promise<void> {
+export async function runExperimentRequest(run: RequestedRun): Promise<void> {
   const { root, order, signal, begun, progress } = run;
   if ('claims' in order) return measureClaims(run, order.claims);
-  const { experiment, text, folder } = 'id' in order ? goingOn(root, order.id) : fresh(root, order);
+  const { experiment, text, folder } = 'id' in order ? planResume(root, order.id) : planNewRun(root, order);
   assertTrialsRunHere(experiment);
-  const results = ResultsFile.open(resultsFileIn(folder), experiment, { text, ...whereItRuns() });
+  const results = ResultsFile.open(resultsFileIn(folder), experiment, { text, ...describeEnvironment() });
   try {
     begun(idOfFolder(root, folder), experiment.engine);
     const threads = availableParallelism();
@@ -49,15 +54,15 @@ export async function runOrder(run: OrderedRun): Promise<void> {
 }
 
 async function measureClaims(
-  { root, signal, begun, progress }: OrderedRun,
+  { root, signal, begun, progress }: RequestedRun,
   ids: readonly string[],
 ): Promise<void> {
-  const all = claimFiles();
+  const all = readBuiltInClaims();
   const unknown = ids.find((id) => !all.some(({ claim }) => claim.id === id));
   if (unknown !== undefined) throw new Error(`Unknown claim "${unknown}".`);
   const engine = 'simulation';
   const chosen = ids.length === 0 ? all : all.filter(({ claim }) => ids.includes(claim.id));
-  const claims = claimsBy(chosen, engine);
+  const claims = withClaimsEngine(chosen, engine);
   const quietest = claims.some(needsProcesses) ? 'process' : engine;
   await runClaims({
     ...{ claims, engine, signal, threads: availableParallelism() },
@@ -67,22 +72,25 @@ async function measureClaims(
   });
 }
 
-function fresh(root: string, { name, engine, trials }: Extract<RunOrder, { name: string }>): Planned {
-  const { experiment: read, text } = namedExperiment(root, name);
+function planNewRun(
+  root: string,
+  { name, engine, trials }: Extract<ExperimentRequest, { name: string }>,
+): Planned {
+  const { experiment: read, text } = loadExperimentByName(root, name);
   // Drop the quantiles that need more trials than were requested.
-  const quantiles = read.quantiles.filter((percent) => valuesNeeded(percent / 100) <= trials);
+  const quantiles = read.quantiles.filter((percent) => minSampleSize(percent / 100) <= trials);
   const experiment = { ...withEngine(read, engine), trials, quantiles };
-  const flaw = quantiles.length === 0 ? flawOfTrials(trials, { quantiles: [50] }) : undefined;
+  const flaw = quantiles.length === 0 ? validateTrialCount(trials, { quantiles: [50] }) : undefined;
   if (flaw !== undefined) throw new Error(`${flaw}.`);
-  return { experiment, text, folder: placeFor(path.join(root, name), experiment).folder };
+  return { experiment, text, folder: chooseResultsFolder(path.join(root, name), experiment).folder };
 }
 
 /** Plans the resumption of interrupted results with their original settings. */
-function goingOn(root: string, id: ResultsId): Planned {
+function planResume(root: string, id: ResultsId): Planned {
   const folder = folderOfResults(root, id);
   const saved = new SavedResults(resultsFileIn(folder));
   try {
-    const experiment = { ...storedExperiment(saved), ...saved.asked };
+    const experiment = { ...loadStoredExperiment(saved), ...saved.asked };
     return { experiment, text: saved.head.text, folder };
   } finally {
     saved.close();

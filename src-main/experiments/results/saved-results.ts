@@ -1,12 +1,17 @@
 /** Reads a results file, which another process may still be writing. */
 import { existsSync, statSync } from 'node:fs';
 import { z } from 'zod';
-import { recorderAlive } from '../../runtime/liveness.ts';
+import { isRecorderAlive } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
 import { TRIALS_MAX } from '../model/results.ts';
 import type { PointTrials, ResultsId, ResultsSummary } from '../model/results.ts';
-import { askedSchema, demandOurs, readTrials, type Asked } from '../trials/results-file.ts';
-import type { Label } from '../trials/parameters.ts';
+import {
+  runSettingsSchema,
+  assertResultsDatabase,
+  readTrials,
+  type ExperimentRunSettings,
+} from '../trials/results-file.ts';
+import type { ParameterLabel } from '../trials/parameters.ts';
 import type { TrialResult } from '../trials/trial.ts';
 
 const headSchema = z.object({
@@ -29,7 +34,7 @@ export class SavedResults {
   readonly file: string;
   readonly head: z.infer<typeof headSchema>;
   /** The settings of the most recent run. Undefined in older files. */
-  readonly asked: Asked | undefined;
+  readonly asked: ExperimentRunSettings | undefined;
   readonly #database: SqliteDatabase;
 
   /** Throws a user-facing error if the file is missing or is not a results file. */
@@ -38,10 +43,10 @@ export class SavedResults {
     if (!existsSync(file)) throw new Error(`There are no results at ${file}; they may have been removed.`);
     this.#database = openDatabase(file, { readonly: true });
     try {
-      demandOurs(this.#database);
+      assertResultsDatabase(this.#database);
       this.head = headSchema.parse(this.#database.prepare('SELECT * FROM experiment').get());
       const { asked } = this.head;
-      this.asked = typeof asked === 'string' ? askedSchema.parse(JSON.parse(asked)) : undefined;
+      this.asked = typeof asked === 'string' ? runSettingsSchema.parse(JSON.parse(asked)) : undefined;
     } catch (error) {
       this.#database.close();
       throw error;
@@ -49,7 +54,7 @@ export class SavedResults {
   }
 
   /** The parameters of every grid point, in order. */
-  get points(): { labels: Record<string, Label>; counted: number | null }[] {
+  get points(): { labels: Record<string, ParameterLabel>; counted: number | null }[] {
     const rows = this.#database
       .prepare('SELECT parameters, trials FROM point ORDER BY point')
       .raw()
@@ -77,7 +82,7 @@ export class SavedResults {
   summary(id: ResultsId): ResultsSummary {
     const { title, engine, started_at: startedAt, finished_at: finishedAt, pid, token } = this.head;
     const done = this.#database.prepare('SELECT count(*) FROM trial').pluck().get() as number;
-    const state = finishedAt !== null ? 'complete' : recorderAlive(pid, token) ? 'running' : 'interrupted';
+    const state = finishedAt !== null ? 'complete' : isRecorderAlive(pid, token) ? 'running' : 'interrupted';
     const { trials, chosen } = this.asked ?? {};
     const wanted =
       state === 'complete' ? done : typeof trials === 'number' ? trials * (chosen?.length ?? 0) : null;

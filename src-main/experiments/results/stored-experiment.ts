@@ -1,9 +1,9 @@
 /** Reconstructs an experiment from its results file, independently of its source files. */
-import { readKeptScenario } from '../../scenarios/scenario.ts';
+import { readStoredScenario } from '../../scenarios/scenario.ts';
 import { withEngine, withPoints, type Experiment } from '../trials/experiment.ts';
 import { experimentFields } from '../trials/experiment-fields.ts';
-import { nodesAsBegun, type ExperimentPoint } from '../trials/points.ts';
-import { combinationsOf } from '../trials/parameters.ts';
+import { initialProtocolAndOptions, type ExperimentPoint } from '../trials/points.ts';
+import { expandGrid } from '../trials/parameters.ts';
 import { readYaml } from '../../scenarios/yaml-file.ts';
 import type { SavedResults } from './saved-results.ts';
 
@@ -11,20 +11,20 @@ import type { SavedResults } from './saved-results.ts';
  * Returns the experiment with its recorded engine and seed. Throws a user-facing error if this version cannot
  * parse its text.
  */
-export function storedExperiment({
+export function loadStoredExperiment({
   file,
   head,
   scenarios,
 }: Pick<SavedResults, 'file' | 'head' | 'scenarios'>): Experiment {
   const { text, engine, seed } = head;
   const fields = readYaml(`the experiment in ${file}`, text, experimentFields).value;
-  const combinations = combinationsOf(fields.grid ?? {});
+  const combinations = expandGrid(fields.grid ?? {});
   const points = scenarios.map((said, at): ExperimentPoint => {
-    const scenario = readKeptScenario(`point ${at} in ${file}`, said);
+    const scenario = readStoredScenario(`point ${at} in ${file}`, said);
     const { labels, values } = combinations[at] ?? { labels: {}, values: {} };
     return {
       ...{ labels, values, scenario, text: said },
-      ...nodesAsBegun(scenario),
+      ...initialProtocolAndOptions(scenario),
       published: undefined,
     };
   });

@@ -17,7 +17,7 @@ export interface FirstElection {
  * same time, and any server can win. A split occurs if so many servers time out within one latency of the
  * earliest that it cannot get a majority. The number of such servers is binomially distributed.
  */
-export function splitShare({ servers, alive, latency }: FirstElection): number {
+export function splitVoteProbability({ servers, alive, latency }: FirstElection): number {
   const candidates = alive - Math.floor(servers / 2) + 1;
   return binomialAtLeast(alive, latency, candidates - 1);
 }
@@ -26,6 +26,6 @@ export function splitShare({ servers, alive, latency }: FirstElection): number {
  * Returns the expected number of terms needed to elect a leader, given the probability of a split in each
  * term.
  */
-export function termsExpected(split: number): number {
+export function expectedTerms(split: number): number {
   return 1 / (1 - split);
 }

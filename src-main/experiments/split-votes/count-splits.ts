@@ -3,11 +3,11 @@ import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { threadEntry } from '../../simulation/campaign/children.ts';
 import { binomialInterval } from '../statistics/binomial.ts';
-import { splitShare, termsExpected, type FirstElection } from './closed-form.ts';
-import type { SplitDelivery, SplitOrder } from './split-messages.ts';
+import { splitVoteProbability, expectedTerms, type FirstElection } from './closed-form.ts';
+import type { SplitBatchResult, SplitBatch } from './split-messages.ts';
 
 /** The configurations to check, from a fast network to one where nearly half of the elections split. */
-export const CHECKED: readonly FirstElection[] = [
+export const SPLIT_VOTE_CASES: readonly FirstElection[] = [
   { servers: 5, alive: 4, latency: 0.01 },
   { servers: 5, alive: 4, latency: 0.1 },
   { servers: 5, alive: 4, latency: 0.2 },
@@ -38,31 +38,31 @@ const ORDER_TRIALS = 1_000;
 /**
  * Runs the trials for each configuration. Trial n uses seed n.
  *
- * @param tell Called with each configuration's result as it finishes.
+ * @param onResult Called with each configuration's result as it finishes.
  */
 export async function countSplits(
   trials: number,
   threads: number,
-  tell: (counted: CountedSplits) => void,
+  onResult: (counted: CountedSplits) => void,
 ): Promise<CountedSplits[]> {
-  const crew = Array.from({ length: threads }, () => new Counter());
+  const workers = Array.from({ length: threads }, () => new Counter());
   try {
     const all: CountedSplits[] = [];
-    for (const election of CHECKED) {
+    for (const election of SPLIT_VOTE_CASES) {
       const orders = ordersOf(election, trials)[Symbol.iterator]();
-      const counts = await Promise.all(crew.map((counter) => counter.work(orders)));
+      const counts = await Promise.all(workers.map((counter) => counter.work(orders)));
       const splits = counts.reduce((sum, count) => sum + count, 0);
-      const counted = judged(election, trials, splits);
-      tell(counted);
+      const counted = compareWithModel(election, trials, splits);
+      onResult(counted);
       all.push(counted);
     }
     return all;
   } finally {
-    await Promise.all(crew.map((counter) => counter.end()));
+    await Promise.all(workers.map((counter) => counter.end()));
   }
 }
 
-function ordersOf(election: FirstElection, trials: number): SplitOrder[] {
+function ordersOf(election: FirstElection, trials: number): SplitBatch[] {
   return Array.from({ length: Math.ceil(trials / ORDER_TRIALS) }, (_, at) => ({
     election,
     firstSeed: 1 + at * ORDER_TRIALS,
@@ -70,13 +70,13 @@ function ordersOf(election: FirstElection, trials: number): SplitOrder[] {
   }));
 }
 
-function judged(election: FirstElection, trials: number, splits: number): CountedSplits {
-  const expected = splitShare(election);
+function compareWithModel(election: FirstElection, trials: number, splits: number): CountedSplits {
+  const expected = splitVoteProbability(election);
   const { low, high } = binomialInterval(splits, trials, CONFIDENCE);
   return {
     ...election,
     ...{ trials, splits, splitVoteRate: splits / trials },
-    ...{ expected, termsExpected: termsExpected(expected), from: low, to: high },
+    ...{ expected, termsExpected: expectedTerms(expected), from: low, to: high },
     holds: low <= expected && expected <= high,
   };
 }
@@ -86,7 +86,7 @@ class Counter {
   readonly #worker = new Worker(threadEntry(path.join(import.meta.dirname, 'worker.ts'), 'split-votes'));
 
   /** Processes batches until none are left, and returns the number of split elections. */
-  async work(orders: Iterator<SplitOrder>): Promise<number> {
+  async work(orders: Iterator<SplitBatch>): Promise<number> {
     let splits = 0;
     for (let next = orders.next(); next.done !== true; next = orders.next())
       splits += await this.#count(next.value);
@@ -97,10 +97,10 @@ class Counter {
     await this.#worker.terminate();
   }
 
-  #count(order: SplitOrder): Promise<number> {
+  #count(order: SplitBatch): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#worker.once('error', reject);
-      this.#worker.once('message', ({ splits }: SplitDelivery) => {
+      this.#worker.once('message', ({ splits }: SplitBatchResult) => {
         this.#worker.off('error', reject);
         resolve(splits);
       });

@@ -1,13 +1,13 @@
 import type { FirstElection } from './closed-form.ts';
 
 /** A request to a worker thread to simulate elections with `count` consecutive seeds. */
-export interface SplitOrder {
+export interface SplitBatch {
   readonly election: FirstElection;
   readonly firstSeed: number;
   readonly count: number;
 }
 
 /** A worker thread's reply with the number of split elections. */
-export interface SplitDelivery {
+export interface SplitBatchResult {
   readonly splits: number;
 }

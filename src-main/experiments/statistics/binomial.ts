@@ -17,18 +17,16 @@ export function binomialAtLeast(trials: number, chance: number, successes: numbe
  */
 export function binomialInterval(successes: number, trials: number, confidence: number = 0.95): Interval {
   const tail = (1 - confidence) / 2;
-  const low = successes === 0 ? 0 : shareWhere((share) => binomialAtLeast(trials, share, successes) >= tail);
+  const low = successes === 0 ? 0 : bisect((share) => binomialAtLeast(trials, share, successes) >= tail);
   const high =
-    successes === trials
-      ? 1
-      : shareWhere((share) => binomialAtLeast(trials, share, successes + 1) >= 1 - tail);
+    successes === trials ? 1 : bisect((share) => binomialAtLeast(trials, share, successes + 1) >= 1 - tail);
   return { low, high };
 }
 
 const BISECTIONS = 60;
 
 /** Finds by bisection the smallest proportion for which `holds` is true. */
-function shareWhere(holds: (share: number) => boolean): number {
+function bisect(holds: (share: number) => boolean): number {
   let low = 0;
   let high = 1;
   for (let step = 0; step < BISECTIONS; step++) {
@@ -62,15 +60,15 @@ const TINY = 1e-300;
  */
 function betaFraction(x: number, a: number, b: number): number {
   let upper = 1;
-  let lower = 1 / notNothing(1 - ((a + b) * x) / (a + 1));
+  let lower = 1 / awayFromZero(1 - ((a + b) * x) / (a + 1));
   let value = lower;
   for (let term = 1; term <= TERMS_MAX; term++) {
     const even = (term * (b - term) * x) / ((a + 2 * term - 1) * (a + 2 * term));
     const odd = (-(a + term) * (a + b + term) * x) / ((a + 2 * term) * (a + 2 * term + 1));
     let factor = 1;
     for (const coefficient of [even, odd]) {
-      lower = 1 / notNothing(1 + coefficient * lower);
-      upper = notNothing(1 + coefficient / upper);
+      lower = 1 / awayFromZero(1 + coefficient * lower);
+      upper = awayFromZero(1 + coefficient / upper);
       factor = lower * upper;
       value *= factor;
     }
@@ -79,7 +77,7 @@ function betaFraction(x: number, a: number, b: number): number {
   return value;
 }
 
-function notNothing(value: number): number {
+function awayFromZero(value: number): number {
   return Math.abs(value) < TINY ? TINY : value;
 }
 

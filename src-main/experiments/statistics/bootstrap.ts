@@ -1,4 +1,4 @@
-import { ascending, quantile, type Interval } from './quantiles.ts';
+import { sortAscending, quantile, type Interval } from './quantiles.ts';
 
 const RESAMPLES = 2_000;
 
@@ -10,18 +10,18 @@ const RESAMPLES = 2_000;
  */
 export function bootstrapInterval(
   values: ArrayLike<number>,
-  figure: (resample: Float64Array) => number,
+  statistic: (resample: Float64Array) => number,
   random: () => number,
   confidence: number = 0.95,
 ): Interval {
   const { length } = values;
   if (length === 0) return { low: Number.NaN, high: Number.NaN };
   const resample = new Float64Array(length);
-  const figures = new Float64Array(RESAMPLES);
+  const estimates = new Float64Array(RESAMPLES);
   for (let drawn = 0; drawn < RESAMPLES; drawn++) {
     for (let at = 0; at < length; at++) resample[at] = values[Math.floor(random() * length)] ?? Number.NaN;
-    figures[drawn] = figure(resample);
+    estimates[drawn] = statistic(resample);
   }
-  const sorted = ascending(figures);
+  const sorted = sortAscending(estimates);
   return { low: quantile(sorted, (1 - confidence) / 2), high: quantile(sorted, (1 + confidence) / 2) };
 }

@@ -1,7 +1,7 @@
 /** Empirical distribution functions and two-sample tests. All inputs must be sorted. */
 
 /** The empirical distribution function: returns the fraction of values that are at most `value`. */
-export function shareUpTo(sorted: ArrayLike<number>, value: number): number {
+export function empiricalCdf(sorted: ArrayLike<number>, value: number): number {
   return countUpTo(sorted, value) / sorted.length;
 }
 
@@ -32,7 +32,7 @@ export function distributionCurve(sorted: ArrayLike<number>, pointsMax: number =
   });
 }
 
-export interface Difference {
+export interface KolmogorovSmirnovResult {
   /** The largest distance between the two distribution functions, from 0 to 1. */
   readonly distance: number;
   /** The asymptotic p-value. */
@@ -40,12 +40,12 @@ export interface Difference {
 }
 
 /** The two-sample Kolmogorov–Smirnov test. */
-export function kolmogorovSmirnov(one: ArrayLike<number>, other: ArrayLike<number>): Difference {
+export function kolmogorovSmirnov(one: ArrayLike<number>, other: ArrayLike<number>): KolmogorovSmirnovResult {
   let distance = 0;
   for (const values of [one, other])
     for (let at = 0; at < values.length; at++) {
       const value = values[at] ?? Number.NaN;
-      distance = Math.max(distance, Math.abs(shareUpTo(one, value) - shareUpTo(other, value)));
+      distance = Math.max(distance, Math.abs(empiricalCdf(one, value) - empiricalCdf(other, value)));
     }
   const size = Math.sqrt((one.length * other.length) / (one.length + other.length));
   // Stephens' correction makes the asymptotic distribution accurate for samples of a few dozen values.
@@ -71,12 +71,12 @@ export function kolmogorovTail(x: number): number {
  */
 export function distanceToQuantiles(sorted: ArrayLike<number>, known: readonly CurvePoint[]): number {
   return known.reduce(
-    (most, { value, share }) => Math.max(most, Math.abs(shareUpTo(sorted, value) - share)),
+    (most, { value, share }) => Math.max(most, Math.abs(empiricalCdf(sorted, value) - share)),
     0,
   );
 }
 
-export interface Shift {
+export interface MannWhitneyResult {
   /**
    * The effect size: the probability that a value from `one` exceeds a value from `other`, with ties counting
    * half. 0.5 means no difference.
@@ -87,7 +87,7 @@ export interface Shift {
 }
 
 /** The Mann–Whitney U test, using the normal approximation with a correction for ties. */
-export function mannWhitney(one: ArrayLike<number>, other: ArrayLike<number>): Shift {
+export function mannWhitney(one: ArrayLike<number>, other: ArrayLike<number>): MannWhitneyResult {
   const [n, m] = [one.length, other.length];
   let wins = 0;
   for (let at = 0; at < n; at++) {

@@ -9,7 +9,7 @@ export interface Interval {
   readonly high: number;
 }
 
-export function ascending(values: Iterable<number>): Float64Array {
+export function sortAscending(values: Iterable<number>): Float64Array {
   return Float64Array.from(values).sort();
 }
 
@@ -33,7 +33,7 @@ function rankOf(share: number, count: number): number {
  * Returns the minimum sample size for a meaningful estimate of a quantile, such as 100 for the 99th
  * percentile.
  */
-export function valuesNeeded(share: number): number {
+export function minSampleSize(share: number): number {
   const tail = Math.min(share, 1 - share);
   return tail <= 0 ? 1 : Math.ceil(1 / tail - 1e-9);
 }
@@ -74,7 +74,7 @@ export function mean(values: ArrayLike<number>): number {
  * Returns the threshold for extreme outliers: three interquartile ranges above the upper quartile ("far out"
  * in Tukey, Exploratory Data Analysis, 1977). Outliers are still included in all statistics.
  */
-export function farOutFrom(sorted: ArrayLike<number>): number {
+export function outlierThreshold(sorted: ArrayLike<number>): number {
   const [lower, upper] = [quantile(sorted, 0.25), quantile(sorted, 0.75)];
   return upper + 3 * (upper - lower);
 }

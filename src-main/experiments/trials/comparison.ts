@@ -3,7 +3,7 @@ import type { Comparison } from '../model/results.ts';
 import { kolmogorovSmirnov, mannWhitney } from '../statistics/distributions.ts';
 import { quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
-import { seenTo, valuesOf } from './values.ts';
+import { earliestTimeout, sortedValues } from './values.ts';
 
 /** A measure's sorted values, and the limit below which no trial timed out. */
 interface Sample {
@@ -12,7 +12,7 @@ interface Sample {
 }
 
 function sampleOf(trials: readonly TrialResult[], measure: string): Sample {
-  return { values: valuesOf(trials, measure), seenTo: seenTo(trials, measure) };
+  return { values: sortedValues(trials, measure), seenTo: earliestTimeout(trials, measure) };
 }
 
 function medianOf({ values }: Sample): number | null {
@@ -21,7 +21,7 @@ function medianOf({ values }: Sample): number | null {
 }
 
 /** The trials of the reference point, which other points are compared with. */
-export class Reference {
+export class ReferenceSample {
   readonly #samples: ReadonlyMap<string, Sample>;
 
   constructor(trials: readonly TrialResult[], measures: readonly string[]) {

@@ -2,7 +2,7 @@ import type { Experiment } from './experiment.ts';
 import type { TrialResult } from './trial.ts';
 
 /** The initial data passed to a worker thread. */
-export interface CrewStart {
+export interface TrialWorkerData {
   readonly experiment: Experiment;
   /** The folder for traces. */
   readonly folder: string;
@@ -11,13 +11,13 @@ export interface CrewStart {
 }
 
 /** A batch of trials at one grid point for a worker thread. With `record`, each trial writes a trace. */
-export interface TrialOrder {
+export interface TrialBatch {
   readonly point: number;
   readonly numbers: readonly number[];
   readonly record: boolean;
 }
 
 /** A worker thread's reply with the results of one batch. */
-export interface TrialDelivery {
+export interface TrialBatchResult {
   readonly results: readonly TrialResult[];
 }

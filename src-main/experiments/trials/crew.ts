@@ -4,9 +4,9 @@
  */
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { makeScratch } from '../../runtime/scratch.ts';
+import { createScratchFolder } from '../../runtime/scratch.ts';
 import { threadEntry } from '../../simulation/campaign/children.ts';
-import type { CrewStart, TrialDelivery, TrialOrder } from './crew-messages.ts';
+import type { TrialWorkerData, TrialBatchResult, TrialBatch } from './crew-messages.ts';
 import type { TrialResult } from './trial.ts';
 
 /**
@@ -15,25 +15,25 @@ import type { TrialResult } from './trial.ts';
  * @param take Receives the results of each batch, in order of completion.
  * @param signal Stops immediately and discards the batches in progress.
  */
-export async function runCrew(
-  start: Omit<CrewStart, 'scratch'>,
-  orders: readonly TrialOrder[],
+export async function runTrialPool(
+  start: Omit<TrialWorkerData, 'scratch'>,
+  batches: readonly TrialBatch[],
   threads: number,
   take: (results: readonly TrialResult[]) => void,
   signal?: AbortSignal,
 ): Promise<void> {
-  const left = orders[Symbol.iterator]();
+  const left = batches[Symbol.iterator]();
   const failed = new AbortController();
   const ending = signal === undefined ? failed.signal : AbortSignal.any([failed.signal, signal]);
   // A terminated thread cannot clean up, so the pool owns the scratch folder.
-  const scratch = makeScratch('trials');
+  const scratch = createScratchFolder('trials');
   try {
-    const crew = Array.from({ length: Math.min(threads, orders.length) }, () =>
+    const workers = Array.from({ length: Math.min(threads, batches.length) }, () =>
       runThread({ ...start, scratch: scratch.folder }, left, take, ending).catch((error: unknown) =>
         failed.abort(error),
       ),
     );
-    await Promise.all(crew);
+    await Promise.all(workers);
   } finally {
     scratch.remove();
   }
@@ -41,8 +41,8 @@ export async function runCrew(
 }
 
 async function runThread(
-  start: CrewStart,
-  orders: Iterator<TrialOrder>,
+  start: TrialWorkerData,
+  batches: Iterator<TrialBatch>,
   take: (results: readonly TrialResult[]) => void,
   signal: AbortSignal,
 ): Promise<void> {
@@ -52,14 +52,14 @@ async function runThread(
   try {
     await new Promise<void>((resolve, reject) => {
       const proceed = (): void => {
-        const next = orders.next();
+        const next = batches.next();
         if (next.done === true || signal.aborted) resolve();
         else worker.postMessage(next.value);
       };
       signal.addEventListener('abort', () => resolve());
       worker.on('error', reject);
       worker.on('exit', () => reject(new Error('A trial worker thread exited unexpectedly.')));
-      worker.on('message', ({ results }: TrialDelivery) => {
+      worker.on('message', ({ results }: TrialBatchResult) => {
         if (signal.aborted) return;
         try {
           take(results);

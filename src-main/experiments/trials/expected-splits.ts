@@ -1,16 +1,16 @@
 /** Computes the split-vote rate that the closed-form model predicts for a grid point. */
 import { z } from 'zod';
-import { withLimits } from '../../trace/model/limit-words.ts';
-import { splitShare } from '../split-votes/closed-form.ts';
-import { Filling, PLACE_ALONE } from './parameters.ts';
+import { errorWithLimits } from '../../trace/model/limit-words.ts';
+import { splitVoteProbability } from '../split-votes/closed-form.ts';
+import { PlaceholderResolver, SOLE_PLACEHOLDER } from './parameters.ts';
 
 const election = z
   .strictObject({
-    servers: z.int(withLimits('a number of servers')).min(1).max(99),
+    servers: z.int(errorWithLimits('a number of servers')).min(1).max(99),
     /** The number of servers that are running. */
-    alive: z.int(withLimits('a number of servers')).min(1).max(99),
+    alive: z.int(errorWithLimits('a number of servers')).min(1).max(99),
     /** The time from an election timeout until the vote request arrives. */
-    latencyMs: z.number(withLimits('a number of milliseconds')).gt(0),
+    latencyMs: z.number(errorWithLimits('a number of milliseconds')).gt(0),
     /** The range of election timeouts. */
     timeoutMs: z
       .strictObject({ min: z.number(), max: z.number() }, 'expected a range such as { min: 150, max: 300 }')
@@ -20,9 +20,9 @@ const election = z
     error: '"alive" must not be greater than "servers"',
   });
 
-const place = z.string().regex(PLACE_ALONE);
+const place = z.string().regex(SOLE_PLACEHOLDER);
 /** The schema of `closedForm` in a file. Each field may be a parameter placeholder. */
-export const electionForm = z.strictObject({
+export const closedFormSchema = z.strictObject({
   servers: z.union([election.shape.servers, place]),
   alive: z.union([election.shape.alive, place]),
   latencyMs: z.union([election.shape.latencyMs, place]),
@@ -30,16 +30,16 @@ export const electionForm = z.strictObject({
 });
 
 /** Returns the predicted rate from 0 to 1, or an error message if the parameters are invalid. */
-export function splitsExpected(
-  form: z.infer<typeof electionForm>,
+export function predictSplitRate(
+  form: z.infer<typeof closedFormSchema>,
   values: Readonly<Record<string, unknown>>,
 ): number | string {
-  const filling = new Filling(values);
+  const filling = new PlaceholderResolver(values);
   const read = election.safeParse(filling.fill(form));
   if (filling.unknown[0] !== undefined) return filling.unknown[0].message;
   if (!read.success) return read.error.issues[0]?.message ?? 'the election parameters are invalid';
   const { servers, alive, latencyMs, timeoutMs } = read.data;
   // If the timeout range is narrower than the latency, all servers become candidates.
   const latency = Math.min(1, latencyMs / (timeoutMs.max - timeoutMs.min));
-  return splitShare({ servers, alive, latency });
+  return splitVoteProbability({ servers, alive, latency });
 }

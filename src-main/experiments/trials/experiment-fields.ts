@@ -1,11 +1,11 @@
 /** The schema of an experiment file, before its grid is expanded into scenarios. */
 import { z } from 'zod';
-import { withLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-words.ts';
 import { ENGINES } from '../../scenarios/judge.ts';
 import { MEASURES } from '../measures/measures.ts';
 import { TRIALS_MAX } from '../model/results.ts';
-import { Typed } from '../../scenarios/typed.ts';
-import { electionForm } from './expected-splits.ts';
+import { ScalarWithSource } from '../../scenarios/typed.ts';
+import { closedFormSchema } from './expected-splits.ts';
 
 export const measureName = z.enum([...MEASURES.keys()], {
   error: ({ input }) =>
@@ -23,7 +23,7 @@ const trialsForm = z.union(
          * Stop once the confidence interval of the first measure's median is within this fraction of the
          * median on both sides.
          */
-        medianWithin: z.number(withLimits('a fraction such as 0.05')).gt(0).lt(1),
+        medianWithin: z.number(errorWithLimits('a fraction such as 0.05')).gt(0).lt(1),
       })
       .refine(({ atLeast, atMost }) => atLeast <= atMost, {
         path: ['atLeast'],
@@ -41,9 +41,12 @@ const label = z.union([z.string(), z.number(), z.boolean()], { error: LABEL });
 /**
  * A value in a grid list. `007` becomes a string or a number, depending on the field it is substituted into.
  */
-export const gridLabel = z.union([label, z.instanceof(Typed).refine(({ value }) => value !== null)], {
-  error: LABEL,
-});
+export const gridLabel = z.union(
+  [label, z.instanceof(ScalarWithSource).refine(({ value }) => value !== null)],
+  {
+    error: LABEL,
+  },
+);
 const gridForm = z
   .record(
     z
@@ -86,7 +89,7 @@ export const experimentFields = z.strictObject({
   trials: trialsForm.default(100),
   /** Trial n uses this seed plus n - 1 at every grid point. */
   seed: z
-    .int(withLimits('an integer seed'))
+    .int(errorWithLimits('an integer seed'))
     .min(0)
     .max(2 ** 48)
     .default(1),
@@ -121,6 +124,6 @@ export const experimentFields = z.strictObject({
    * The parameters of the measured election. The predicted split-vote rate is then reported next to the
    * measured one.
    */
-  closedForm: electionForm.optional(),
+  closedForm: closedFormSchema.optional(),
 });
 export type ExperimentFields = z.infer<typeof experimentFields>;

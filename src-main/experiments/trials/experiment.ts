@@ -8,11 +8,11 @@ import type { z } from 'zod';
 import { assertRunsHere } from '../../scenarios/beginning.ts';
 import type { Engine } from '../../scenarios/judge.ts';
 import { resourceFolder } from '../../runtime/resources.ts';
-import { valuesNeeded } from '../statistics/quantiles.ts';
+import { minSampleSize } from '../statistics/quantiles.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYaml, readYamlFile } from '../../scenarios/yaml-file.ts';
 import { experimentFields, type ExperimentFields } from './experiment-fields.ts';
-import { pointsOf, type ExperimentPoint } from './points.ts';
+import { buildGridPoints, type ExperimentPoint } from './points.ts';
 
 export interface Experiment extends Omit<
   ExperimentFields,
@@ -30,7 +30,7 @@ export interface Experiment extends Omit<
  */
 export function experimentSchema(folder: string | null): z.ZodType<Experiment> {
   return experimentFields.transform((fields, context): Experiment => {
-    const points = pointsOf(fields, folder, context);
+    const points = buildGridPoints(fields, folder, context);
     checkQuantiles(fields, context);
     return withPoints(fields, points);
   });
@@ -80,13 +80,13 @@ export function shippedExperimentFile(name: string): string {
 }
 
 /** Returns an error message if there are too few trials for a requested quantile, and undefined otherwise. */
-export function flawOfTrials(
+export function validateTrialCount(
   trials: number,
   { quantiles }: Pick<Experiment, 'quantiles'>,
 ): string | undefined {
-  const asked = quantiles.find((quantile) => valuesNeeded(quantile / 100) > trials);
+  const asked = quantiles.find((quantile) => minSampleSize(quantile / 100) > trials);
   if (asked === undefined) return undefined;
-  const needed = valuesNeeded(asked / 100);
+  const needed = minSampleSize(asked / 100);
   return `${trials} trials are too few for the quantile p${asked}, which needs at least ${needed}; run more trials or choose other quantiles`;
 }
 
@@ -100,11 +100,11 @@ export function trialsMax({ trials }: Pick<Experiment, 'trials'>): number {
  */
 export function trialsMin({ trials, quantiles }: Pick<Experiment, 'trials' | 'quantiles'>): number {
   if (typeof trials === 'number') return trials;
-  return Math.max(trials.atLeast, ...quantiles.map((percent) => valuesNeeded(percent / 100)));
+  return Math.max(trials.atLeast, ...quantiles.map((percent) => minSampleSize(percent / 100)));
 }
 
 function checkQuantiles(fields: ExperimentFields, context: z.RefinementCtx): void {
-  const message = flawOfTrials(trialsMax(fields), fields);
+  const message = validateTrialCount(trialsMax(fields), fields);
   if (message !== undefined) context.addIssue({ code: 'custom', path: ['trials'], message });
 }
 
@@ -151,7 +151,11 @@ function pointAt({ points }: Experiment, at: number): ExperimentPoint {
  * Keeps only the grid points at which the parameter has one of these values. Throws {@link FileError} if
  * there are none.
  */
-export function withOnly(experiment: Experiment, name: string, values: readonly string[]): Experiment {
+export function filterGridPoints(
+  experiment: Experiment,
+  name: string,
+  values: readonly string[],
+): Experiment {
   const known = [...new Set(experiment.points.map(({ labels }) => String(labels[name] ?? '')))];
   const unknown = values.find((value) => !known.includes(value));
   if (unknown !== undefined)

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
-import { readKeptScenario } from '../../scenarios/scenario.ts';
+import { readStoredScenario } from '../../scenarios/scenario.ts';
 import type { Experiment } from './experiment.ts';
 
 /** The order in which the first release wrote the options. Fingerprints in saved results depend on it. */
@@ -30,28 +30,28 @@ const OPTIONS_IN_ORDER = [
  *
  * @param texts The scenario text of each grid point. Defaults to the experiment's own.
  */
-export function fingerprintOf(
+export function experimentFingerprint(
   { engine, seed, measures, points, disks }: Experiment,
   texts: readonly string[] = points.map(({ text }) => text),
 ): string {
-  const said = {
+  const inputs = {
     ...{ engine, seed, measures },
     points: points.map(({ options }, at) => ({ text: texts[at], options: inOrder(options) })),
     // Omit the default, so that the hash matches files written before `disks` existed.
     ...(engine === 'process' && disks === 'memory' ? { disks } : {}),
   };
-  return createHash('sha256').update(JSON.stringify(said)).digest('hex');
+  return createHash('sha256').update(JSON.stringify(inputs)).digest('hex');
 }
 
 /**
  * True if these scenario texts parse to the same scenarios as the experiment's. The texts can differ because
  * the first release wrote `30.0` as `30`.
  */
-export function meansTheSame({ points }: Experiment, texts: readonly string[]): boolean {
+export function hasEquivalentScenarios({ points }: Experiment, texts: readonly string[]): boolean {
   return (
     texts.length === points.length &&
     points.every(({ text }, at) => {
-      const [now, before] = [text, texts[at] ?? ''].map((one) => readKeptScenario(`point ${at}`, one));
+      const [now, before] = [text, texts[at] ?? ''].map((one) => readStoredScenario(`point ${at}`, one));
       return isDeepStrictEqual(now, before);
     })
   );

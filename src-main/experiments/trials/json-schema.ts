@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { experimentFields, gridLabel, type ExperimentFields } from './experiment-fields.ts';
 
 /** Reference text for each field of an experiment, used by editors and the manual. */
-export const EXPERIMENT_WORDS: Readonly<
+export const EXPERIMENT_FIELD_DOCS: Readonly<
   Record<Exclude<keyof ExperimentFields, 'format' | 'version' | 'title'>, string>
 > = {
   description: 'A description of the experiment.',
@@ -32,7 +32,7 @@ export const EXPERIMENT_WORDS: Readonly<
 };
 
 /** Overrides the JSON Schema of grid values so that editors see plain scalars. */
-export function sayLabels({
+export function overrideGridValueSchema({
   zodSchema,
   jsonSchema,
 }: {
@@ -49,12 +49,12 @@ export function sayLabels({
  * measures.
  */
 export function experimentJsonSchema(): object {
-  const words: Readonly<Record<string, string>> = EXPERIMENT_WORDS;
+  const words: Readonly<Record<string, string>> = EXPERIMENT_FIELD_DOCS;
   const schema = z.toJSONSchema(experimentFields, {
     io: 'input',
     unrepresentable: 'any',
     override: ({ zodSchema, jsonSchema, path }) => {
-      sayLabels({ zodSchema, jsonSchema });
+      overrideGridValueSchema({ zodSchema, jsonSchema });
       const says = path.length === 2 ? words[String(path[1])] : undefined;
       if (says !== undefined) jsonSchema.description = says;
     },

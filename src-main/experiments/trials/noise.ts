@@ -1,7 +1,7 @@
 /** Measures machine noise during a run on real processes: timer lateness, fsync time and CPU contention. */
 import { readFileSync } from 'node:fs';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
-import { ascending, quantile } from '../statistics/quantiles.ts';
+import { sortAscending, quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 
 export interface Noise {
@@ -30,7 +30,7 @@ export class NoiseMeter {
   readonly #timeoutsMs: number[] = [];
   /** The duration of each node's current timer. */
   readonly #armedMs = new Map<string, number>();
-  readonly #begun = processorTimes();
+  readonly #begun = readCpuTimes();
 
   feed(event: TraceEvent): void {
     if (event.kind === 'timer-armed') this.#armedMs.set(event.source, event.timeoutMs);
@@ -43,11 +43,11 @@ export class NoiseMeter {
   }
 
   read(): Noise {
-    const late = ascending(this.#lateMs);
+    const late = sortAscending(this.#lateMs);
     const at = (share: number): number | null => (late.length === 0 ? null : quantile(late, share));
-    const share = late.length === 0 ? null : quantile(ascending(this.#lateShares), 0.5);
-    const [sync, timeout] = [middleOf(this.#syncMs), middleOf(this.#timeoutsMs)];
-    const used = sharesSince(this.#begun, processorTimes());
+    const share = late.length === 0 ? null : quantile(sortAscending(this.#lateShares), 0.5);
+    const [sync, timeout] = [medianOf(this.#syncMs), medianOf(this.#timeoutsMs)];
+    const used = sharesSince(this.#begun, readCpuTimes());
     return {
       ...{ timerLateMsP50: at(0.5), timerLateMsP99: at(0.99), timerLateMsMax: at(1) },
       ...{ syncMsP50: sync, syncShare: sync === null || timeout === null ? null : sync / timeout },
@@ -56,18 +56,18 @@ export class NoiseMeter {
   }
 }
 
-function middleOf(values: readonly number[]): number | null {
-  return values.length === 0 ? null : quantile(ascending(values), 0.5);
+function medianOf(values: readonly number[]): number | null {
+  return values.length === 0 ? null : quantile(sortAscending(values), 0.5);
 }
 
-interface ProcessorTimes {
+interface CpuTimes {
   readonly all: number;
   readonly idle: number;
   readonly stolen: number;
 }
 
 /** Returns CPU ticks since boot, or undefined if there is no `/proc/stat`. */
-function processorTimes(): ProcessorTimes | undefined {
+function readCpuTimes(): CpuTimes | undefined {
   try {
     const [, ...fields] = /^cpu +(.*)$/m.exec(readFileSync('/proc/stat', 'latin1'))?.[0].split(/ +/) ?? [];
     // The fields are user, nice, system, idle, iowait, irq, softirq and steal. Guest time is included in
@@ -82,8 +82,8 @@ function processorTimes(): ProcessorTimes | undefined {
 }
 
 function sharesSince(
-  before: ProcessorTimes | undefined,
-  now: ProcessorTimes | undefined,
+  before: CpuTimes | undefined,
+  now: CpuTimes | undefined,
 ): Pick<Noise, 'stolen' | 'busy'> {
   const all = (now?.all ?? 0) - (before?.all ?? 0);
   if (before === undefined || now === undefined || all <= 0) return { stolen: null, busy: null };
@@ -99,11 +99,11 @@ export interface NoiseSummary extends Noise {
 }
 
 /** Summarizes the noise of the trials. Returns null for trials in virtual time. */
-export function noiseOf(trials: readonly TrialResult[]): NoiseSummary | null {
+export function summarizeNoise(trials: readonly TrialResult[]): NoiseSummary | null {
   const noise = trials.flatMap((trial) => trial.noise ?? []);
   if (noise.length === 0) return null;
   const middle = (of: (one: Noise) => number | null): number | null =>
-    middleOf(noise.flatMap((one) => of(one) ?? []));
+    medianOf(noise.flatMap((one) => of(one) ?? []));
   return {
     timerLateMsP50: middle((one) => one.timerLateMsP50),
     timerLateMsP99: middle((one) => one.timerLateMsP99),
@@ -113,14 +113,14 @@ export function noiseOf(trials: readonly TrialResult[]): NoiseSummary | null {
     syncShare: middle((one) => one.syncShare),
     stolen: middle((one) => one.stolen),
     busy: middle((one) => one.busy),
-    warning: spoils(noise) ?? null,
+    warning: noiseWarning(noise) ?? null,
   };
 }
 
 /** Returns a warning if the noise makes the results unreliable, and undefined otherwise. */
-export function spoils(noise: readonly Noise[]): string | undefined {
+export function noiseWarning(noise: readonly Noise[]): string | undefined {
   const middle = (of: (one: Noise) => number | null): number =>
-    quantile(ascending(noise.flatMap((one) => of(one) ?? [])), 0.5);
+    quantile(sortAscending(noise.flatMap((one) => of(one) ?? [])), 0.5);
   const late = middle((one) => one.timerLateShare);
   const sync = middle((one) => one.syncShare);
   const stolen = middle((one) => one.stolen);

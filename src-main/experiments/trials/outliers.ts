@@ -1,7 +1,7 @@
 /** Selects the trials whose traces are worth keeping. */
-import { farOutFrom, quantile } from '../statistics/quantiles.ts';
+import { outlierThreshold, quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
-import { valuesOf } from './values.ts';
+import { sortedValues } from './values.ts';
 
 const FAR_OUT_MAX = 2;
 
@@ -10,9 +10,9 @@ const FAR_OUT_MAX = 2;
  * failed trial.
  */
 export function tracesToKeep(trials: readonly TrialResult[], measure: string): number[] {
-  const values = valuesOf(trials, measure);
+  const values = sortedValues(trials, measure);
   const median = quantile(values, 0.5);
-  const from = farOutFrom(values);
+  const from = outlierThreshold(values);
   const measured = trials.flatMap(({ number, readings }) => {
     const reading = readings[measure] ?? null;
     return reading === null ? [] : [{ number, value: typeof reading === 'number' ? reading : Infinity }];

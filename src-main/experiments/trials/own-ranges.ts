@@ -9,7 +9,7 @@ export const RANGES_EXPERIMENT = 'election-latency';
 const TRIALS = 200;
 
 /** Returns the name and text of an experiment file that compares the ranges. */
-export function experimentOfRanges(ranges: readonly TimeoutRange[]): {
+export function buildTimeoutExperiment(ranges: readonly TimeoutRange[]): {
   readonly file: string;
   readonly text: string;
 } {

@@ -3,24 +3,26 @@
  * and `<timers.heartbeat>` by one of its fields.
  */
 
-import { isTextOfCall } from '../../scenarios/language/calls.ts';
-import { Typed } from '../../scenarios/typed.ts';
+import { isCallStringField } from '../../scenarios/language/calls.ts';
+import { ScalarWithSource } from '../../scenarios/typed.ts';
 
-export type Label = string | number | boolean;
+export type ParameterLabel = string | number | boolean;
 
 /** One combination of parameter values. */
 export interface Combination {
   /** The display label of each parameter's value. */
-  readonly labels: Readonly<Record<string, Label>>;
+  readonly labels: Readonly<Record<string, ParameterLabel>>;
   readonly values: Readonly<Record<string, unknown>>;
-  /** The values with their source text preserved, for {@link Filling}. */
+  /** The values with their source text preserved, for {@link PlaceholderResolver}. */
   readonly typed: Readonly<Record<string, unknown>>;
 }
 
 /**
  * Each parameter has either a mapping of named values or a list of scalars, which serve as their own labels.
  */
-export type Grid = Readonly<Record<string, readonly (Label | Typed)[] | Readonly<Record<string, unknown>>>>;
+export type Grid = Readonly<
+  Record<string, readonly (ParameterLabel | ScalarWithSource)[] | Readonly<Record<string, unknown>>>
+>;
 
 /** Returns the number of combinations without generating them. */
 export function countCombinations(grid: Grid): number {
@@ -28,13 +30,13 @@ export function countCombinations(grid: Grid): number {
 }
 
 /** Returns every combination of the grid's values. The last parameter varies fastest. */
-export function combinationsOf(grid: Grid): Combination[] {
+export function expandGrid(grid: Grid): Combination[] {
   let combinations: Combination[] = [{ labels: {}, values: {}, typed: {} }];
   for (const [name, given] of Object.entries(grid)) {
     combinations = combinations.flatMap(({ labels, values, typed }) =>
       valuesIn(given).map(([label, value]) => ({
         labels: { ...labels, [name]: label },
-        values: { ...values, [name]: settled(value, []) },
+        values: { ...values, [name]: resolveForPath(value, []) },
         typed: { ...typed, [name]: value },
       })),
     );
@@ -42,22 +44,24 @@ export function combinationsOf(grid: Grid): Combination[] {
   return combinations;
 }
 
-function valuesIn(given: Grid[string]): readonly (readonly [Label, unknown])[] {
+function valuesIn(given: Grid[string]): readonly (readonly [ParameterLabel, unknown])[] {
   if (!isList(given)) return Object.entries(given);
-  const values = given.map((value) => (value instanceof Typed ? (value.value as Label) : value));
+  const values = given.map((value) =>
+    value instanceof ScalarWithSource ? (value.value as ParameterLabel) : value,
+  );
   // Label by source text if two values parse to the same number or a value loses digits.
   const areClear = new Set(values.map(String)).size === values.length && !values.some(hasLostDigits);
   return given.map((value, at) => [
-    value instanceof Typed && !areClear ? value.text : (values[at] ?? ''),
+    value instanceof ScalarWithSource && !areClear ? value.text : (values[at] ?? ''),
     value,
   ]);
 }
 
-function hasLostDigits(value: Label): boolean {
+function hasLostDigits(value: ParameterLabel): boolean {
   return Number.isInteger(value) && !Number.isSafeInteger(value);
 }
 
-function isList(given: Grid[string]): given is readonly (Label | Typed)[] {
+function isList(given: Grid[string]): given is readonly (ParameterLabel | ScalarWithSource)[] {
   return Array.isArray(given);
 }
 
@@ -65,20 +69,20 @@ function isList(given: Grid[string]): given is readonly (Label | Typed)[] {
  * Resolves a value for its position in a scenario. Client calls get the source text, and other fields get the
  * parsed YAML value.
  */
-function settled(value: unknown, path: readonly (string | number)[]): unknown {
-  if (value instanceof Typed) return isTextOfCall(path) ? value.text : value.value;
-  if (Array.isArray(value)) return value.map((item, at) => settled(item, [...path, at]));
+function resolveForPath(value: unknown, path: readonly (string | number)[]): unknown {
+  if (value instanceof ScalarWithSource) return isCallStringField(path) ? value.text : value.value;
+  if (Array.isArray(value)) return value.map((item, at) => resolveForPath(item, [...path, at]));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([name, field]) => [name, settled(field, [...path, name])]),
+    Object.entries(value).map(([name, field]) => [name, resolveForPath(field, [...path, name])]),
   );
 }
 
-const PLACE = /<([a-z][A-Za-z0-9]*(?:\.[A-Za-z0-9]+)*)>/g;
+const PLACEHOLDER = /<([a-z][A-Za-z0-9]*(?:\.[A-Za-z0-9]+)*)>/g;
 /** Matches a string that consists of a single placeholder. */
-export const PLACE_ALONE = new RegExp(`^${PLACE.source}$`);
+export const SOLE_PLACEHOLDER = new RegExp(`^${PLACEHOLDER.source}$`);
 
-export interface UnknownPlace {
+export interface UnknownPlaceholder {
   readonly path: readonly (string | number)[];
   readonly message: string;
 }
@@ -87,11 +91,11 @@ export interface UnknownPlace {
  * Substitutes parameter values for placeholders. A string that is only a placeholder becomes the value
  * itself, of any type. A placeholder inside a longer string is interpolated.
  */
-export class Filling {
+export class PlaceholderResolver {
   readonly #values: Readonly<Record<string, unknown>>;
   /** The parameters that have been referenced so far. */
   readonly used = new Set<string>();
-  readonly unknown: UnknownPlace[] = [];
+  readonly unknown: UnknownPlaceholder[] = [];
 
   constructor(values: Readonly<Record<string, unknown>>) {
     this.#values = values;
@@ -107,11 +111,11 @@ export class Filling {
   }
 
   #text(text: string, path: readonly (string | number)[]): unknown {
-    const [whole] = text.matchAll(PLACE);
-    if (whole?.[0] === text) return settled(this.#valueOf(whole[1] ?? '', path), path);
-    return text.replace(PLACE, (_, name: string) => {
+    const [whole] = text.matchAll(PLACEHOLDER);
+    if (whole?.[0] === text) return resolveForPath(this.#valueOf(whole[1] ?? '', path), path);
+    return text.replace(PLACEHOLDER, (_, name: string) => {
       const value = this.#valueOf(name, path);
-      return value instanceof Typed ? value.text : String(value);
+      return value instanceof ScalarWithSource ? value.text : String(value);
     });
   }
 

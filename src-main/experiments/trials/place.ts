@@ -2,13 +2,13 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Experiment } from './experiment.ts';
-import { leftIn } from './results-file.ts';
+import { classifyInterruptedRun } from './results-file.ts';
 
 export function resultsFileIn(folder: string): string {
   return path.join(folder, 'results.db');
 }
 
-export interface Place {
+export interface ResultsLocation {
   readonly folder: string;
   /** The folder of an interrupted run that cannot be resumed because the experiment has changed. */
   readonly leftBehind: string | undefined;
@@ -18,20 +18,22 @@ export interface Place {
  * Returns the newest folder under `root` with an interrupted run of exactly this experiment, or else a new
  * folder named with a timestamp.
  */
-export function placeFor(root: string, experiment: Experiment): Place {
+export function chooseResultsFolder(root: string, experiment: Experiment): ResultsLocation {
   const known = existsSync(root) ? readdirSync(root).sort().reverse() : [];
   let leftBehind: string | undefined;
   for (const name of known) {
     const folder = path.join(root, name);
-    const left = existsSync(resultsFileIn(folder)) ? leftIn(resultsFileIn(folder), experiment) : undefined;
+    const left = existsSync(resultsFileIn(folder))
+      ? classifyInterruptedRun(resultsFileIn(folder), experiment)
+      : undefined;
     if (left === 'same') return { folder, leftBehind: undefined };
     if (left === 'changed') leftBehind ??= folder;
   }
-  return { folder: path.join(root, timeName(known)), leftBehind };
+  return { folder: path.join(root, timestampFolderName(known)), leftBehind };
 }
 
 /** Returns a folder name from the current time, with a numeric suffix if that name is taken. */
-export function timeName(known: readonly string[]): string {
+export function timestampFolderName(known: readonly string[]): string {
   const name = new Date().toISOString().slice(0, 19).replaceAll(':', '-');
   const taken = known.filter((other) => other === name || other.startsWith(`${name}.`)).length;
   return taken === 0 ? name : `${name}.${taken + 1}`;

@@ -3,27 +3,27 @@ import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import type { z } from 'zod';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
-import { nobodyLeads, protocolName } from '../../trace/model/protocols.ts';
+import { isLeaderlessProtocol, protocolName } from '../../trace/model/protocols.ts';
 import { MEASURES } from '../measures/measures.ts';
-import { beginningOf } from '../../scenarios/beginning.ts';
+import { resolveClusterSetup } from '../../scenarios/beginning.ts';
 import { readScenario, scenarioSchema, shippedScenario, type Scenario } from '../../scenarios/scenario.ts';
 import { FileError } from '../../scenarios/text-file.ts';
-import { splitsExpected } from './expected-splits.ts';
+import { predictSplitRate } from './expected-splits.ts';
 import type { ExperimentFields } from './experiment-fields.ts';
 import {
-  combinationsOf,
+  expandGrid,
   countCombinations,
-  Filling,
+  PlaceholderResolver,
   type Combination,
   type Grid,
-  type Label,
+  type ParameterLabel,
 } from './parameters.ts';
 import { publishedCurves, type PublishedCurve } from './published.ts';
 
 const POINTS_MAX = 1_000;
 
 export interface ExperimentPoint {
-  readonly labels: Readonly<Record<string, Label>>;
+  readonly labels: Readonly<Record<string, ParameterLabel>>;
   /** The value of each parameter. */
   readonly values: Readonly<Record<string, unknown>>;
   readonly scenario: Scenario;
@@ -40,7 +40,7 @@ export interface ExperimentPoint {
  *
  * @param folder The folder for resolving relative paths, or null if the file may not refer to other files.
  */
-export function pointsOf(
+export function buildGridPoints(
   fields: ExperimentFields,
   folder: string | null,
   context: z.RefinementCtx,
@@ -57,10 +57,10 @@ export function pointsOf(
   if (base === undefined) return [];
   const used = new Set<string>();
   const points: ExperimentPoint[] = [];
-  for (const combination of combinationsOf(grid)) {
+  for (const combination of expandGrid(grid)) {
     const staged = scenarioAt(base, combination, fields, used, context);
     if (staged === undefined) return points;
-    const splits = fields.closedForm && splitsExpected(fields.closedForm, combination.values);
+    const splits = fields.closedForm && predictSplitRate(fields.closedForm, combination.values);
     if (typeof splits === 'string') {
       context.addIssue({ code: 'custom', path: ['closedForm'], message: splits });
       return points;
@@ -71,7 +71,7 @@ export function pointsOf(
       ...{ labels, values },
       scenario,
       text,
-      ...nodesAsBegun(scenario),
+      ...initialProtocolAndOptions(scenario),
       published: curves?.get(String(labels[fields.published?.by ?? ''])),
     });
   }
@@ -95,14 +95,14 @@ function checkLeader(
 ): void {
   const [point] = points;
   if (point === undefined || MEASURES.get(first)?.needsLeader !== true) return;
-  if (!points.every(({ protocol }) => nobodyLeads(protocol))) return;
+  if (!points.every(({ protocol }) => isLeaderlessProtocol(protocol))) return;
   const message = `the scenario cannot produce the measure ${first}: ${protocolName(point.protocol)} has no leader; use another measure, such as outage`;
   context.addIssue({ code: 'custom', path: ['measures', 0], message });
 }
 
 /** Returns the protocol and options that a scenario's nodes start with. */
-export function nodesAsBegun(scenario: Scenario): Pick<ExperimentPoint, 'protocol' | 'options'> {
-  const { protocol, options } = beginningOf(scenario);
+export function initialProtocolAndOptions(scenario: Scenario): Pick<ExperimentPoint, 'protocol' | 'options'> {
+  const { protocol, options } = resolveClusterSetup(scenario);
   return { protocol, options };
 }
 
@@ -115,7 +115,7 @@ interface Base {
 function baseOf(fields: ExperimentFields, folder: string | null, context: z.RefinementCtx): Base | undefined {
   const { scenario, title } = fields;
   const over = (value: unknown): unknown =>
-    fields.with === undefined ? value : laidOver(value, fields.with);
+    fields.with === undefined ? value : deepMerge(value, fields.with);
   if (typeof scenario !== 'string') {
     const head = { format: 'quorum-lab/scenario', version: 1, title };
     return { value: over({ ...head, ...scenario }), path: ['scenario'] };
@@ -139,9 +139,9 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
 /**
  * Deep-merges two values. Mappings are merged by key, and any other value in `above` replaces the one below.
  */
-function laidOver(below: unknown, above: unknown): unknown {
+function deepMerge(below: unknown, above: unknown): unknown {
   if (!isRecord(below) || !isRecord(above)) return above;
-  const fields = Object.entries(above).map(([name, value]) => [name, laidOver(below[name], value)]);
+  const fields = Object.entries(above).map(([name, value]) => [name, deepMerge(below[name], value)]);
   return { ...below, ...Object.fromEntries(fields) };
 }
 
@@ -157,23 +157,24 @@ function scenarioAt(
   used: Set<string>,
   context: z.RefinementCtx,
 ): { scenario: Scenario; text: string } | undefined {
-  const filling = new Filling(typed);
+  const filling = new PlaceholderResolver(typed);
   const filled = filling.fill(base.value);
   for (const name of filling.used) used.add(name);
   const [unknown] = filling.unknown;
-  const say = (at: readonly PropertyKey[], message: string): undefined => {
+  const report = (at: readonly PropertyKey[], message: string): undefined => {
     const path = at.filter((part) => typeof part !== 'symbol');
     context.addIssue({ code: 'custom', path: [...base.path, ...path], message });
   };
-  if (unknown !== undefined) return say(unknown.path, unknown.message);
+  if (unknown !== undefined) return report(unknown.path, unknown.message);
   const where = Object.entries(labels).map(([name, value]) => `${name} ${value}`);
   const there = where.length === 0 ? '' : ` (at ${where.join(', ')})`;
   const read = scenarioSchema.safeParse(filled);
   if (!read.success) {
     const [issue] = read.error.issues;
     const [field] = issue?.code === 'unrecognized_keys' ? issue.keys : [];
-    if (field !== undefined) return say([...(issue?.path ?? []), field], `unknown field "${field}"${there}`);
-    return say(issue?.path ?? [], `${issue?.message ?? 'invalid format'}${there}`);
+    if (field !== undefined)
+      return report([...(issue?.path ?? []), field], `unknown field "${field}"${there}`);
+    return report(issue?.path ?? [], `${issue?.message ?? 'invalid format'}${there}`);
   }
   const scenario = read.data;
   for (const [at, id] of fields.measures.entries()) {
@@ -195,15 +196,15 @@ function curvesOf(
   context: z.RefinementCtx,
 ): ReadonlyMap<string, PublishedCurve> | undefined {
   if (published === undefined) return undefined;
-  const say = (field: string, message: string): undefined => {
+  const report = (field: string, message: string): undefined => {
     context.addIssue({ code: 'custom', path: ['published', field], message });
   };
   if (grid === undefined || !Object.hasOwn(grid, published.by))
-    return say('by', `the grid has no parameter "${published.by}"`);
+    return report('by', `the grid has no parameter "${published.by}"`);
   try {
     return publishedCurves(published.curves);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    return say('curves', error.message.replace(/\.$/, ''));
+    return report('curves', error.message.replace(/\.$/, ''));
   }
 }

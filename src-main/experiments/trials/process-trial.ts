@@ -1,15 +1,22 @@
 /** Runs one trial on its own cluster of real processes and computes the measures from its trace. */
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { makeScratch } from '../../runtime/scratch.ts';
+import { createScratchFolder } from '../../runtime/scratch.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
-import { Readings } from '../measures/measures.ts';
+import { MeasureCollector } from '../measures/measures.ts';
 import { recordScenario } from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
 import { NOISE_KINDS, NoiseMeter } from './noise.ts';
-import { headerOf, pointOf, seedOf, traceOf, type TrialKey, type TrialResult } from './trial.ts';
+import {
+  createTrialHeader,
+  getTrialPoint,
+  trialSeed,
+  trialTracePath,
+  type TrialKey,
+  type TrialResult,
+} from './trial.ts';
 
 /**
  * Runs a trial, keeping its trace in `folder` and deleting the nodes' disks. Rejects if the cluster cannot
@@ -21,22 +28,22 @@ export async function runProcessTrial(
   folder: string,
   signal: AbortSignal | undefined,
 ): Promise<TrialResult> {
-  const { scenario, options } = pointOf(experiment, key);
-  const trace = traceOf(key);
+  const { scenario, options } = getTrialPoint(experiment, key);
+  const trace = trialTracePath(key);
   const traceFile = path.join(folder, trace);
   mkdirSync(path.dirname(traceFile), { recursive: true });
   removeTrace(traceFile);
-  const disks = makeScratch('disks', experiment.disks === 'memory' ? memoryFolder(folder) : folder);
+  const disks = createScratchFolder('disks', experiment.disks === 'memory' ? memoryFolder(folder) : folder);
   const noise = new NoiseMeter();
   try {
-    const header = headerOf(experiment, key);
+    const header = createTrialHeader(experiment, key);
     const { failure, met } = await recordScenario({
       ...{ scenario, header, options, folder: disks.folder, traceFile },
       ...(signal === undefined ? {} : { signal }),
     });
-    const readings = measure(traceFile, new Readings(experiment.measures, options), noise);
+    const readings = measure(traceFile, new MeasureCollector(experiment.measures, options), noise);
     return {
-      ...{ ...key, seed: seedOf(experiment.seed, key), readings, failure, trace },
+      ...{ ...key, seed: trialSeed(experiment.seed, key), readings, failure, trace },
       unmet: met.flatMap((one) => (one.met ? [] : [`${one.text}: ${one.measured}`])),
       noise: noise.read(),
     };
@@ -45,7 +52,7 @@ export async function runProcessTrial(
   }
 }
 
-function measure(traceFile: string, readings: Readings, noise: NoiseMeter): TrialResult['readings'] {
+function measure(traceFile: string, readings: MeasureCollector, noise: NoiseMeter): TrialResult['readings'] {
   const database = openDatabase(traceFile, { readonly: true });
   try {
     const kinds = new Set([...readings.kinds, ...NOISE_KINDS]);

@@ -44,19 +44,19 @@ export interface Publication {
 
 /** Returns a publication's curves, keyed by name. Throws {@link FileError} if the publication is unknown. */
 export function publishedCurves(name: string): ReadonlyMap<string, PublishedCurve> {
-  return publication(name).curves;
+  return readPublication(name).curves;
 }
 
 /** Returns the names of all built-in publications. */
-export function publications(): string[] {
+export function listPublications(): string[] {
   return readdirSync(publishedFolder())
     .map((file) => file.replace(/\.yaml$/, ''))
     .sort();
 }
 
 /** Loads a publication. Throws {@link FileError} if the name is unknown. */
-export function publication(name: string): Publication {
-  const known = publications();
+export function readPublication(name: string): Publication {
+  const known = listPublications();
   if (!known.includes(name))
     throw new FileError(`Unknown published curves "${name}". Available curves: ${known.join(', ')}.`);
   const { value } = readYamlFile(path.join(publishedFolder(), `${name}.yaml`), publishedSchema);

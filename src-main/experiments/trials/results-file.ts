@@ -5,11 +5,11 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { recorderAlive, recorderToken } from '../../runtime/liveness.ts';
+import { isRecorderAlive, recorderToken } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
-import type { Reading } from '../measures/gauge.ts';
+import type { MeasureReading } from '../measures/gauge.ts';
 import type { Experiment } from './experiment.ts';
-import { fingerprintOf, meansTheSame } from './fingerprint.ts';
+import { experimentFingerprint, hasEquivalentScenarios } from './fingerprint.ts';
 import type { Noise } from './noise.ts';
 import type { TrialKey, TrialResult } from './trial.ts';
 
@@ -62,7 +62,7 @@ const STATEMENTS = [
 /**
  * The settings needed to resume a run: the trials per point, the selected point indexes and the quantiles.
  */
-export const askedSchema = z.object({
+export const runSettingsSchema = z.object({
   trials: z.union([
     z.number(),
     z.object({ atLeast: z.number(), atMost: z.number(), medianWithin: z.number() }),
@@ -70,15 +70,15 @@ export const askedSchema = z.object({
   chosen: z.array(z.number()),
   quantiles: z.array(z.number()),
 });
-export type Asked = z.infer<typeof askedSchema>;
+export type ExperimentRunSettings = z.infer<typeof runSettingsSchema>;
 
 /**
  * Thrown if the file is not a results file, belongs to another experiment, or is in use. The message says
  * what to do.
  */
-export class ResultsRefused extends Error {}
+export class ResultsFileError extends Error {}
 
-export interface ResultsHead {
+export interface ResultsMetadata {
   /** The text of the experiment file. */
   readonly text: string;
   readonly versions: Readonly<Record<string, string>>;
@@ -98,14 +98,14 @@ export class ResultsFile {
    * Creates the file, or reopens one that contains trials of the same experiment. Throws {@link
    * ResultsRefused}.
    */
-  static open(file: string, experiment: Experiment, head: ResultsHead): ResultsFile {
+  static open(file: string, experiment: Experiment, head: ResultsMetadata): ResultsFile {
     const isNew = !existsSync(file);
     mkdirSync(path.dirname(file), { recursive: true });
-    const database = openOurs(file, isNew);
+    const database = openResultsDatabase(file, isNew);
     try {
       const results = new ResultsFile(file, database);
       if (isNew) results.#make(experiment, head);
-      else results.#demand(experiment);
+      else results.#assertUsable(experiment);
       results.#takeOver(experiment);
       return results;
     } catch (error) {
@@ -184,7 +184,7 @@ export class ResultsFile {
     this.#database.close();
   }
 
-  #make(experiment: Experiment, { text, versions, machine }: ResultsHead): void {
+  #make(experiment: Experiment, { text, versions, machine }: ResultsMetadata): void {
     const { title, engine, seed, points } = experiment;
     this.#database.transaction(() => {
       this.#database.pragma(`application_id = ${APPLICATION_ID}`);
@@ -196,7 +196,7 @@ export class ResultsFile {
           VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)`,
         )
         .run(
-          ...[title, engine, seed, fingerprintOf(experiment), text],
+          ...[title, engine, seed, experimentFingerprint(experiment), text],
           ...[JSON.stringify(versions), JSON.stringify(machine), new Date().toISOString()],
         );
       const add = this.#database.prepare('INSERT INTO point (point, parameters, scenario) VALUES (?, ?, ?)');
@@ -204,25 +204,25 @@ export class ResultsFile {
     })();
   }
 
-  #demand(experiment: Experiment): void {
+  #assertUsable(experiment: Experiment): void {
     const row = this.#database.prepare('SELECT * FROM experiment').get() as ExperimentRow;
     if (!isOfExperiment(this.#database, row, experiment)) {
       const same = row.title === experiment.title && row.engine === experiment.engine;
       const what = same
         ? `an earlier version of "${row.title}" (its file, its seed, a profile or Quorum Lab has changed)`
         : `another experiment, "${row.title}" on the ${row.engine} engine`;
-      throw new ResultsRefused(
+      throw new ResultsFileError(
         `${this.file} contains results of ${what}, started at ${row.started_at}. Choose another folder with --out.`,
       );
     }
-    if (row.pid !== process.pid && recorderAlive(row.pid, row.token))
-      throw new ResultsRefused(
+    if (row.pid !== process.pid && isRecorderAlive(row.pid, row.token))
+      throw new ResultsFileError(
         `${this.file} is being written by another lab (process ${row.pid}). Wait for it to finish, or choose another folder with --out.`,
       );
   }
 
   #takeOver({ trials, chosen, quantiles }: Experiment): void {
-    const asked: Asked = { trials, chosen: [...chosen], quantiles };
+    const asked: ExperimentRunSettings = { trials, chosen: [...chosen], quantiles };
     this.#database
       .prepare('UPDATE experiment SET pid = ?, token = ?, asked = ?')
       .run(process.pid, recorderToken(), JSON.stringify(asked));
@@ -238,14 +238,16 @@ function isOfExperiment(
   { fingerprint }: ExperimentRow,
   experiment: Experiment,
 ): boolean {
-  if (fingerprint === fingerprintOf(experiment)) return true;
+  if (fingerprint === experimentFingerprint(experiment)) return true;
   const texts = database.prepare('SELECT scenario FROM point ORDER BY point').pluck().all() as string[];
-  return fingerprint === fingerprintOf(experiment, texts) && meansTheSame(experiment, texts);
+  return (
+    fingerprint === experimentFingerprint(experiment, texts) && hasEquivalentScenarios(experiment, texts)
+  );
 }
 
 /** Returns the completed trials among the first `count` of a point, in order. */
 export function readTrials(database: SqliteDatabase, point: number, count: number): TrialResult[] {
-  const readings = new Map<number, Record<string, Reading>>();
+  const readings = new Map<number, Record<string, MeasureReading>>();
   const values = database
     .prepare('SELECT trial, measure, value, at_least FROM value WHERE point = ? AND trial <= ?')
     .raw()
@@ -267,7 +269,7 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
 }
 
 /** Stores the path of a trial's trace. Safe to call while another process is writing the file. */
-export function noteTrace(file: string, { point, number }: TrialKey, trace: string): void {
+export function storeTracePath(file: string, { point, number }: TrialKey, trace: string): void {
   const database = openDatabase(file);
   try {
     database.prepare('UPDATE trial SET trace = ? WHERE point = ? AND trial = ?').run(trace, point, number);
@@ -280,13 +282,13 @@ export function noteTrace(file: string, { point, number }: TrialKey, trace: stri
  * Classifies an interrupted run that no process is writing: `same` if it is of this experiment, or `changed`
  * if the experiment's file, a profile or the lab has changed since. Returns undefined for any other file.
  */
-export function leftIn(file: string, experiment: Experiment): 'same' | 'changed' | undefined {
+export function classifyInterruptedRun(file: string, experiment: Experiment): 'same' | 'changed' | undefined {
   let database: SqliteDatabase | undefined;
   try {
     database = openDatabase(file, { readonly: true });
-    demandOurs(database);
+    assertResultsDatabase(database);
     const row = database.prepare('SELECT * FROM experiment').get() as ExperimentRow;
-    if (row.finished_at !== null || recorderAlive(row.pid, row.token)) return undefined;
+    if (row.finished_at !== null || isRecorderAlive(row.pid, row.token)) return undefined;
     if (isOfExperiment(database, row, experiment)) return 'same';
     return row.title === experiment.title && row.engine === experiment.engine ? 'changed' : undefined;
   } catch {
@@ -316,21 +318,21 @@ interface ExperimentRow {
 }
 
 /** Throws if the database is not a results file or was written by a newer version. */
-export function demandOurs(database: SqliteDatabase): void {
+export function assertResultsDatabase(database: SqliteDatabase): void {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID)
     throw new Error('it is a different kind of database');
   const version = Number(database.pragma('user_version', { simple: true }));
   if (version > VERSION)
-    throw new ResultsRefused(
+    throw new ResultsFileError(
       `${database.name} was written by a newer version of Quorum Lab (results version ${version}; this version supports ${VERSION}). Update Quorum Lab, or choose another folder with --out.`,
     );
 }
 
-function openOurs(file: string, isNew: boolean): SqliteDatabase {
+function openResultsDatabase(file: string, isNew: boolean): SqliteDatabase {
   let database: SqliteDatabase | undefined;
   try {
     database = openDatabase(file);
-    if (!isNew) demandOurs(database);
+    if (!isNew) assertResultsDatabase(database);
     database.pragma('journal_mode = WAL');
     // Older files lack the `asked` column.
     const columns = database.pragma('table_info(experiment)') as { name: string }[];
@@ -339,8 +341,8 @@ function openOurs(file: string, isNew: boolean): SqliteDatabase {
     return database;
   } catch (error) {
     database?.close();
-    if (error instanceof ResultsRefused) throw error;
-    throw new ResultsRefused(
+    if (error instanceof ResultsFileError) throw error;
+    throw new ResultsFileError(
       `${file} is not an experiment results file (${(error as Error).message}). Choose another folder with --out.`,
     );
   }

@@ -1,14 +1,14 @@
 /** Runs an experiment's missing trials, applies its stopping rule, and keeps the interesting traces. */
 import path from 'node:path';
 import type { ResultsFile } from './results-file.ts';
-import { runCrew } from './crew.ts';
+import { runTrialPool } from './crew.ts';
 import { trialsMax, trialsMin, type Experiment } from './experiment.ts';
 import { tracesToKeep } from './outliers.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { runProcessTrial } from './process-trial.ts';
-import type { TrialOrder } from './crew-messages.ts';
-import { isTight } from './stop-rule.ts';
-import { traceOf, type TrialKey, type TrialResult } from './trial.ts';
+import type { TrialBatch } from './crew-messages.ts';
+import { isMedianPrecise } from './stop-rule.ts';
+import { trialTracePath, type TrialKey, type TrialResult } from './trial.ts';
 
 export interface ExperimentRun {
   readonly experiment: Experiment;
@@ -67,7 +67,7 @@ function nextStage(experiment: Experiment, results: ResultsFile, point: number, 
   const { trials, measures } = experiment;
   const most = trialsMax(experiment);
   if (typeof trials === 'number' || count >= most || count === 0) return count;
-  const isEnough = isTight(results.read(point, count), measures[0] ?? '', trials.medianWithin);
+  const isEnough = isMedianPrecise(results.read(point, count), measures[0] ?? '', trials.medianWithin);
   return isEnough ? count : Math.min(most, Math.ceil(count * 1.5));
 }
 
@@ -94,18 +94,18 @@ async function runTrials(
   const all = wanted.reduce((sum, count) => sum + count, 0);
   const begunMs = performance.now();
   let done = 0;
-  const tell = (count: number): void => {
+  const reportProgress = (count: number): void => {
     done += count;
     const secondsLeft = ((performance.now() - begunMs) / 1000 / done) * (missing.length - done);
     progress?.({ done: all - missing.length + done, wanted: all, secondsLeft });
   };
   if (experiment.engine === 'simulation') {
-    const orders = ordersOf(missing, experiment.traces === 'all');
+    const batches = toBatches(missing, experiment.traces === 'all');
     const take = (some: readonly TrialResult[]): void => {
       results.add(some);
-      tell(some.length);
+      reportProgress(some.length);
     };
-    await runCrew({ experiment, folder }, orders, threads, take, signal);
+    await runTrialPool({ experiment, folder }, batches, threads, take, signal);
     return;
   }
   for (const key of missing) {
@@ -116,26 +116,26 @@ async function runTrials(
     });
     // Discard an interrupted trial.
     if (result === undefined || signal?.aborted === true) {
-      removeTrace(path.join(folder, traceOf(key)));
+      removeTrace(path.join(folder, trialTracePath(key)));
       return;
     }
     results.add([result]);
-    tell(1);
+    reportProgress(1);
   }
 }
 
 const ORDER_TRIALS = 10;
 
 /** Groups trials into small batches, each for a single point. */
-function ordersOf(keys: readonly TrialKey[], record: boolean): TrialOrder[] {
-  const orders = new Map<string, { point: number; numbers: number[]; record: boolean }>();
+function toBatches(keys: readonly TrialKey[], record: boolean): TrialBatch[] {
+  const batches = new Map<string, { point: number; numbers: number[]; record: boolean }>();
   for (const { point, number } of keys) {
     const group = `${Math.floor(number / ORDER_TRIALS)} ${point}`;
-    const order = orders.get(group);
-    if (order === undefined) orders.set(group, { point, numbers: [number], record });
+    const order = batches.get(group);
+    if (order === undefined) batches.set(group, { point, numbers: [number], record });
     else order.numbers.push(number);
   }
-  return [...orders.values()];
+  return [...batches.values()];
 }
 
 /**
@@ -159,9 +159,9 @@ async function keepTraces(run: ExperimentRun, wanted: readonly number[]): Promis
     }
   }
   if (experiment.engine !== 'simulation') return;
-  await runCrew(
+  await runTrialPool(
     { experiment, folder },
-    ordersOf(keys, true),
+    toBatches(keys, true),
     threads,
     (recorded) => {
       for (const result of recorded) results.setTrace(result, result.trace);

@@ -4,16 +4,16 @@
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { makeScratch } from '../../runtime/scratch.ts';
-import { Spools } from '../../simulation/spools.ts';
+import { createScratchFolder } from '../../runtime/scratch.ts';
+import { SimulatedSpools } from '../../simulation/spools.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { TraceRecording } from '../../trace/recorder/recording.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
-import { needTrace, Readings } from '../measures/measures.ts';
-import { StagedRun } from '../../scenarios/staged-run.ts';
+import { requiresTrace, MeasureCollector } from '../measures/measures.ts';
+import { VirtualRun } from '../../scenarios/staged-run.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentPoint } from './points.ts';
-import { headerOf, pointOf, seedOf, type TrialKey, type TrialResult } from './trial.ts';
+import { createTrialHeader, getTrialPoint, trialSeed, type TrialKey, type TrialResult } from './trial.ts';
 
 /**
  * Runs a trial without keeping a trace. Throws if the grid point does not exist.
@@ -26,8 +26,8 @@ export async function runSimulatedTrial(
   key: TrialKey,
   scratch?: string,
 ): Promise<TrialResult> {
-  if (!needTrace(experiment.measures)) return performTrial(experiment, key, readingsOf(experiment, key));
-  const { folder, remove } = makeScratch('trial', scratch);
+  if (!requiresTrace(experiment.measures)) return performTrial(experiment, key, readingsOf(experiment, key));
+  const { folder, remove } = createScratchFolder('trial', scratch);
   try {
     return await recordSimulatedTrial(experiment, key, path.join(folder, 'trial.qlab'), folder);
   } finally {
@@ -42,14 +42,14 @@ export async function recordSimulatedTrial(
   file: string,
   scratch?: string,
 ): Promise<TrialResult> {
-  const { folder: spoolFolder, remove } = makeScratch('trial', scratch);
+  const { folder: spoolFolder, remove } = createScratchFolder('trial', scratch);
   try {
-    const spools = new Spools(spoolFolder);
+    const spools = new SimulatedSpools(spoolFolder);
     const readings = readingsOf(experiment, key);
     const result = await performTrial(experiment, key, readings, (event) => spools.take(event));
     spools.close();
     mkdirSync(path.dirname(file), { recursive: true });
-    const recording = TraceRecording.make(file, spoolFolder, headerOf(experiment, key));
+    const recording = TraceRecording.make(file, spoolFolder, createTrialHeader(experiment, key));
     await recording.close('complete', result.failure ?? 'the scenario finished');
     const trace = openDatabase(file, { readonly: true });
     try {
@@ -62,20 +62,20 @@ export async function recordSimulatedTrial(
   }
 }
 
-function readingsOf(experiment: Experiment, key: TrialKey): Readings {
-  return new Readings(experiment.measures, pointOf(experiment, key).options);
+function readingsOf(experiment: Experiment, key: TrialKey): MeasureCollector {
+  return new MeasureCollector(experiment.measures, getTrialPoint(experiment, key).options);
 }
 
 async function performTrial(
   experiment: Experiment,
   key: TrialKey,
-  readings: Readings,
+  readings: MeasureCollector,
   keep?: (event: TraceEvent) => void,
 ): Promise<TrialResult> {
-  const point = pointOf(experiment, key);
-  const seed = seedOf(experiment.seed, key);
+  const point = getTrialPoint(experiment, key);
+  const seed = trialSeed(experiment.seed, key);
   const { kinds } = readings;
-  const staged = new StagedRun({ ...point, nodes: nodesOf(point), seed }, (event) => {
+  const staged = new VirtualRun({ ...point, nodes: nodesOf(point), seed }, (event) => {
     keep?.(event);
     if (kinds.has(event.kind)) readings.feed(event);
   });

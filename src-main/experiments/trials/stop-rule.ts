@@ -1,12 +1,12 @@
 import { quantile, quantileInterval } from '../statistics/quantiles.ts';
-import { valuesOf } from './values.ts';
+import { sortedValues } from './values.ts';
 import type { TrialResult } from './trial.ts';
 
 /**
  * True if the 95% confidence interval of a measure's median is within the fraction `within` of the median.
  */
-export function isTight(trials: readonly TrialResult[], measure: string, within: number): boolean {
-  const values = valuesOf(trials, measure);
+export function isMedianPrecise(trials: readonly TrialResult[], measure: string, within: number): boolean {
+  const values = sortedValues(trials, measure);
   const median = quantile(values, 0.5);
   const { low, high } = quantileInterval(values, 0.5);
   return median - low <= within * median && high - median <= within * median;

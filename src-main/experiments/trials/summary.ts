@@ -1,23 +1,23 @@
 /** Summarizes an experiment's results, with one row of statistics per grid point. */
 import { MEASURES } from '../measures/measures.ts';
-import { SPLITS_EXPECTED, TRIALS_MAX } from '../model/results.ts';
-import type { FigureInterval, MeasureFigures } from '../model/results.ts';
+import { EXPECTED_SPLIT_RATE, TRIALS_MAX } from '../model/results.ts';
+import type { ConfidenceInterval, MeasureStatistics } from '../model/results.ts';
 import { distanceToQuantiles } from '../statistics/distributions.ts';
 import { mean, quantile, quantileInterval } from '../statistics/quantiles.ts';
-import { Reference } from './comparison.ts';
-import { splitsExpected } from './expected-splits.ts';
+import { ReferenceSample } from './comparison.ts';
+import { predictSplitRate } from './expected-splits.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentPoint } from './points.ts';
-import { noiseOf, type NoiseSummary } from './noise.ts';
-import type { Label } from './parameters.ts';
+import { summarizeNoise, type NoiseSummary } from './noise.ts';
+import type { ParameterLabel } from './parameters.ts';
 import type { PublishedCurve } from './published.ts';
 import type { ResultsFile } from './results-file.ts';
-import { isTight } from './stop-rule.ts';
+import { isMedianPrecise } from './stop-rule.ts';
 import type { TrialResult } from './trial.ts';
-import { seenTo, valuesOf } from './values.ts';
+import { earliestTimeout, sortedValues } from './values.ts';
 
 export interface PointSummary {
-  readonly labels: Readonly<Record<string, Label>>;
+  readonly labels: Readonly<Record<string, ParameterLabel>>;
   /** The number of trials that produced the primary measure. */
   readonly trials: number;
   /** How many of those trials timed out. `censoredAt` is the smallest value at which one did. */
@@ -27,7 +27,7 @@ export interface PointSummary {
   readonly failed: number;
   /** The reason why the first of them failed. */
   readonly failure: string | null;
-  readonly figures: Readonly<Record<string, MeasureFigures>>;
+  readonly figures: Readonly<Record<string, MeasureStatistics>>;
   /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
   readonly rates: Readonly<Record<string, number>>;
   /**
@@ -51,17 +51,17 @@ type SummarisedExperiment = Pick<Experiment, 'measures' | 'quantiles' | 'trials'
  *
  * @param reference The index of the point that the others are compared with.
  */
-export function summarise(
+export function summarizeExperiment(
   experiment: Experiment,
   results: ResultsFile,
   reference = experiment.chosen[0] ?? 0,
 ): PointSummary[] {
   const { counted } = results;
   const read = (at: number): TrialResult[] => results.read(at, counted[at] ?? TRIALS_MAX);
-  const against = new Reference(read(reference), experiment.measures);
+  const against = new ReferenceSample(read(reference), experiment.measures);
   return experiment.points.flatMap((point, at) =>
     experiment.chosen.includes(at)
-      ? [summaryOf(experiment, point, read(at), at === reference ? null : against)]
+      ? [summarizePoint(experiment, point, read(at), at === reference ? null : against)]
       : [],
   );
 }
@@ -71,30 +71,32 @@ export function summarise(
  *
  * @param against The reference to compare with, or null for no comparison.
  */
-export function summaryOf(
+export function summarizePoint(
   { measures, quantiles, trials: rule, closedForm }: SummarisedExperiment,
   { labels, values: parameters, published }: Pick<ExperimentPoint, 'labels' | 'values' | 'published'>,
   trials: readonly TrialResult[],
-  against: Reference | null,
+  against: ReferenceSample | null,
 ): PointSummary {
   const first = measures[0] ?? '';
-  const values = valuesOf(trials, first);
+  const values = sortedValues(trials, first);
   const censored = values.filter((value) => value === Infinity).length;
-  const allSeenTo = seenTo(trials, first);
+  const allSeenTo = earliestTimeout(trials, first);
   const without = trials.filter(({ readings }) => (readings[first] ?? null) === null);
   const figures = measures.map((id) => {
     const comparison = against?.compare(trials, id) ?? null;
-    return [id, { ...figuresOf(valuesOf(trials, id), quantiles), comparison }] as const;
+    return [id, { ...computeStatistics(sortedValues(trials, id), quantiles), comparison }] as const;
   });
   const rates = measures.flatMap((id) => {
     const name = MEASURES.get(id)?.rate;
-    const counts = valuesOf(trials, id);
+    const counts = sortedValues(trials, id);
     return name === undefined ? [] : [[name, counts.filter((count) => count > 0).length / counts.length]];
   });
-  const expected = closedForm && splitsExpected(closedForm, parameters);
-  if (typeof expected === 'number') rates.push([SPLITS_EXPECTED.rate, expected]);
+  const expected = closedForm && predictSplitRate(closedForm, parameters);
+  if (typeof expected === 'number') rates.push([EXPECTED_SPLIT_RATE.rate, expected]);
   const isLoose =
-    typeof rule === 'object' && trials.length >= rule.atMost && !isTight(trials, first, rule.medianWithin);
+    typeof rule === 'object' &&
+    trials.length >= rule.atMost &&
+    !isMedianPrecise(trials, first, rule.medianWithin);
   return {
     labels,
     trials: values.length,
@@ -106,7 +108,7 @@ export function summaryOf(
     rates: Object.fromEntries(rates) as Record<string, number>,
     medianNotWithin: isLoose ? rule.medianWithin : null,
     ksDistance: published === undefined ? null : distanceTo(published, values, allSeenTo),
-    noise: noiseOf(trials),
+    noise: summarizeNoise(trials),
     traces: trials.flatMap(({ trace }) => trace ?? []),
   };
 }
@@ -119,7 +121,10 @@ function distanceTo({ quantiles }: PublishedCurve, values: Float64Array, allSeen
   );
 }
 
-function figuresOf(values: Float64Array, quantiles: readonly number[]): Omit<MeasureFigures, 'comparison'> {
+function computeStatistics(
+  values: Float64Array,
+  quantiles: readonly number[],
+): Omit<MeasureStatistics, 'comparison'> {
   const median = intervalOf(values, 50);
   const ofEach = <T>(figure: (percent: number) => T): Record<string, T> =>
     Object.fromEntries(quantiles.map((percent) => [`p${percent}`, figure(percent)]));
@@ -133,7 +138,7 @@ function figuresOf(values: Float64Array, quantiles: readonly number[]): Omit<Mea
   };
 }
 
-function intervalOf(values: Float64Array, percent: number): FigureInterval {
+function intervalOf(values: Float64Array, percent: number): ConfidenceInterval {
   const { low, high } = quantileInterval(values, percent / 100);
   return { from: known(low), to: known(high) };
 }

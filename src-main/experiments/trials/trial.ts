@@ -1,5 +1,5 @@
-import type { Reading } from '../measures/gauge.ts';
-import { runHeader } from '../../scenarios/header.ts';
+import type { MeasureReading } from '../measures/gauge.ts';
+import { createRunHeader } from '../../scenarios/header.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentPoint } from './points.ts';
 import type { Noise } from './noise.ts';
@@ -15,7 +15,7 @@ export interface TrialKey {
 export interface TrialResult extends TrialKey {
   readonly seed: number;
   /** The readings, keyed by measure id. */
-  readonly readings: Readonly<Record<string, Reading>>;
+  readonly readings: Readonly<Record<string, MeasureReading>>;
   /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
   /** The scenario expectations that were not met. */
@@ -27,23 +27,23 @@ export interface TrialResult extends TrialKey {
 }
 
 /** Returns a trial's seed. Trial n has the same seed at every grid point. */
-export function seedOf(experimentSeed: number, { number }: TrialKey): number {
+export function trialSeed(experimentSeed: number, { number }: TrialKey): number {
   return experimentSeed + number - 1;
 }
 
 /** Returns the path of a trial's trace, relative to the results folder. */
-export function traceOf({ point, number }: TrialKey): string {
+export function trialTracePath({ point, number }: TrialKey): string {
   return `traces/point-${point + 1}-trial-${number}.qlab`;
 }
 
 /** Parses a trace's file name into its trial key. Returns undefined for other files. */
-export function trialOfTrace(file: string): TrialKey | undefined {
+export function parseTrialTracePath(file: string): TrialKey | undefined {
   const [, point, number] = /point-(\d+)-trial-(\d+)\.qlab$/.exec(file) ?? [];
   return number === undefined ? undefined : { point: Number(point) - 1, number: Number(number) };
 }
 
 /** Returns a trial's grid point. Throws if it does not exist. */
-export function pointOf({ points, title }: Experiment, { point }: TrialKey): ExperimentPoint {
+export function getTrialPoint({ points, title }: Experiment, { point }: TrialKey): ExperimentPoint {
   const found = points[point];
   if (found === undefined)
     throw new RangeError(`"${title}" has no configuration ${point + 1}; it has only ${points.length}`);
@@ -51,16 +51,16 @@ export function pointOf({ points, title }: Experiment, { point }: TrialKey): Exp
 }
 
 /** Builds the run header for a trial's trace. */
-export function headerOf(experiment: Experiment, key: TrialKey): ReturnType<typeof runHeader> {
-  const { scenario, text, protocol, options, labels } = pointOf(experiment, key);
+export function createTrialHeader(experiment: Experiment, key: TrialKey): ReturnType<typeof createRunHeader> {
+  const { scenario, text, protocol, options, labels } = getTrialPoint(experiment, key);
   const where = Object.entries(labels).map(([name, label]) => `${name} ${label}`);
-  return runHeader({
+  return createRunHeader({
     title: [experiment.title, ...where, `trial ${key.number}`].join(', ').slice(0, 120),
     protocol,
     profile: scenario.cluster.profile,
     options,
     nodes: scenario.cluster.nodes,
-    seed: seedOf(experiment.seed, key),
+    seed: trialSeed(experiment.seed, key),
     scenario: text,
   });
 }

@@ -1,19 +1,19 @@
-import { ascending } from '../statistics/quantiles.ts';
+import { sortAscending } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 
 /**
  * Returns a measure's values over the trials, sorted. A trial that timed out counts as Infinity, so it sorts
  * last. Trials without a value are omitted.
  */
-export function valuesOf(trials: readonly TrialResult[], measure: string): Float64Array {
+export function sortedValues(trials: readonly TrialResult[], measure: string): Float64Array {
   return readingsOf(trials, measure, () => Infinity);
 }
 
 /**
- * Like {@link valuesOf}, but a trial that timed out counts as its value at the timeout. Any quantile of the
+ * Like {@link sortedValues}, but a trial that timed out counts as its value at the timeout. Any quantile of the
  * result is a lower bound on the true one.
  */
-export function leastValuesOf(trials: readonly TrialResult[], measure: string): Float64Array {
+export function sortedLowerBounds(trials: readonly TrialResult[], measure: string): Float64Array {
   return readingsOf(trials, measure, (atLeast) => atLeast);
 }
 
@@ -21,7 +21,7 @@ export function leastValuesOf(trials: readonly TrialResult[], measure: string): 
  * Returns the smallest value at which a trial timed out, or Infinity if none did. Below it, every trial was
  * fully observed.
  */
-export function seenTo(trials: readonly TrialResult[], measure: string): number {
+export function earliestTimeout(trials: readonly TrialResult[], measure: string): number {
   return trials.reduce((least, { readings }) => {
     const reading = readings[measure] ?? null;
     return typeof reading === 'object' && reading !== null ? Math.min(least, reading.atLeast) : least;
@@ -33,7 +33,7 @@ function readingsOf(
   measure: string,
   valueOfOpen: (atLeast: number) => number,
 ): Float64Array {
-  return ascending(
+  return sortAscending(
     trials.flatMap(({ readings }) => {
       const reading = readings[measure] ?? null;
       if (reading === null) return [];

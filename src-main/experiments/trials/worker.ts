@@ -1,25 +1,25 @@
 /** Entry point of the worker thread that runs simulated trials. */
 import path from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
-import type { CrewStart, TrialDelivery, TrialOrder } from './crew-messages.ts';
+import type { TrialWorkerData, TrialBatchResult, TrialBatch } from './crew-messages.ts';
 import { recordSimulatedTrial, runSimulatedTrial } from './simulated-trial.ts';
-import { traceOf, type TrialResult } from './trial.ts';
+import { trialTracePath, type TrialResult } from './trial.ts';
 
-const { experiment, folder, scratch } = workerData as CrewStart;
+const { experiment, folder, scratch } = workerData as TrialWorkerData;
 
-parentPort?.on('message', ({ point, numbers, record }: TrialOrder) => {
+parentPort?.on('message', ({ point, numbers, record }: TrialBatch) => {
   void (async () => {
     const results: TrialResult[] = [];
     for (const number of numbers) {
       const key = { point, number };
-      const trace = traceOf(key);
+      const trace = trialTracePath(key);
       results.push(
         record
           ? { ...(await recordSimulatedTrial(experiment, key, path.join(folder, trace), scratch)), trace }
           : await runSimulatedTrial(experiment, key, scratch),
       );
     }
-    const delivery: TrialDelivery = { results };
+    const delivery: TrialBatchResult = { results };
     parentPort?.postMessage(delivery);
   })();
 });

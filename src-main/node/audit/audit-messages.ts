@@ -49,12 +49,12 @@ export interface AuditResult {
 }
 
 /** Facts about a run that are read directly from its trace. */
-export interface CourseFacts {
+export interface RunActivity {
   /** The acknowledgement time of each write, in order. Empty unless requested. */
   acknowledgedNs: Nanoseconds[];
   /** The terms in which a node started an election. */
   contestedTerms: Term[];
 }
-export type Audited = AuditResult & CourseFacts;
+export type AuditReport = AuditResult & RunActivity;
 
-export type FromAudit = { kind: 'audited'; result: Audited } | { kind: 'failed'; error: string };
+export type AuditResponse = { kind: 'audited'; result: AuditReport } | { kind: 'failed'; error: string };

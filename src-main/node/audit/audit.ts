@@ -4,19 +4,19 @@
  * index. A disk stores it either as a log entry or, after compaction, as part of a state that matches the
  * committed entries.
  */
-import { votersOnly } from '../../consensus/configuration.ts';
+import { createVoterConfiguration } from '../../consensus/configuration.ts';
 import { KeyValueStore } from '../../consensus/kv/store.ts';
 import type { Configuration, LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
-import { forgottenToNs } from '../../trace/reader/forgotten.ts';
+import { discardedUntilNs } from '../../trace/reader/forgotten.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { ChosenLog } from '../../checks/trace/chosen-log.ts';
 import { CommittedLog } from '../../checks/trace/committed-log.ts';
-import { factsOf, hadSessions, protocolOf } from '../../checks/trace/run-options.ts';
-import { hasBallots, wordsOf } from '../../trace/model/protocols.ts';
-import { suffice } from '../../trace/model/quorums.ts';
-import { readDisk, type Disk } from './disk.ts';
+import { readProtocolFacts, usedClientSessions, readProtocol } from '../../checks/trace/run-options.ts';
+import { hasBallots, getVocabulary } from '../../trace/model/protocols.ts';
+import { formsQuorum } from '../../trace/model/quorums.ts';
+import { readDisk, type AuditedDisk } from './disk.ts';
 import type { AuditResult } from './audit-messages.ts';
 
 interface AcknowledgedWrite {
@@ -25,7 +25,7 @@ interface AcknowledgedWrite {
 }
 
 /** The result of comparing the disks with the committed entries. */
-interface Compared {
+interface DiskComparison {
   /**
    * The nodes whose state does not match the committed entries up to their applied index, each with the
    * difference.
@@ -41,26 +41,26 @@ interface Compared {
  * Audits the disks against a trace. `disks` are the folders of all nodes that ever ran, and none of them may
  * be running. Throws if a file cannot be read.
  */
-export function audit(traceFile: string, disks: readonly string[]): AuditResult {
+export function auditDiskFolders(traceFile: string, disks: readonly string[]): AuditResult {
   return auditDisks(traceFile, disks.map(readDisk));
 }
 
 /** Like {@link audit}, for disks that have already been read. */
-export function auditDisks(traceFile: string, read: readonly Disk[]): AuditResult {
+export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): AuditResult {
   const trace = openDatabase(traceFile, { readonly: true });
   try {
-    const isWhole = forgottenToNs(trace) === 0;
-    const { entry } = wordsOf(protocolOf(trace));
+    const isWhole = discardedUntilNs(trace) === 0;
+    const { entry } = getVocabulary(readProtocol(trace));
     const compared = isWhole ? compare(trace, read, entry) : compareWithEachOther(read, entry);
     const configuration = lastConfiguration(trace);
-    const quorum = factsOf(trace).quorums?.accept ?? 0;
+    const quorum = readProtocolFacts(trace).quorums?.accept ?? 0;
     const lost: AuditResult['lost'] = [];
     let acknowledgedWrites = 0;
     for (const write of writesIn(trace)) {
       acknowledgedWrites++;
       if (!isWhole) continue;
       const holders = read.filter((disk) => holds(disk, write, compared)).map(({ node }) => node);
-      if (suffice(configuration, quorum, (node) => holders.includes(node))) continue;
+      if (formsQuorum(configuration, quorum, (node) => holders.includes(node))) continue;
       lost.push({ operation: write.id, index: write.log_index, holders: holders.length });
     }
     const facts = read.map(({ node, snapshot, compacted, last, applied }) => {
@@ -73,9 +73,9 @@ export function auditDisks(traceFile: string, read: readonly Disk[]): AuditResul
 }
 
 function holds(
-  disk: Disk,
+  disk: AuditedDisk,
   { id, log_index: index }: AcknowledgedWrite,
-  { flaws, strays, misplaced }: Compared,
+  { flaws, strays, misplaced }: DiskComparison,
 ): boolean {
   if (index === null) return false;
   if (index > disk.compacted) return disk.operationAt(index) === id;
@@ -88,9 +88,9 @@ function holds(
  *
  * @param place The protocol's word for a log position, such as "entry" or "slot".
  */
-function compare(trace: SqliteDatabase, disks: readonly Disk[], place: string): Compared {
-  const log = hasBallots(protocolOf(trace)) ? new ChosenLog(trace) : new CommittedLog(trace);
-  const store = new KeyValueStore(hadSessions(trace));
+function compare(trace: SqliteDatabase, disks: readonly AuditedDisk[], place: string): DiskComparison {
+  const log = hasBallots(readProtocol(trace)) ? new ChosenLog(trace) : new CommittedLog(trace);
+  const store = new KeyValueStore(usedClientSessions(trace));
   const flaws = new Map<NodeId, string>();
   const strays = new Set(disks.filter(({ compacted }) => compacted > log.lastIndex).map(({ node }) => node));
   const misplaced = new Set<OperationId>();
@@ -117,9 +117,9 @@ function compare(trace: SqliteDatabase, disks: readonly Disk[], place: string): 
 }
 
 /** Compares the disks with each other. Nodes with the same applied index must have the same state. */
-function compareWithEachOther(disks: readonly Disk[], place: string): Compared {
+function compareWithEachOther(disks: readonly AuditedDisk[], place: string): DiskComparison {
   const flaws = new Map<NodeId, string>();
-  const byApplied = new Map<LogIndex, Disk>();
+  const byApplied = new Map<LogIndex, AuditedDisk>();
   for (const disk of disks) {
     const { node, applied, pairs } = disk;
     const other = byApplied.get(applied) ?? disk;
@@ -170,5 +170,7 @@ function lastConfiguration(trace: SqliteDatabase): Configuration {
     .pluck()
     .get() as string | undefined;
   if (committed !== undefined) return JSON.parse(committed) as Configuration;
-  return votersOnly(JSON.parse(trace.prepare('SELECT nodes FROM run').pluck().get() as string) as NodeId[]);
+  return createVoterConfiguration(
+    JSON.parse(trace.prepare('SELECT nodes FROM run').pluck().get() as string) as NodeId[],
+  );
 }

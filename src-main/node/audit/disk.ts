@@ -6,7 +6,7 @@ import type { ChainHash, Entry, LogIndex, NodeId, OperationId } from '../../cons
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 
-export interface Disk {
+export interface AuditedDisk {
   readonly node: NodeId;
   readonly snapshot: LogIndex | null;
   /** The last entry removed by compaction. */
@@ -27,18 +27,18 @@ export interface Disk {
  * Reads a node's disk. A node that never created its files is treated as empty. Throws if a file cannot be
  * read.
  */
-export function readDisk(folder: string): Disk {
+export function readDisk(folder: string): AuditedDisk {
   const log = readFile(path.join(folder, 'log.db'), readLog) ?? {
     snapshot: null,
     start: LOG_START,
     rows: [],
   };
   const state = readFile(path.join(folder, 'state.db'), readState) ?? { applied: 0, pairs: new Map() };
-  return diskOf(path.basename(folder), log, state);
+  return createAuditedDisk(path.basename(folder), log, state);
 }
 
 /** Builds the audit view of a disk from its log and state. */
-export function diskOf(node: NodeId, log: LogContents, state: StateContents): Disk {
+export function createAuditedDisk(node: NodeId, log: LogContents, state: StateContents): AuditedDisk {
   const compacted = log.start.index;
   const held: (Omit<Entry, 'index'> | undefined)[] = [];
   for (const { index, value } of log.rows) held[index - compacted - 1] = value;

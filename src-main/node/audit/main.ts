@@ -1,13 +1,13 @@
 /** The entry point of the audit process. */
-import { answerOnce } from '../../runtime/forked.ts';
-import { audit } from './audit.ts';
-import type { AuditRequest, FromAudit } from './audit-messages.ts';
-import { readCourse } from './course.ts';
+import { handleSingleRequest } from '../../runtime/forked.ts';
+import { auditDiskFolders } from './audit.ts';
+import type { AuditRequest, AuditResponse } from './audit-messages.ts';
+import { readRunActivity } from './course.ts';
 
-answerOnce<AuditRequest, FromAudit>(
+handleSingleRequest<AuditRequest, AuditResponse>(
   ({ traceFile, disks, times }) => ({
     kind: 'audited',
-    result: { ...audit(traceFile, disks), ...readCourse(traceFile, times) },
+    result: { ...auditDiskFolders(traceFile, disks), ...readRunActivity(traceFile, times) },
   }),
   (reason) => ({
     kind: 'failed',

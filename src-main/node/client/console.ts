@@ -2,7 +2,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { Recorder } from '../host/ports.ts';
 import type { CallResult, ClientCall } from '../node-messages.ts';
-import type { Completion } from './operation.ts';
+import type { OperationCompletion } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 import type { ClientSession } from './session.ts';
 
@@ -25,14 +25,14 @@ export class ClientConsole {
   call(call: ClientCall, node: NodeId | undefined, cause: EventId, done: (result: CallResult) => void): void {
     const id = `console/${++this.#number}`;
     const startedMs = this.#clock.now();
-    const finish = ({ outcome, value, index, node: by, error }: Omit<Completion, 'read'>): void => {
+    const finish = ({ outcome, value, index, node: by, error }: Omit<OperationCompletion, 'read'>): void => {
       // Flush first, so that any result that the user sees is already recorded.
       this.#recorder.flush();
       const tookMs = this.#clock.now() - startedMs;
       done({ operation: id, outcome, value, index, node: by, tookMs, error });
     };
     try {
-      const ended = (_operation: unknown, completion: Completion): void => finish(completion);
+      const ended = (_operation: unknown, completion: OperationCompletion): void => finish(completion);
       this.#session.call(id, call, ended, node === undefined ? { cause } : { node, cause });
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;

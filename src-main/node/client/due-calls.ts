@@ -11,7 +11,7 @@ export interface ArrivalClock {
  * wrk2 (`-R`) and YCSB (`-target`). An idle client takes the most overdue call. If all clients are busy,
  * calls queue up without limit. None is dropped, because the queueing delay is how a stall affects clients.
  */
-export class DueCalls {
+export class OpenLoopScheduler {
   readonly #clock: ArrivalClock;
   readonly #call: (client: number, waitedNs: Nanoseconds) => void;
   readonly #everyNs: Nanoseconds;

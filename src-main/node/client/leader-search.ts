@@ -1,14 +1,14 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
-import type { NodeLine } from './node-line.ts';
+import type { NodeConnection } from './node-line.ts';
 import type { NodeRing } from './node-ring.ts';
-import type { Operation } from './operation.ts';
+import type { ClientOperation } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 
-export interface Asking {
+export interface OperationSender {
   /** Sends the operation to the node and waits for its reply before doing anything else with it. */
-  ask(operation: Operation, node: NodeLine): void;
+  ask(operation: ClientOperation, node: NodeConnection): void;
   /** Sends the operation to the node without waiting for a reply. */
-  send(operation: Operation, node: NodeLine): void;
+  send(operation: ClientOperation, node: NodeConnection): void;
 }
 
 /** The delay between two attempts to find the leader. */
@@ -22,26 +22,26 @@ export class LeaderSearch {
   readonly #clock: ClientClock;
   readonly #ring: NodeRing;
   readonly #random: () => number;
-  readonly #asking: Asking;
-  #leader: NodeLine | undefined;
-  #parked: Operation[] = [];
+  readonly #asking: OperationSender;
+  #leader: NodeConnection | undefined;
+  #parked: ClientOperation[] = [];
   #isProbing = false;
   #over = false;
 
   /** `random` returns a uniform number in [0, 1). */
-  constructor(clock: ClientClock, ring: NodeRing, random: () => number, asking: Asking) {
+  constructor(clock: ClientClock, ring: NodeRing, random: () => number, asking: OperationSender) {
     this.#clock = clock;
     this.#ring = ring;
     this.#random = random;
     this.#asking = asking;
   }
 
-  get leader(): NodeLine | undefined {
+  get leader(): NodeConnection | undefined {
     return this.#leader;
   }
 
   /** Parks the operation until a leader is found. */
-  park(operation: Operation): void {
+  park(operation: ClientOperation): void {
     operation.hops = 0;
     operation.waiting = false;
     this.#parked.push(operation);
@@ -52,7 +52,7 @@ export class LeaderSearch {
    * Sets the leader and sends it all parked operations, except those that it already has and may still
    * answer.
    */
-  found(node: NodeLine): void {
+  found(node: NodeConnection): void {
     this.#leader = node;
     if (this.#parked.length === 0) return;
     const parked = this.#parked;
@@ -67,7 +67,7 @@ export class LeaderSearch {
   }
 
   /** Reports that the node is not the leader or is unreachable. */
-  lost(node: NodeLine): void {
+  lost(node: NodeConnection): void {
     if (this.#leader === node) this.#leader = undefined;
   }
 
@@ -108,7 +108,7 @@ export class LeaderSearch {
       if (!node.silent) this.#asking.ask(operation, node);
       else {
         this.#parked.push(operation);
-        if (node.mayHear(operation)) this.#asking.send(operation, node);
+        if (node.mayResend(operation)) this.#asking.send(operation, node);
       }
     }
     this.#schedule(this.#pause());

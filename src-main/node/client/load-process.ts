@@ -2,17 +2,23 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { openSpool } from '../../trace/spool/unrecorded.ts';
 import type { Spool } from '../../trace/spool/unrecorded.ts';
 import type { EventId } from '../../trace/model/events.ts';
-import { loadName } from '../node-messages.ts';
-import type { CallResult, ClientCall, LoadStart, Measured, PeerAddress } from '../node-messages.ts';
+import { LOAD_PROCESS_NAME } from '../node-messages.ts';
+import type {
+  CallResult,
+  ClientCall,
+  LoadStartMessage,
+  WorkloadMetrics,
+  PeerAddress,
+} from '../node-messages.ts';
 import { randomStream } from '../random.ts';
 import { ClientConsole } from './console.ts';
-import { Meter } from './meter.ts';
+import { LatencyMeter } from './meter.ts';
 import { ProcessClock } from './process-clock.ts';
 import { ClientSession } from './session.ts';
-import { StandingClock } from './standing-clock.ts';
-import { overTcp } from './tcp-line.ts';
+import { FreezableClock } from './standing-clock.ts';
+import { createTcpConnectionFactory } from './tcp-line.ts';
 import { Workload } from './workload.ts';
-import type { WorkloadShape } from './workload.ts';
+import type { WorkloadSettings } from './workload.ts';
 
 /**
  * Each incarnation numbers its operations in a separate range of this size, so that ids are unique within a
@@ -23,22 +29,22 @@ const numbersPerIncarnation = 1e9;
 /** Hosts all clients of a run: the workload and the console. */
 export class LoadProcess {
   readonly #recorder: Spool;
-  readonly #clock = new StandingClock(new ProcessClock());
+  readonly #clock = new FreezableClock(new ProcessClock());
   readonly #session: ClientSession;
   readonly #workload: Workload;
   readonly #console: ClientConsole;
 
-  constructor(start: LoadStart) {
+  constructor(start: LoadStartMessage) {
     const { runId, incarnation, members, spoolFolder, untraced, originNs, secret, seed } = start;
     const { spoolPartBytes: partBytes } = start;
     const { timeoutMs, reads, asksAny, retries, operationsFrom = 1 } = start;
     const recorder = openSpool(
-      { folder: spoolFolder, source: loadName, incarnation, originNs, partBytes },
+      { folder: spoolFolder, source: LOAD_PROCESS_NAME, incarnation, originNs, partBytes },
       untraced,
     );
     const random = randomStream(seed);
     const clock = this.#clock;
-    const connect = overTcp({ runId, secret, id: loadName, incarnation });
+    const connect = createTcpConnectionFactory({ runId, secret, id: LOAD_PROCESS_NAME, incarnation });
     const session = new ClientSession({
       ...{ clock, connect, members, recorder, timeoutMs, reads, asksAny, retries, random },
     });
@@ -65,7 +71,7 @@ export class LoadProcess {
     this.#session.readdress(members);
   }
 
-  workload(shape: WorkloadShape): void {
+  workload(shape: WorkloadSettings): void {
     this.#workload.set(shape);
   }
 
@@ -73,16 +79,16 @@ export class LoadProcess {
    * Freezes or resumes the clients' clock, so that operations do not time out while the cluster is stepped
    * one message at a time.
    */
-  standStill(still: boolean): void {
-    this.#clock.stand(still);
+  setClockFrozen(still: boolean): void {
+    this.#clock.setFrozen(still);
   }
 
   /**
    * Measures the workload for `ms` milliseconds. A new measurement takes over from one in progress, which
    * then reports only what it has seen so far.
    */
-  measure(ms: number, done: (measured: Measured) => void): void {
-    const meter = new Meter();
+  measure(ms: number, done: (measured: WorkloadMetrics) => void): void {
+    const meter = new LatencyMeter();
     this.#workload.meter = meter;
     setTimeout(() => {
       if (this.#workload.meter === meter) this.#workload.meter = undefined;
@@ -98,7 +104,7 @@ export class LoadProcess {
   /** Stops starting operations, waits for those in flight, and shuts down. */
   async stop(): Promise<void> {
     // Resume the clock, or unanswered operations would never time out.
-    this.#clock.stand(false);
+    this.#clock.setFrozen(false);
     this.#workload.set({ clients: 0, keys: 1, valueBytes: 0, readRatio: 0 });
     await this.#session.settled();
     this.end();

@@ -1,25 +1,25 @@
 /**
- * The entry point of the load process. It is forked with `serialization: 'advanced'` and exchanges `ToLoad`
- * and `FromLoad` messages over IPC.
+ * The entry point of the load process. It is forked with `serialization: 'advanced'` and exchanges `MessageToLoad`
+ * and `MessageFromLoad` messages over IPC.
  */
 import { connectToParent } from '../child.ts';
-import { compileSoon, whenBusy } from '../compiled-soon.ts';
-import type { FromLoad, ToLoad } from '../node-messages.ts';
+import { enableEarlyOptimization, whenBusy } from '../compiled-soon.ts';
+import type { MessageFromLoad, MessageToLoad } from '../node-messages.ts';
 import { LoadProcess } from './load-process.ts';
 
 let load: LoadProcess | undefined;
 
-const { say, fail } = connectToParent<FromLoad>({
+const { say, fail } = connectToParent<MessageFromLoad>({
   end: () => load?.end(),
   rescue: () => load?.end(),
 });
 
-process.on('message', (message: ToLoad) => {
+process.on('message', (message: MessageToLoad) => {
   switch (message.kind) {
     case 'start':
       if (load !== undefined) throw new Error('this load process has already been started');
       load = new LoadProcess(message);
-      whenBusy(() => load?.begun ?? 0, compileSoon);
+      whenBusy(() => load?.begun ?? 0, enableEarlyOptimization);
       load.run().then(() => say({ kind: 'ready' }), fail);
       return;
     case 'workload':
@@ -34,7 +34,7 @@ process.on('message', (message: ToLoad) => {
       load?.readdress(message.members);
       return;
     case 'stand-still':
-      load?.standStill(message.on);
+      load?.setClockFrozen(message.on);
       return;
     case 'measure':
       load?.measure(message.ms, (measured) => say({ kind: 'measured', id: message.id, measured }));

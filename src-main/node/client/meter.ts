@@ -1,7 +1,7 @@
 import { createHistogram } from 'node:perf_hooks';
 import type { Milliseconds } from '../../consensus/replica.ts';
-import type { Measured } from '../node-messages.ts';
-import type { Completion } from './operation.ts';
+import type { WorkloadMetrics } from '../node-messages.ts';
+import type { OperationCompletion } from './operation.ts';
 
 const figures = { lowest: 1, highest: 3_600_000_000, figures: 3 };
 
@@ -9,17 +9,17 @@ const figures = { lowest: 1, highest: 3_600_000_000, figures: 3 };
  * Counts completed operations and records their latency in a fixed-size histogram with three significant
  * digits.
  */
-export class Meter {
+export class LatencyMeter {
   readonly #startedMs = performance.now();
   readonly #latencyUs = createHistogram(figures);
   #failed = 0;
 
-  note(outcome: Completion['outcome'], tookMs: Milliseconds): void {
+  note(outcome: OperationCompletion['outcome'], tookMs: Milliseconds): void {
     if (outcome === 'ok') this.#latencyUs.record(Math.max(1, Math.round(tookMs * 1000)));
     else this.#failed++;
   }
 
-  read(): Measured {
+  read(): WorkloadMetrics {
     const acknowledged = this.#latencyUs.count;
     const percentileMs = (share: number): number | null =>
       acknowledged === 0 ? null : this.#latencyUs.percentile(share) / 1000;

@@ -1,24 +1,24 @@
 import type { Milliseconds, NodeId, OperationId } from '../../consensus/replica.ts';
-import type { Answer } from '../host/ports.ts';
+import type { ClientReply } from '../host/ports.ts';
 import type { PeerAddress } from '../node-messages.ts';
-import { Passing } from '../passing.ts';
-import type { Operation } from './operation.ts';
-import type { ClientClock, ClientLine, Connect } from './ports.ts';
+import { HighChurnMap } from '../passing.ts';
+import type { ClientOperation } from './operation.ts';
+import type { ClientClock, ClientConnection, ConnectionFactory } from './ports.ts';
 
-export interface NodeLineEvents {
+export interface NodeConnectionEvents {
   /** Called when the connection is established. */
-  up(line: NodeLine): void;
+  up(line: NodeConnection): void;
   /**
    * Called when the connection breaks or cannot be established. `lost` are the operations that were sent but
    * not answered.
    */
-  down(line: NodeLine, lost: readonly Operation[], reason: string): void;
-  answered(line: NodeLine, operation: Operation, answer: Answer, tookMs: Milliseconds): void;
+  down(line: NodeConnection, lost: readonly ClientOperation[], reason: string): void;
+  answered(line: NodeConnection, operation: ClientOperation, answer: ClientReply, tookMs: Milliseconds): void;
 }
 
 /** One unanswered attempt to send an operation. */
 interface Attempt {
-  readonly operation: Operation;
+  readonly operation: ClientOperation;
   readonly sentMs: Milliseconds;
   /** The time at which the reply is overdue and another node is tried as well. */
   lateMs: Milliseconds;
@@ -26,36 +26,36 @@ interface Attempt {
   late: boolean;
 }
 
-const NONE: readonly Operation[] = [];
+const NONE: readonly ClientOperation[] = [];
 
 /**
  * The clients' connection to one node. It tracks the operations staged for the next flush and those awaiting
  * a reply.
  */
-export class NodeLine {
+export class NodeConnection {
   readonly id: NodeId;
   readonly port: number;
   readonly #clock: ClientClock;
-  readonly #events: NodeLineEvents;
-  readonly #patienceFor: (operation: Operation) => Milliseconds;
-  readonly #line: ClientLine;
-  #staged: Operation[] = [];
-  readonly #inFlight = new Passing<OperationId, Attempt>();
+  readonly #events: NodeConnectionEvents;
+  readonly #retryTimeoutFor: (operation: ClientOperation) => Milliseconds;
+  readonly #line: ClientConnection;
+  #staged: ClientOperation[] = [];
+  readonly #inFlight = new HighChurnMap<OperationId, Attempt>();
   #silent = false;
   /** The latest send time of any answered operation. */
   #answeredSentMs: Milliseconds = -Infinity;
 
-  /** @param patienceFor Returns how long the node may take to answer an operation. */
+  /** @param retryTimeoutFor Returns how long the node may take to answer an operation. */
   constructor(
     member: PeerAddress,
-    { clock, connect }: { readonly clock: ClientClock; readonly connect: Connect },
-    patienceFor: (operation: Operation) => Milliseconds,
-    events: NodeLineEvents,
+    { clock, connect }: { readonly clock: ClientClock; readonly connect: ConnectionFactory },
+    retryTimeoutFor: (operation: ClientOperation) => Milliseconds,
+    events: NodeConnectionEvents,
   ) {
     this.id = member.id;
     this.port = member.port;
     this.#clock = clock;
-    this.#patienceFor = patienceFor;
+    this.#retryTimeoutFor = retryTimeoutFor;
     this.#events = events;
     this.#line = connect(member, {
       up: () => events.up(this),
@@ -84,12 +84,12 @@ export class NodeLine {
     this.#line.end(reason);
   }
 
-  stage(operation: Operation): void {
+  stage(operation: ClientOperation): void {
     this.#staged.push(operation);
   }
 
   /** Sends the staged operations. If any cannot be sent, returns them with the reason. */
-  flush(): { unsent: readonly Operation[]; reason: string } | undefined {
+  flush(): { unsent: readonly ClientOperation[]; reason: string } | undefined {
     if (this.#staged.length === 0) return undefined;
     const operations = this.#staged.filter(({ ended }) => !ended);
     this.#staged = [];
@@ -102,17 +102,17 @@ export class NodeLine {
     return { unsent: operations.slice(refused.sent), reason: refused.reason };
   }
 
-  #await(operations: readonly Operation[]): void {
+  #await(operations: readonly ClientOperation[]): void {
     const sentMs = this.#clock.now();
     for (const operation of operations) {
       operation.unanswered++;
-      const lateMs = sentMs + this.#patienceFor(operation);
+      const lateMs = sentMs + this.#retryTimeoutFor(operation);
       this.#inFlight.set(operation.id, { operation, sentMs, lateMs, late: false });
     }
   }
 
   /** Removes and returns the operations that were staged but not sent. */
-  takeStaged(): readonly Operation[] {
+  takeStaged(): readonly ClientOperation[] {
     const staged = this.#staged;
     this.#staged = [];
     return staged;
@@ -122,7 +122,7 @@ export class NodeLine {
    * True if the operation may be sent to this node again, because no attempt is pending or the reply is
    * overdue.
    */
-  mayHear({ id }: Operation): boolean {
+  mayResend({ id }: ClientOperation): boolean {
     return this.#inFlight.get(id)?.late !== false;
   }
 
@@ -130,9 +130,9 @@ export class NodeLine {
    * Returns the operations whose replies have become overdue since the last call. Their replies are still
    * accepted.
    */
-  takeLate(nowMs: Milliseconds): readonly Operation[] {
+  takeLate(nowMs: Milliseconds): readonly ClientOperation[] {
     if (this.#inFlight.size === 0) return NONE;
-    const late: Operation[] = [];
+    const late: ClientOperation[] = [];
     for (const attempt of this.#inFlight.values()) {
       if (attempt.late || attempt.lateMs > nowMs) continue;
       attempt.late = true;
@@ -146,27 +146,27 @@ export class NodeLine {
    * Resumes waiting for the reply to an operation that was sent to this node. Returns false if it is not in
    * flight, or if a later operation was already answered, which means that the request or its reply was lost.
    */
-  waitsFor(operation: Operation): boolean {
+  waitsFor(operation: ClientOperation): boolean {
     const attempt = this.#inFlight.get(operation.id);
     if (attempt === undefined || attempt.sentMs < this.#answeredSentMs) return false;
-    attempt.lateMs = this.#clock.now() + this.#patienceFor(operation);
+    attempt.lateMs = this.#clock.now() + this.#retryTimeoutFor(operation);
     attempt.late = false;
     return true;
   }
 
   /** Stops waiting for the reply to an operation. */
-  forget({ id }: Operation): void {
+  forget({ id }: ClientOperation): void {
     this.#inFlight.delete(id);
   }
 
-  #takeInFlight(): readonly Operation[] {
+  #takeInFlight(): readonly ClientOperation[] {
     const lost = this.#inFlight.values().map(({ operation }) => operation);
     this.#inFlight.clear();
     this.#silent = false;
     return lost;
   }
 
-  #takeAnswers(answers: readonly Answer[]): void {
+  #takeAnswers(answers: readonly ClientReply[]): void {
     this.#silent = false;
     const nowMs = this.#clock.now();
     for (const answer of answers) {

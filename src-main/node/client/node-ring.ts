@@ -1,27 +1,27 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { PeerAddress } from '../node-messages.ts';
-import type { NodeLine } from './node-line.ts';
+import type { NodeConnection } from './node-line.ts';
 
 /** The connections to all known nodes. They are tried in round-robin order while the leader is unknown. */
 export class NodeRing {
-  readonly #lineTo: (member: PeerAddress) => NodeLine;
-  readonly #byId = new Map<NodeId, NodeLine>();
-  #lines: readonly NodeLine[] = [];
+  readonly #lineTo: (member: PeerAddress) => NodeConnection;
+  readonly #byId = new Map<NodeId, NodeConnection>();
+  #lines: readonly NodeConnection[] = [];
   #turnOf = 0;
   #started = false;
   readonly #tried = new Set<NodeId>();
   #allTried: () => void = () => undefined;
 
-  constructor(members: readonly PeerAddress[], lineTo: (member: PeerAddress) => NodeLine) {
+  constructor(members: readonly PeerAddress[], lineTo: (member: PeerAddress) => NodeConnection) {
     this.#lineTo = lineTo;
     this.readdress(members);
   }
 
-  get lines(): readonly NodeLine[] {
+  get lines(): readonly NodeConnection[] {
     return this.#lines;
   }
 
-  get(id: NodeId): NodeLine | undefined {
+  get(id: NodeId): NodeConnection | undefined {
     return this.#byId.get(id);
   }
 
@@ -40,7 +40,7 @@ export class NodeRing {
   }
 
   /** Records that a connection attempt to the node has succeeded or failed. */
-  noteTried({ id }: NodeLine): void {
+  noteTried({ id }: NodeConnection): void {
     this.#tried.add(id);
     this.#resolveIfTried();
   }
@@ -48,7 +48,7 @@ export class NodeRing {
   /**
    * Opens connections to new addresses and closes those to removed addresses. Returns the closed connections.
    */
-  readdress(members: readonly PeerAddress[]): readonly NodeLine[] {
+  readdress(members: readonly PeerAddress[]): readonly NodeConnection[] {
     const ports = new Map(members.map(({ id, port }) => [id, port]));
     const gone = this.#lines.filter(({ id, port }) => ports.get(id) !== port);
     for (const { id } of gone) this.#byId.delete(id);
@@ -62,7 +62,7 @@ export class NodeRing {
   }
 
   /** Returns the next connected node in round-robin order. */
-  nextOpen(): NodeLine | undefined {
+  nextOpen(): NodeConnection | undefined {
     for (let tried = 0; tried < this.#lines.length; tried++) {
       this.#turnOf = (this.#turnOf + 1) % this.#lines.length;
       const line = this.#lines[this.#turnOf];
@@ -75,7 +75,7 @@ export class NodeRing {
    * Returns a client's preferred node in a leaderless protocol: the first node for c1, and so on. If that
    * node is disconnected or unresponsive, the next one is used.
    */
-  homeOf(client: string): NodeLine | undefined {
+  homeOf(client: string): NodeConnection | undefined {
     const { length } = this.#lines;
     const first = Math.max(0, Number(/\d+$/.exec(client)?.[0] ?? 1) - 1);
     for (let tried = 0; tried < length; tried++) {

@@ -2,7 +2,7 @@ import { encodeCommand } from '../../consensus/kv/command.ts';
 import type { KeyCommand } from '../../consensus/kv/command.ts';
 import type { LogIndex, Milliseconds, NodeId, OperationId, ReadMode } from '../../consensus/replica.ts';
 import type { EventPayload, Nanoseconds } from '../../trace/model/events.ts';
-import type { ReadHow } from '../host/ports.ts';
+import type { ClientReadMode } from '../host/ports.ts';
 import type { ClientCall } from '../node-messages.ts';
 import type { ClientRequest } from './ports.ts';
 
@@ -10,14 +10,14 @@ import type { ClientRequest } from './ports.ts';
  * The result of an operation. `ok` means that it took effect, `fail` that it definitely did not, and
  * `unknown` that it may have.
  */
-export interface Completion {
+export interface OperationCompletion {
   readonly outcome: 'ok' | 'fail' | 'unknown';
   readonly value: string | null;
   readonly index: LogIndex | null;
   readonly node: NodeId | null;
   readonly error: string | null;
   /** How a read was served. It is `log` for writes and for unknown outcomes. */
-  readonly read: ReadHow;
+  readonly read: ClientReadMode;
 }
 
 /** A client call at the time it was invoked. */
@@ -26,11 +26,11 @@ interface Invocation extends ClientRequest {
   /** The node to try first. */
   readonly preferred: NodeId | undefined;
   readonly invokedMs: Milliseconds;
-  readonly done: (operation: Operation, completion: Completion) => void;
+  readonly done: (operation: ClientOperation, completion: OperationCompletion) => void;
 }
 
 /** A client call in progress. */
-export interface Operation extends Invocation {
+export interface ClientOperation extends Invocation {
   /** True if the operation may be sent only to its preferred node. */
   readonly isBound: boolean;
   attempts: number;
@@ -50,7 +50,7 @@ export interface Operation extends Invocation {
   refusal: string;
 }
 
-export function newOperation(invocation: Invocation): Operation {
+export function newOperation(invocation: Invocation): ClientOperation {
   // Copy field by field, because a spread would make V8 store most properties out of object, where access is
   // slower.
   const { id, call, data, done, read, preferred, invokedMs, invokeSeq, invokeId } = invocation;
@@ -81,7 +81,7 @@ export function newOperation(invocation: Invocation): Operation {
  *
  * @throws RangeError if the key or value is missing or too long.
  */
-export function encodedCommand(call: ClientCall): string {
+export function encodeClientCall(call: ClientCall): string {
   return encodeCommand(commandOf(call));
 }
 
@@ -100,10 +100,10 @@ function commandOf(call: ClientCall): KeyCommand {
   }
 }
 
-/** Returns the read mode of a call. Reads that do not specify one use `usual`. */
-export function readHow(call: ClientCall, usual: 'log' | ReadMode): ReadHow {
+/** Returns the read mode of a call. Reads that do not specify one use `defaultMode`. */
+export function resolveReadMode(call: ClientCall, defaultMode: 'log' | ReadMode): ClientReadMode {
   if (call.call !== 'get') return 'log';
-  return call.stale === true ? 'stale' : (call.read ?? usual);
+  return call.stale === true ? 'stale' : (call.read ?? defaultMode);
 }
 
 export function clientOf(operation: OperationId): string {
@@ -126,15 +126,18 @@ export function invokePayload(
     return { kind: 'invoke', operation, client, call: 'put', key: call.key, value: call.value };
   const waited = waitedNs === undefined ? undefined : { waitedNs };
   if (call.call !== 'get') {
-    const { only: _, ...said } = call;
-    return { kind: 'invoke', operation, client, ...said, ...waited };
+    const { only: _, ...fields } = call;
+    return { kind: 'invoke', operation, client, ...fields, ...waited };
   }
   const { key, stale } = call;
   const how = stale === true ? { stale } : undefined;
   return { kind: 'invoke', operation, client, call: 'get', key, ...how, ...waited };
 }
 
-export function completePayload({ id, call, attempts }: Operation, completion: Completion): EventPayload {
+export function completePayload(
+  { id, call, attempts }: ClientOperation,
+  completion: OperationCompletion,
+): EventPayload {
   const { outcome, value, index, node, error, read } = completion;
   // Fast path without spreads for a successful put.
   if (call.call === 'put' && index !== null && read === 'log' && node !== null && error === null)

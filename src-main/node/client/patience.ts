@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 
-export interface PatienceBounds {
+export interface RetryTimeoutBounds {
   readonly min: Milliseconds;
   readonly max: Milliseconds;
   /** The timeout to use before any latency has been measured. */
@@ -9,14 +9,14 @@ export interface PatienceBounds {
 
 const factor = 3;
 /** The maximum fraction of an operation's timeout to spend on one unresponsive node. */
-const shareMax = 1 / 4;
+const fractionMax = 1 / 4;
 
 /**
  * Returns the retry timeout bounds for operations that time out after `timeoutMs`. Below `min`, a pause of
  * the local machine would look like an unresponsive node.
  */
-export function patienceWithin(timeoutMs: Milliseconds): PatienceBounds {
-  const max = Math.max(20, timeoutMs * shareMax);
+export function retryTimeoutBoundsFor(timeoutMs: Milliseconds): RetryTimeoutBounds {
+  const max = Math.max(20, timeoutMs * fractionMax);
   return { min: Math.min(150, max), max, first: 500 };
 }
 
@@ -25,17 +25,17 @@ export function patienceWithin(timeoutMs: Milliseconds): PatienceBounds {
  * latency. Like TCP's retransmission timer (RFC 6298), it uses the smoothed latency plus four times its
  * smoothed deviation.
  */
-export class Patience {
-  readonly #bounds: PatienceBounds;
+export class RetryTimeout {
+  readonly #bounds: RetryTimeoutBounds;
   #smoothed: Milliseconds | undefined;
   #deviation: Milliseconds = 0;
 
-  constructor(bounds: PatienceBounds) {
+  constructor(bounds: RetryTimeoutBounds) {
     this.#bounds = bounds;
   }
 
   /** Adds a latency sample. */
-  learn(tookMs: Milliseconds): void {
+  addSample(tookMs: Milliseconds): void {
     if (this.#smoothed === undefined) {
       this.#smoothed = tookMs;
       this.#deviation = tookMs / 2;

@@ -5,7 +5,7 @@
  */
 import type { Milliseconds, OperationId } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
-import type { Answer, ReadHow } from '../host/ports.ts';
+import type { ClientReply, ClientReadMode } from '../host/ports.ts';
 import type { PeerAddress } from '../node-messages.ts';
 
 export interface ClientClock {
@@ -22,7 +22,7 @@ export interface ClientRequest {
   readonly id: OperationId;
   /** The encoded state machine command. */
   readonly data: string;
-  readonly read: ReadHow;
+  readonly read: ClientReadMode;
   /** The id of the client's `invoke` event. `invokeSeq` is its sequence number. */
   readonly invokeId: EventId;
   readonly invokeSeq: number;
@@ -33,7 +33,7 @@ export interface ClientRequest {
  * at most once. `refused` guarantees that the request had no effect. If that is not certain, the answer is
  * `uncertain`.
  */
-export interface ClientLine {
+export interface ClientConnection {
   /** True if the connection can accept requests. */
   readonly open: boolean;
   /** Starts connecting. */
@@ -48,7 +48,7 @@ export interface ClientLine {
 }
 
 /** Connection callbacks. They are never called from within `send`. */
-export interface ClientLineEvents {
+export interface ClientConnectionEvents {
   /** Called when the connection is established. */
   up(): void;
   /**
@@ -56,7 +56,7 @@ export interface ClientLineEvents {
    * answered.
    */
   down(reason: string): void;
-  answers(answers: readonly Answer[]): void;
+  answers(answers: readonly ClientReply[]): void;
 }
 
-export type Connect = (to: PeerAddress, events: ClientLineEvents) => ClientLine;
+export type ConnectionFactory = (to: PeerAddress, events: ClientConnectionEvents) => ClientConnection;

@@ -1,13 +1,13 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import { DueTimes } from '../faults/due-times.ts';
+import { TaskScheduler } from '../faults/due-times.ts';
 import type { ClientClock } from './ports.ts';
 
 const nowNs = (): Nanoseconds => Math.round(performance.now() * 1e6);
 
 /** The real-time clock of a load process. */
 export class ProcessClock implements ClientClock {
-  readonly #dueTimes = new DueTimes(nowNs);
+  readonly #dueTimes = new TaskScheduler(nowNs);
 
   now(): Milliseconds {
     return performance.now();

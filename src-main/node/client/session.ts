@@ -1,27 +1,27 @@
 import type { Milliseconds, NodeId, OperationId, ReadMode } from '../../consensus/replica.ts';
 import { eventId } from '../../trace/model/events.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
-import type { Answer, Recorder } from '../host/ports.ts';
+import type { ClientReply, Recorder } from '../host/ports.ts';
 import type { ClientCall, PeerAddress } from '../node-messages.ts';
-import { Passing } from '../passing.ts';
+import { HighChurnMap } from '../passing.ts';
 import { LeaderSearch } from './leader-search.ts';
-import { NodeLine, type NodeLineEvents } from './node-line.ts';
+import { NodeConnection, type NodeConnectionEvents } from './node-line.ts';
 import { NodeRing } from './node-ring.ts';
 import {
   clientOf,
-  encodedCommand,
+  encodeClientCall,
   completePayload,
   invokePayload,
   newOperation,
-  readHow,
+  resolveReadMode,
 } from './operation.ts';
-import type { Completion, Operation } from './operation.ts';
-import { Patience, patienceWithin, type PatienceBounds } from './patience.ts';
-import type { ClientClock, Connect } from './ports.ts';
+import type { OperationCompletion, ClientOperation } from './operation.ts';
+import { RetryTimeout, retryTimeoutBoundsFor, type RetryTimeoutBounds } from './patience.ts';
+import type { ClientClock, ConnectionFactory } from './ports.ts';
 
 export interface SessionOptions {
   readonly clock: ClientClock;
-  readonly connect: Connect;
+  readonly connect: ConnectionFactory;
   readonly members: readonly PeerAddress[];
   readonly recorder: Recorder;
   /** An operation with no reply after this long times out. */
@@ -41,7 +41,7 @@ export interface SessionOptions {
    * With `retries`, how long to wait for a reply before also trying another node. Defaults to a fraction of
    * the timeout.
    */
-  readonly patience?: PatienceBounds;
+  readonly patience?: RetryTimeoutBounds;
   /** Returns a uniform random number in [0, 1). */
   readonly random: () => number;
 }
@@ -52,11 +52,11 @@ const sweepMsMin = 20;
  * No election takes longer than this. A longer timeout is meant for interactive use, so it is shortened when
  * the run ends.
  */
-const patientMs = 20_000;
+const interactiveTimeoutMs = 20_000;
 /** The shortened timeout, which is just long enough for replies that are already in flight. */
-const leavingMs = 1_000;
+const shutdownTimeoutMs = 1_000;
 /** How many times per minimum retry timeout the session checks for overdue replies. */
-const sweepsInPatience = 7.5;
+const sweepsPerRetryTimeout = 7.5;
 
 /**
  * The clients' access to the cluster, both real and simulated. It keeps one connection per node, shared by
@@ -76,11 +76,11 @@ export class ClientSession {
   readonly #reads: 'log' | ReadMode;
   readonly #asksAny: boolean;
   readonly #retries: boolean;
-  readonly #patience: Patience;
+  readonly #retryTimeout: RetryTimeout;
   readonly #sweepMs: Milliseconds;
   readonly #ring: NodeRing;
   /** Operations in flight, in invocation order, so the first one is the next to time out. */
-  readonly #underWay = new Passing<Operation, Operation>();
+  readonly #inFlight = new HighChurnMap<ClientOperation, ClientOperation>();
   readonly #search: LeaderSearch;
   #isFlushing = false;
   #isSweeping = false;
@@ -96,17 +96,20 @@ export class ClientSession {
     this.#reads = reads;
     this.#asksAny = asksAny;
     this.#retries = retries;
-    const patience = options.patience ?? patienceWithin(timeoutMs);
-    this.#patience = new Patience(patience);
-    this.#sweepMs = Math.max(sweepMsMin, patience.min / sweepsInPatience);
-    const patienceFor = ({ isBound, lates }: Operation): Milliseconds =>
-      retries && !isBound ? this.#patience.ms(lates) : Infinity;
-    const events: NodeLineEvents = {
+    const patience = options.patience ?? retryTimeoutBoundsFor(timeoutMs);
+    this.#retryTimeout = new RetryTimeout(patience);
+    this.#sweepMs = Math.max(sweepMsMin, patience.min / sweepsPerRetryTimeout);
+    const retryTimeoutFor = ({ isBound, lates }: ClientOperation): Milliseconds =>
+      retries && !isBound ? this.#retryTimeout.ms(lates) : Infinity;
+    const events: NodeConnectionEvents = {
       up: (node) => this.#up(node),
       down: (node, lost, reason) => this.#down(node, lost, reason),
       answered: (node, operation, answer, tookMs) => this.#answered(operation, node, answer, tookMs),
     };
-    this.#ring = new NodeRing(members, (member) => new NodeLine(member, options, patienceFor, events));
+    this.#ring = new NodeRing(
+      members,
+      (member) => new NodeConnection(member, options, retryTimeoutFor, events),
+    );
     this.#search = new LeaderSearch(clock, this.#ring, random, {
       ask: (operation, node) => this.#ask(operation, node),
       send: (operation, node) => this.#send(operation, node),
@@ -138,8 +141,8 @@ export class ClientSession {
   }
 
   /** The number of operations in flight. */
-  get underWay(): number {
-    return this.#underWay.size;
+  get inFlight(): number {
+    return this.#inFlight.size;
   }
 
   /**
@@ -151,23 +154,23 @@ export class ClientSession {
   call(
     id: OperationId,
     call: ClientCall,
-    done: Operation['done'],
+    done: ClientOperation['done'],
     options: { node?: NodeId; cause?: EventId; waitedNs?: Nanoseconds } = {},
   ): void {
-    const data = encodedCommand(call);
+    const data = encodeClientCall(call);
     const head = this.#recorder.record(invokePayload(id, call, options.waitedNs), 0, options.cause);
     const operation = newOperation({
       id,
       call,
       data,
       done,
-      read: readHow(call, this.#reads),
+      read: resolveReadMode(call, this.#reads),
       preferred: options.node,
       invokedMs: this.#clock.now(),
       invokeSeq: head.seq,
       invokeId: eventId(head),
     });
-    this.#underWay.set(operation, operation);
+    this.#inFlight.set(operation, operation);
     this.#sweepSoon();
     if (operation.preferred === undefined) this.#toServer(operation);
     else this.#toPreferred(operation, operation.preferred);
@@ -178,9 +181,9 @@ export class ClientSession {
    * and a long interactive timeout is shortened first.
    */
   async settled(): Promise<void> {
-    if (this.#underWay.size === 0) return;
-    if (this.#timeoutMs > patientMs) {
-      this.#timeoutMs = leavingMs;
+    if (this.#inFlight.size === 0) return;
+    if (this.#timeoutMs > interactiveTimeoutMs) {
+      this.#timeoutMs = shutdownTimeoutMs;
       this.#waited = 'before the run ended';
     }
     await new Promise<void>((resolve) => (this.#idle = resolve));
@@ -192,25 +195,25 @@ export class ClientSession {
     this.#ring.end('the client has shut down');
   }
 
-  #up(node: NodeLine): void {
+  #up(node: NodeConnection): void {
     this.#ring.noteTried(node);
     this.#search.wake();
   }
 
-  #down(node: NodeLine, lost: readonly Operation[], reason: string): void {
+  #down(node: NodeConnection, lost: readonly ClientOperation[], reason: string): void {
     this.#ring.noteTried(node);
     this.#search.lost(node);
     for (const operation of lost)
       this.#lost(operation, node, `the connection to ${node.id} was lost: ${reason}`);
   }
 
-  #toServer(operation: Operation): void {
+  #toServer(operation: ClientOperation): void {
     const node = this.#asksAny ? this.#ring.homeOf(clientOf(operation.id)) : this.#search.leader;
     if (node === undefined || node.silent) this.#search.park(operation);
     else this.#ask(operation, node);
   }
 
-  #toPreferred(operation: Operation, id: NodeId): void {
+  #toPreferred(operation: ClientOperation, id: NodeId): void {
     const node = this.#ring.get(id);
     if (node?.open === true) this.#ask(operation, node);
     else if (operation.isBound)
@@ -218,13 +221,13 @@ export class ClientSession {
     else this.#toServer(operation);
   }
 
-  #ask(operation: Operation, node: NodeLine): void {
+  #ask(operation: ClientOperation, node: NodeConnection): void {
     operation.asked = node.id;
     operation.waiting = true;
     this.#send(operation, node);
   }
 
-  #send(operation: Operation, node: NodeLine): void {
+  #send(operation: ClientOperation, node: NodeConnection): void {
     operation.attempts++;
     node.stage(operation);
     this.#flushSoon();
@@ -248,12 +251,17 @@ export class ClientSession {
     }
   }
 
-  #answered(operation: Operation, node: NodeLine, answer: Answer, tookMs: Milliseconds): void {
+  #answered(
+    operation: ClientOperation,
+    node: NodeConnection,
+    answer: ClientReply,
+    tookMs: Milliseconds,
+  ): void {
     const { outcome, value, index, reason, read } = answer;
     switch (outcome) {
       case 'ok':
       case 'fail':
-        if (operation.attempts === 1) this.#patience.learn(tookMs);
+        if (operation.attempts === 1) this.#retryTimeout.addSample(tookMs);
         operation.unanswered--;
         operation.ended = true;
         this.#servedBy(node, operation);
@@ -280,7 +288,7 @@ export class ClientSession {
    * Updates the known leader after a reply. Only a leader answers operations that go through the log. A
    * follower may serve other reads, so such a reply counts only if no leader is known.
    */
-  #servedBy(node: NodeLine, { read }: Operation): void {
+  #servedBy(node: NodeConnection, { read }: ClientOperation): void {
     if (read === 'log' || (read !== 'stale' && this.#search.leader === undefined)) this.#search.found(node);
   }
 
@@ -288,7 +296,7 @@ export class ClientSession {
    * Handles an attempt that was definitely not applied. Follows the redirect if it is usable, and otherwise
    * waits for a leader.
    */
-  #refused(operation: Operation, by: NodeLine, hint: NodeId | null, reason: string): void {
+  #refused(operation: ClientOperation, by: NodeConnection, hint: NodeId | null, reason: string): void {
     operation.refusal = `${by.id}: ${reason}`;
     if (operation.isBound) {
       this.#fail(operation, reason);
@@ -309,7 +317,7 @@ export class ClientSession {
    * Handles an attempt whose outcome is unknown. With `retries`, it is sent again and still takes effect only
    * once.
    */
-  #lost(operation: Operation, node: NodeLine, error: string): void {
+  #lost(operation: ClientOperation, node: NodeConnection, error: string): void {
     if (!this.#retries || this.#over || operation.isBound) {
       this.#lose(operation, node.id, error);
       return;
@@ -319,7 +327,7 @@ export class ClientSession {
   }
 
   #sweepSoon(): void {
-    if (this.#isSweeping || this.#over || this.#underWay.size === 0) return;
+    if (this.#isSweeping || this.#over || this.#inFlight.size === 0) return;
     this.#isSweeping = true;
     this.#clock.after(this.#sweepMs, () => {
       this.#isSweeping = false;
@@ -330,10 +338,10 @@ export class ClientSession {
 
   #expire(): void {
     const nowMs = this.#clock.now();
-    if (this.#retries) this.#askElsewhere(nowMs);
+    if (this.#retries) this.#retryOverdue(nowMs);
     const before = nowMs - this.#timeoutMs;
     let expired = false;
-    for (const operation of this.#underWay.values()) {
+    for (const operation of this.#inFlight.values()) {
       if (operation.invokedMs > before) break;
       expired = true;
       this.#timeOut(operation);
@@ -342,7 +350,7 @@ export class ClientSession {
   }
 
   /** Parks operations whose replies are overdue, so that one of them probes the other nodes. */
-  #askElsewhere(nowMs: Milliseconds): void {
+  #retryOverdue(nowMs: Milliseconds): void {
     for (const node of this.#ring.lines) {
       for (const operation of node.takeLate(nowMs)) {
         operation.lates++;
@@ -352,7 +360,7 @@ export class ClientSession {
     }
   }
 
-  #timeOut(operation: Operation): void {
+  #timeOut(operation: ClientOperation): void {
     const { asked, attempts, unanswered, refusal } = operation;
     const node = asked === null ? undefined : this.#ring.get(asked);
     if (operation.waiting && node !== undefined) this.#search.lost(node);
@@ -364,23 +372,23 @@ export class ClientSession {
     this.#lose(operation, asked, `no reply from ${asked} ${this.#waited}${again}`);
   }
 
-  #lose(operation: Operation, node: NodeId | null, error: string): void {
+  #lose(operation: ClientOperation, node: NodeId | null, error: string): void {
     this.#complete(operation, { outcome: 'unknown', value: null, index: null, node, error, read: 'log' });
   }
 
   /** Completes an operation that definitely had no effect. */
-  #fail(operation: Operation, error: string): void {
+  #fail(operation: ClientOperation, error: string): void {
     this.#complete(operation, { outcome: 'fail', value: null, index: null, node: null, error, read: 'log' });
   }
 
-  #complete(operation: Operation, completion: Completion): void {
+  #complete(operation: ClientOperation, completion: OperationCompletion): void {
     operation.ended = true;
     if (operation.unanswered > 0) for (const node of this.#ring.lines) node.forget(operation);
-    this.#underWay.delete(operation);
+    this.#inFlight.delete(operation);
     this.#recorder.record(completePayload(operation, completion), 0, operation.invokeId);
     this.#flushSoon();
     operation.done(operation, completion);
-    if (this.#underWay.size > 0 || this.#idle === undefined) return;
+    if (this.#inFlight.size > 0 || this.#idle === undefined) return;
     this.#idle();
     this.#idle = undefined;
   }
@@ -389,6 +397,6 @@ export class ClientSession {
 /**
  * True if the operation is waiting for this node's reply, and is neither parked nor waiting for another node.
  */
-function isCurrent({ asked, waiting }: Operation, { id }: NodeLine): boolean {
+function isCurrent({ asked, waiting }: ClientOperation, { id }: NodeConnection): boolean {
   return waiting && asked === id;
 }

@@ -6,9 +6,9 @@ import type { ClientClock } from './ports.ts';
  * the cluster is stepped one message at a time. Scheduled tasks still run, so clients keep looking for a
  * leader.
  */
-export class StandingClock implements ClientClock {
+export class FreezableClock implements ClientClock {
   readonly #clock: ClientClock;
-  #stoodMs: Milliseconds = 0;
+  #frozenMs: Milliseconds = 0;
   /** When the clock was frozen, or undefined while it is running. */
   #sinceMs: Milliseconds | undefined;
 
@@ -17,7 +17,7 @@ export class StandingClock implements ClientClock {
   }
 
   now(): Milliseconds {
-    return (this.#sinceMs ?? this.#clock.now()) - this.#stoodMs;
+    return (this.#sinceMs ?? this.#clock.now()) - this.#frozenMs;
   }
 
   after(ms: Milliseconds, task: () => void): void {
@@ -28,9 +28,9 @@ export class StandingClock implements ClientClock {
     this.#clock.soon(task);
   }
 
-  stand(still: boolean): void {
-    if (still === (this.#sinceMs !== undefined)) return;
-    if (!still) this.#stoodMs += this.#clock.now() - (this.#sinceMs ?? 0);
-    this.#sinceMs = still ? this.#clock.now() : undefined;
+  setFrozen(frozen: boolean): void {
+    if (frozen === (this.#sinceMs !== undefined)) return;
+    if (!frozen) this.#frozenMs += this.#clock.now() - (this.#sinceMs ?? 0);
+    this.#sinceMs = frozen ? this.#clock.now() : undefined;
   }
 }

@@ -1,25 +1,25 @@
 import type { PeerAddress } from '../node-messages.ts';
-import type { Self } from '../transport/handshake.ts';
+import type { LocalIdentity } from '../transport/handshake.ts';
 import { OutgoingLink } from '../transport/outgoing-link.ts';
-import { inFrames, readAnswers, requestsFrame } from '../transport/wire.ts';
-import type { ClientLine, ClientLineEvents, ClientRequest, Connect } from './ports.ts';
+import { splitIntoFrames, readReplies, encodeRequestsFrame } from '../transport/wire.ts';
+import type { ClientConnection, ClientConnectionEvents, ClientRequest, ConnectionFactory } from './ports.ts';
 
 /** Returns a factory that connects this process's clients to local nodes over TCP. */
-export function overTcp(self: Self): Connect {
-  return (to, events) => new TcpLine(self, to, events);
+export function createTcpConnectionFactory(self: LocalIdentity): ConnectionFactory {
+  return (to, events) => new TcpClientConnection(self, to, events);
 }
 
-class TcpLine implements ClientLine {
+class TcpClientConnection implements ClientConnection {
   readonly #incarnation: number;
   readonly #link: OutgoingLink;
 
-  constructor(self: Self, to: PeerAddress, events: ClientLineEvents) {
+  constructor(self: LocalIdentity, to: PeerAddress, events: ClientConnectionEvents) {
     this.#incarnation = self.incarnation;
     this.#link = new OutgoingLink(self, 'client', to, {
       up: () => events.up(),
       down: (reason) => events.down(reason),
       payload: (payload) => {
-        const answers = readAnswers(payload);
+        const answers = readReplies(payload);
         if (typeof answers === 'string') return answers;
         events.answers(answers);
         return undefined;
@@ -40,8 +40,8 @@ class TcpLine implements ClientLine {
     const invokeIncarnation = this.#incarnation;
     let sent = 0;
     let reason: string | undefined;
-    for (const some of inFrames(requests, ({ data }) => data.length)) {
-      const frame = requestsFrame(
+    for (const some of splitIntoFrames(requests, ({ data }) => data.length)) {
+      const frame = encodeRequestsFrame(
         some.map(({ id: operation, data, read, invokeSeq }) => {
           return { operation, data, read, invokeIncarnation, invokeSeq };
         }),

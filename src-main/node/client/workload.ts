@@ -1,13 +1,13 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ClientCall } from '../node-messages.ts';
-import { DueCalls } from './due-calls.ts';
-import type { Meter } from './meter.ts';
-import type { Completion, Operation } from './operation.ts';
+import { OpenLoopScheduler } from './due-calls.ts';
+import type { LatencyMeter } from './meter.ts';
+import type { OperationCompletion, ClientOperation } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 import type { ClientSession } from './session.ts';
 
-export interface WorkloadShape {
+export interface WorkloadSettings {
   /** The number of clients, each with at most one operation in flight. 0 stops the workload. */
   readonly clients: number;
   /**
@@ -22,7 +22,7 @@ export interface WorkloadShape {
   readonly readRatio: number;
 }
 
-export interface WorkloadHabits {
+export interface WorkloadOptions {
   /** The first operation number, so that a restarted load process does not reuse ids. Defaults to 1. */
   readonly firstNumber?: number;
   /** Returns a client's think time between calls in a closed loop. If absent, there is none. */
@@ -42,7 +42,7 @@ export class Workload {
   readonly #random: () => number;
   readonly #firstNumber: number;
   readonly #restMs: (() => Milliseconds) | undefined;
-  #shape: WorkloadShape = { clients: 0, keys: 1, valueBytes: 0, readRatio: 0 };
+  #shape: WorkloadSettings = { clients: 0, keys: 1, valueBytes: 0, readRatio: 0 };
   /**
    * The number of operations started by client n, at index n - 1. It is kept while the client is idle, so
    * that ids never repeat.
@@ -50,16 +50,16 @@ export class Workload {
   readonly #begun: number[] = [];
   /** True at index n - 1 if client n has an operation in flight or is waiting to start the next one. */
   readonly #busy: boolean[] = [];
-  #arrivals: DueCalls | undefined;
+  #arrivals: OpenLoopScheduler | undefined;
   /** If set, receives the outcome and latency of each operation. */
-  meter: Meter | undefined;
+  meter: LatencyMeter | undefined;
 
   /** `random` returns a uniform number in [0, 1). */
   constructor(
     session: ClientSession,
     clock: ClientClock,
     random: () => number,
-    { firstNumber = 1, restMs }: WorkloadHabits = {},
+    { firstNumber = 1, restMs }: WorkloadOptions = {},
   ) {
     this.#session = session;
     this.#clock = clock;
@@ -77,7 +77,7 @@ export class Workload {
    * Changes the workload settings. Calls that were due under the old settings but have not started are
    * cancelled.
    */
-  set(shape: WorkloadShape): void {
+  set(shape: WorkloadSettings): void {
     this.#shape = shape;
     for (const client of this.#arrivals?.end() ?? []) this.#busy[client - 1] = false;
     this.#arrivals = shape.perSecond === undefined ? undefined : this.#plan(shape.perSecond);
@@ -86,12 +86,14 @@ export class Workload {
     }
   }
 
-  #plan(perSecond: number): DueCalls {
+  #plan(perSecond: number): OpenLoopScheduler {
     const clock = {
       nowNs: () => Math.round(this.#clock.now() * 1e6),
       at: (dueNs: Nanoseconds, task: () => void) => this.#clock.after(dueNs / 1e6 - this.#clock.now(), task),
     };
-    return new DueCalls(perSecond, this.#random, clock, (client, waitedNs) => this.#call(client, waitedNs));
+    return new OpenLoopScheduler(perSecond, this.#random, clock, (client, waitedNs) =>
+      this.#call(client, waitedNs),
+    );
   }
 
   #next(client: number): void {
@@ -119,15 +121,15 @@ export class Workload {
     const begun = (this.#begun[client - 1] ?? 0) + 1;
     this.#begun[client - 1] = begun;
     const id = `c${client}/${this.#firstNumber + begun - 1}`;
-    const ended = ({ invokedMs }: Operation, { outcome }: Completion): void => {
+    const ended = ({ invokedMs }: ClientOperation, { outcome }: OperationCompletion): void => {
       this.meter?.note(outcome, this.#clock.now() - invokedMs + (waitedNs ?? 0) / 1e6);
       if (outcome === 'ok') this.#next(client);
       else this.#clock.after(pauseAfterFailureMs, () => this.#next(client));
     };
-    this.#session.call(id, this.#draw(id), ended, waitedNs === undefined ? {} : { waitedNs });
+    this.#session.call(id, this.#generateCall(id), ended, waitedNs === undefined ? {} : { waitedNs });
   }
 
-  #draw(id: string): ClientCall {
+  #generateCall(id: string): ClientCall {
     const { keys, valueBytes, readRatio } = this.#shape;
     const key = `k${Math.floor(this.#random() * keys)}`;
     if (readRatio > 0 && this.#random() < readRatio) return { call: 'get', key };

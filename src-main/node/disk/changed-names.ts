@@ -4,16 +4,16 @@ const WAITING_MAX = 1024;
  * A set of changed names. Duplicates are removed in batches, because the set drops out of the CPU cache
  * between writes, and a lookup per entry would take a sixth of the time needed to apply it.
  */
-export class ChangedNames {
+export class DirtySet {
   readonly #names = new Set<string>();
   #waiting: string[] = [];
 
   add(name: string): void {
-    if (this.#waiting.push(name) >= WAITING_MAX) this.#sortOut();
+    if (this.#waiting.push(name) >= WAITING_MAX) this.#deduplicate();
   }
 
   get all(): Iterable<string> {
-    this.#sortOut();
+    this.#deduplicate();
     return this.#names;
   }
 
@@ -22,7 +22,7 @@ export class ChangedNames {
     this.#waiting = [];
   }
 
-  #sortOut(): void {
+  #deduplicate(): void {
     for (const name of this.#waiting) this.#names.add(name);
     this.#waiting = [];
   }

@@ -1,4 +1,4 @@
-import { reasonOf } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 /**
  * Thrown if the disk contains data that a correct node never wrote, or lacks data that it did write. The node
  * must not start, because a replica that has lost a vote or an entry can violate safety.
@@ -29,8 +29,8 @@ export const replaceRemedy =
  * Creates the error for a failed write. The process must exit, because it is unknown what is durable and a
  * successful retry proves nothing.
  */
-export function failedWrite(file: string, cause: unknown): Error {
-  const why = reasonOf(cause);
+export function createWriteError(file: string, cause: unknown): Error {
+  const why = getErrorMessage(cause);
   return new Error(
     `${file}: a write failed (${why}), so it is unknown which data is durable. Free up space on that disk or replace it, then restart the node`,
     { cause },
@@ -38,7 +38,7 @@ export function failedWrite(file: string, cause: unknown): Error {
 }
 
 /** Thrown if the disk is unexpectedly empty, belongs to another node or run, or has a different format. */
-export class ForeignDiskError extends Error {
+export class WrongDiskError extends Error {
   constructor(message: string) {
     super(message);
     this.name = 'ForeignDiskError';

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { join } from 'node:path';
 import { scanWal, walFrameHeaderBytes, walHeaderBytes } from './wal-scan.ts';
 
-export type RottenFile = 'log' | 'wal' | 'state' | 'snapshot';
+export type CorruptibleFile = 'log' | 'wal' | 'state' | 'snapshot';
 
 /** The location of a flipped bit. */
 export interface FlippedBit {
@@ -15,8 +15,10 @@ export interface FlippedBit {
 const pageBytes = 4096;
 
 /** Returns a phrase that explains why no bit can be flipped in this kind of file, or undefined if one can. */
-export function nothingToRot(folder: string, file: RottenFile | undefined): string | undefined {
-  return fileToRot(folder, file) === undefined ? `there is no ${file ?? 'log'} on its disk yet` : undefined;
+export function explainCannotCorrupt(folder: string, file: CorruptibleFile | undefined): string | undefined {
+  return findFileToCorrupt(folder, file) === undefined
+    ? `there is no ${file ?? 'log'} on its disk yet`
+    : undefined;
 }
 
 /**
@@ -26,19 +28,23 @@ export function nothingToRot(folder: string, file: RottenFile | undefined): stri
  *
  * @throws Error if there is no such file.
  */
-export function rot(folder: string, file: RottenFile | undefined, random: () => number): FlippedBit {
-  const name = fileToRot(folder, file);
+export function flipRandomBit(
+  folder: string,
+  file: CorruptibleFile | undefined,
+  random: () => number,
+): FlippedBit {
+  const name = findFileToCorrupt(folder, file);
   if (name === undefined) throw new Error(`${folder} has no ${file ?? 'log'} in which to flip a bit`);
   const path = join(folder, name);
   const bytes = readFileSync(path);
-  const byte = name.endsWith('-wal') ? byteInForce(bytes, random) : busyByte(bytes, random);
+  const byte = name.endsWith('-wal') ? pickCommittedByte(bytes, random) : pickNonZeroByte(bytes, random);
   const bit = Math.floor(random() * 8);
   bytes[byte] = (bytes[byte] ?? 0) ^ (1 << bit);
   writeFileSync(path, bytes);
   return { file: name, byte, bit };
 }
 
-export function wipe(folder: string): void {
+export function wipeDisk(folder: string): void {
   rmSync(folder, { recursive: true, force: true });
 }
 
@@ -52,12 +58,12 @@ export function copyDisk(folder: string, copy: string): void {
 }
 
 /** Replaces the disk of a stopped node with a copy. The copy is kept. */
-export function putBack(copy: string, folder: string): void {
-  wipe(folder);
+export function restoreDiskCopy(copy: string, folder: string): void {
+  wipeDisk(folder);
   cpSync(copy, folder, { recursive: true });
 }
 
-function fileToRot(folder: string, file: RottenFile | undefined): string | undefined {
+function findFileToCorrupt(folder: string, file: CorruptibleFile | undefined): string | undefined {
   if (!existsSync(folder)) return undefined;
   switch (file) {
     case 'snapshot':
@@ -69,7 +75,7 @@ function fileToRot(folder: string, file: RottenFile | undefined): string | undef
     case 'log':
       return holdsSomething(folder, 'log.db') ? 'log.db' : undefined;
     case undefined:
-      return committedBytes(folder) > 0 ? 'log.db-wal' : fileToRot(folder, 'log');
+      return committedBytes(folder) > 0 ? 'log.db-wal' : findFileToCorrupt(folder, 'log');
   }
 }
 
@@ -87,23 +93,23 @@ function holdsSomething(folder: string, name: string): boolean {
 
 function committedBytes(folder: string): number {
   const path = join(folder, 'log.db-wal');
-  return existsSync(path) ? bytesInForce(readFileSync(path)) : 0;
+  return existsSync(path) ? committedWalBytes(readFileSync(path)) : 0;
 }
 
 /**
  * Returns the length of the write-ahead log up to its last commit. Only zeros or leftovers from an earlier
  * log follow.
  */
-export function bytesInForce(wal: Buffer): number {
+export function committedWalBytes(wal: Buffer): number {
   const { committedFrames } = scanWal(wal, pageBytes);
   return committedFrames === 0 ? 0 : walHeaderBytes + committedFrames * (walFrameHeaderBytes + pageBytes);
 }
 
-function byteInForce(wal: Buffer, random: () => number): number {
-  return Math.floor(random() * bytesInForce(wal));
+function pickCommittedByte(wal: Buffer, random: () => number): number {
+  return Math.floor(random() * committedWalBytes(wal));
 }
 
-function busyByte(bytes: Buffer, random: () => number): number {
+function pickNonZeroByte(bytes: Buffer, random: () => number): number {
   const start = Math.floor(random() * bytes.length);
   for (let at = 0; at < bytes.length; at++) {
     const byte = (start + at) % bytes.length;

@@ -1,4 +1,4 @@
-import type { ActingFault, DiskFault } from '../../trace/model/faults/fault.ts';
+import type { InjectedFault, DiskFault } from '../../trace/model/faults/fault.ts';
 
 /** The faults to inject into upcoming writes. */
 export interface DiskFaults {
@@ -12,7 +12,7 @@ export interface DiskFaults {
   committed(): 'synced' | 'sync-failed' | 'power-lost';
 }
 
-export const soundDisk: DiskFaults = {
+export const NO_DISK_FAULTS: DiskFaults = {
   lying: false,
   checkpointsOff: false,
   bytesLeft: undefined,
@@ -33,7 +33,7 @@ export class InjectedDiskFaults implements DiskFaults {
   #countdowns: readonly Countdown[] = [];
 
   /** Replaces the active faults. Countdowns of faults that remain active continue. */
-  set(faults: readonly ActingFault[]): void {
+  set(faults: readonly InjectedFault[]): void {
     const of = <T extends DiskFault['type']>(type: T) =>
       faults.find(({ fault }) => fault.type === type)?.fault as
         | Extract<DiskFault, { readonly type: T }>

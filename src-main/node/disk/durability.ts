@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { killOwnProcess } from '../faults/armed-points.ts';
-import { failedWrite } from './damage.ts';
-import { soundDisk } from './disk-faults.ts';
+import { createWriteError } from './damage.ts';
+import { NO_DISK_FAULTS } from './disk-faults.ts';
 import type { DiskFaults } from './disk-faults.ts';
 import { DiskWitness } from './disk-witness.ts';
-import { forgetPlatter, notePlatter, readPlatter } from './platter.ts';
-import type { Platter } from './platter.ts';
+import { clearSyncedState, saveSyncedState, readSyncedState } from './platter.ts';
+import type { SyncedDiskState } from './platter.ts';
 import { SyncedMark } from './synced-mark.ts';
 import type { SyncedClaim } from './synced-mark.ts';
 import { WalFile } from './wal-file.ts';
@@ -15,7 +15,7 @@ import { walFrameHeaderBytes, walHeaderBytes } from './wal-scan.ts';
 /** SQLite's maximum page count. */
 const pagesMax = 4_294_967_294;
 
-export interface DurabilityParts {
+export interface LogDurabilityOptions {
   /** The node's data folder. */
   readonly folder: string;
   readonly databaseFile: string;
@@ -32,7 +32,7 @@ export interface DurabilityParts {
  * witness outside the disk, and in the state that would survive a power loss. It also injects the disk
  * faults: lying fsync, failed fsync, full disk and power loss.
  */
-export class Durability {
+export class LogDurability {
   readonly #folder: string;
   readonly #file: string;
   readonly #frameBytes: number;
@@ -46,17 +46,17 @@ export class Durability {
    * What is really synced, if the disk is lying about fsync or has not synced since it did. Undefined if
    * everything reported is synced.
    */
-  #truth: Platter | undefined;
+  #reallySynced: SyncedDiskState | undefined;
   #syncs = true;
   #bytesLeft: number | undefined;
 
-  constructor({ folder, databaseFile, pageBytes, witness, faults, die }: DurabilityParts) {
+  constructor({ folder, databaseFile, pageBytes, witness, faults, die }: LogDurabilityOptions) {
     this.#folder = folder;
     this.#file = databaseFile;
     this.#frameBytes = walFrameHeaderBytes + pageBytes;
     this.#mark = new SyncedMark(join(folder, 'log.synced'), `${databaseFile}-shm`);
     this.#witness = witness === undefined ? undefined : new DiskWitness(witness);
-    this.#faults = faults ?? soundDisk;
+    this.#faults = faults ?? NO_DISK_FAULTS;
     this.#die = die ?? killOwnProcess;
   }
 
@@ -77,7 +77,7 @@ export class Durability {
   begin(database: SqliteDatabase, digest: number): void {
     this.#wal = new WalFile(`${this.#file}-wal`);
     database.pragma('synchronous = NORMAL');
-    this.#truth = readPlatter(this.#folder);
+    this.#reallySynced = readSyncedState(this.#folder);
     this.#syncedFrames = this.#mark.framesNow();
     this.#witness?.begin(digest);
   }
@@ -113,16 +113,16 @@ export class Durability {
   committed(digest: number): number {
     switch (this.#faults.committed()) {
       case 'sync-failed':
-        throw failedWrite(this.#file, 'EIO: fsync failed, and a successful retry would prove nothing');
+        throw createWriteError(this.#file, 'EIO: fsync failed, and a successful retry would prove nothing');
       case 'power-lost':
-        notePlatter(this.#folder, this.#truth ?? this.#platter(), true);
+        saveSyncedState(this.#folder, this.#reallySynced ?? this.#platter(), true);
         this.#die();
         break;
       case 'synced':
     }
-    if (this.#syncs && this.#truth !== undefined) {
-      this.#truth = undefined;
-      forgetPlatter(this.#folder);
+    if (this.#syncs && this.#reallySynced !== undefined) {
+      this.#reallySynced = undefined;
+      clearSyncedState(this.#folder);
     }
     this.#syncedFrames = this.#mark.advance(digest);
     this.#witness?.confirm();
@@ -130,7 +130,7 @@ export class Durability {
   }
 
   get checkpointsOff(): boolean {
-    return this.#faults.checkpointsOff || this.#truth !== undefined;
+    return this.#faults.checkpointsOff || this.#reallySynced !== undefined;
   }
 
   /** Prepares for a checkpoint, after which the write-ahead log starts again from the beginning. */
@@ -142,7 +142,7 @@ export class Durability {
   /** Prepares for the final checkpoint before the database is closed. */
   withdraw(): void {
     this.#mark.withdraw();
-    forgetPlatter(this.#folder);
+    clearSyncedState(this.#folder);
   }
 
   /** Closes the write-ahead log file. Call it before closing the database, which deletes that file. */
@@ -160,14 +160,14 @@ export class Durability {
   #lie(database: SqliteDatabase, lying: boolean): void {
     this.#syncs = !lying;
     database.pragma(`synchronous = ${lying ? 'OFF' : 'NORMAL'}`);
-    if (!lying || this.#truth !== undefined) return;
+    if (!lying || this.#reallySynced !== undefined) return;
     // Any number of the following commits may survive. The witness is not synced either, so treat it as
     // empty.
-    this.#truth = { ...this.#platter(), witness: this.#witness === undefined ? null : '' };
-    notePlatter(this.#folder, this.#truth, false);
+    this.#reallySynced = { ...this.#platter(), witness: this.#witness === undefined ? null : '' };
+    saveSyncedState(this.#folder, this.#reallySynced, false);
   }
 
-  #platter(): Platter {
+  #platter(): SyncedDiskState {
     return {
       walBytes: this.#syncedFrames === 0 ? 0 : walHeaderBytes + this.#syncedFrames * this.#frameBytes,
       mark: this.#mark.bytes.toString('base64'),

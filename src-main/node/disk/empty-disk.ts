@@ -1,5 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
-import { ForeignDiskError } from './damage.ts';
+import { WrongDiskError } from './damage.ts';
 
 /** True if both the database file and its write-ahead log are missing or empty. */
 export function isEmptyDisk(databaseFile: string): boolean {
@@ -10,8 +10,8 @@ export function isEmptyDisk(databaseFile: string): boolean {
  * Creates the error for a node that restarts without its disk, and has therefore lost its votes and entries
  * (rethinkdb #5289).
  */
-export function lostDisk(databaseFile: string, node: string, storageId: string): ForeignDiskError {
-  return new ForeignDiskError(
+export function createLostDiskError(databaseFile: string, node: string, storageId: string): WrongDiskError {
+  return new WrongDiskError(
     `${node} was not started: it has lost votes and entries that other nodes rely on. Replace the disk, so that ${node} rejoins as a learner with a new storage id. ${databaseFile} is missing or empty, although ${node} has run before with disk ${storageId}`,
   );
 }

@@ -1,12 +1,12 @@
 import { mkdirSync } from 'node:fs';
 import { KeyValueStore } from '../../consensus/kv/store.ts';
 import type { AppliedEntry } from '../../consensus/kv/store.ts';
-import type { Session } from '../../consensus/kv/sessions.ts';
+import type { SessionRecord } from '../../consensus/kv/sessions.ts';
 import type { Entry, LogIndex } from '../../consensus/replica.ts';
-import { unarmed } from '../host/failpoints.ts';
+import { NO_FAILPOINTS } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
-import type { Machine, MachineResult } from '../host/ports.ts';
-import { ChangedNames } from './changed-names.ts';
+import type { StateMachine, StateMachineResult } from '../host/ports.ts';
+import { DirtySet } from './changed-names.ts';
 import { SnapshotFolder } from './snapshot-folder.ts';
 import { StateFile } from './state-file.ts';
 
@@ -36,13 +36,13 @@ const storeMsMax = 1000;
  * `state.db` in batches, always in one transaction with the applied index, so the two are consistent after a
  * restart.
  */
-export class KeyValueMachine implements Machine {
+export class KeyValueMachine implements StateMachine {
   readonly #store: KeyValueStore;
   readonly #file: StateFile;
   readonly #snapshots: SnapshotFolder;
   readonly #failpoints: Failpoints;
-  readonly #dirtyKeys = new ChangedNames();
-  readonly #dirtyClients = new ChangedNames();
+  readonly #dirtyKeys = new DirtySet();
+  readonly #dirtyClients = new DirtySet();
   /** While true, the host gives it no entries to apply. */
   busy = false;
   /** The timer for the next write. It is set while there are unsaved changes. */
@@ -59,7 +59,7 @@ export class KeyValueMachine implements Machine {
     sessions,
     reliedOn,
     storesApart = false,
-    failpoints = unarmed,
+    failpoints = NO_FAILPOINTS,
   }: KeyValueMachineOptions) {
     this.#failpoints = failpoints;
     mkdirSync(folder, { recursive: true });
@@ -71,7 +71,7 @@ export class KeyValueMachine implements Machine {
     this.#file = new StateFile(folder, storesApart);
     try {
       this.#store.load(this.#file.load());
-      if (image !== undefined && this.#store.applied < snapshot) this.#replaceBy(snapshot, image);
+      if (image !== undefined && this.#store.applied < snapshot) this.#replaceWith(snapshot, image);
     } catch (error) {
       this.#file.close();
       throw error;
@@ -82,9 +82,9 @@ export class KeyValueMachine implements Machine {
     return this.#store.applied;
   }
 
-  apply(entries: readonly Entry[]): readonly MachineResult[] {
-    const results: MachineResult[] = [];
-    for (const entry of entries) results.push(this.#noted(this.#store.apply(entry)));
+  apply(entries: readonly Entry[]): readonly StateMachineResult[] {
+    const results: StateMachineResult[] = [];
+    for (const entry of entries) results.push(this.#markDirty(this.#store.apply(entry)));
     this.#storing ??= setTimeout(() => this.store(), storeMsMax);
     return results;
   }
@@ -106,7 +106,7 @@ export class KeyValueMachine implements Machine {
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'store-done', applied });
   }
 
-  read(data: string): MachineResult {
+  read(data: string): StateMachineResult {
     return this.#store.read(data);
   }
 
@@ -138,7 +138,7 @@ export class KeyValueMachine implements Machine {
 
   restoreSnapshot(index: LogIndex): number {
     const image = this.#snapshots.read(index);
-    this.#replaceBy(index, image);
+    this.#replaceWith(index, image);
     return image.length;
   }
 
@@ -154,7 +154,7 @@ export class KeyValueMachine implements Machine {
   }
 
   /** Replaces the pairs, sessions and applied index together, in memory and on disk. */
-  #replaceBy(index: LogIndex, image: Uint8Array): void {
+  #replaceWith(index: LogIndex, image: Uint8Array): void {
     const flaw = this.#store.restore([image]);
     if (flaw !== undefined) this.#snapshots.damaged(index, flaw);
     if (this.applied !== index)
@@ -165,7 +165,7 @@ export class KeyValueMachine implements Machine {
     this.#file.replace({ applied, pairs, sessions });
   }
 
-  #noted({ result, repeated, writes, client, forgotten }: AppliedEntry): MachineResult {
+  #markDirty({ result, repeated, writes, client, forgotten }: AppliedEntry): StateMachineResult {
     for (const { key } of writes) this.#dirtyKeys.add(key);
     if (client !== undefined) this.#dirtyClients.add(client);
     if (forgotten !== undefined) this.#dirtyClients.add(forgotten);
@@ -176,7 +176,7 @@ export class KeyValueMachine implements Machine {
     for (const key of this.#dirtyKeys.all) yield [key, this.#store.pairs.get(key) ?? null];
   }
 
-  *#changedSessions(): Iterable<readonly [string, Session | null]> {
+  *#changedSessions(): Iterable<readonly [string, SessionRecord | null]> {
     for (const client of this.#dirtyClients.all) yield [client, this.#store.sessionOf(client) ?? null];
   }
 

@@ -2,22 +2,22 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ProtocolId } from '../../consensus/protocols.ts';
-import type { LogIndex, Persist, Row } from '../../consensus/replica.ts';
-import { SPACES } from '../../consensus/spaces.ts';
-import { openDatabase, syncToPlatter } from '../../trace/sqlite.ts';
+import type { LogIndex, PersistRequest, Row } from '../../consensus/replica.ts';
+import { ROW_SPACES } from '../../consensus/spaces.ts';
+import { openDatabase, enableFullSync } from '../../trace/sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
-import { unarmed } from '../host/failpoints.ts';
+import { NO_FAILPOINTS } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
 import type { Disk, DurableFacts } from '../host/ports.ts';
 import { checkBeforeOpen } from './before-open.ts';
-import { DamagedDiskError, failedWrite, ForeignDiskError, replaceRemedy } from './damage.ts';
+import { DamagedDiskError, createWriteError, WrongDiskError, replaceRemedy } from './damage.ts';
 import type { DiskFaults } from './disk-faults.ts';
-import { Durability } from './durability.ts';
-import { DISK_FACTS, type DiskFacts } from './disk-facts.ts';
+import { LogDurability } from './durability.ts';
+import { DISK_FACTS_FACTORIES, type DiskFacts } from './disk-facts.ts';
 import { startOfLog } from './raft-facts.ts';
-import { isEmptyDisk, lostDisk } from './empty-disk.ts';
+import { isEmptyDisk, createLostDiskError } from './empty-disk.ts';
 import { LastRows } from './last-rows.ts';
-import { assertContiguous, lastRowOf, loadRows, rowChecksum, tableOf } from './rows.ts';
+import { assertContiguous, lastRowSql, loadRows, rowChecksum, createTableSql } from './rows.ts';
 import { syncFolder } from './sync-folder.ts';
 
 export interface LogStoreOptions {
@@ -68,7 +68,7 @@ export class LogStore implements Disk {
   /** All rows found when the store was opened, ordered by space and key. */
   readonly rows: readonly Row[];
   readonly #database: SqliteDatabase;
-  readonly #durability: Durability;
+  readonly #durability: LogDurability;
   readonly #failpoints: Failpoints;
   readonly #statements = new Map<string, SpaceStatements>();
   readonly #begin: SqliteStatement;
@@ -85,13 +85,14 @@ export class LogStore implements Disk {
    */
   constructor(options: LogStoreOptions) {
     const { folder, storageId, protocol, node, mayBeEmpty, anyDisk = false } = options;
-    const spaces = SPACES[protocol].map(({ name }) => name);
-    this.#facts = DISK_FACTS[protocol]();
+    const spaces = ROW_SPACES[protocol].map(({ name }) => name);
+    this.#facts = DISK_FACTS_FACTORIES[protocol]();
     this.file = join(folder, 'log.db');
-    if (isEmptyDisk(this.file) && !mayBeEmpty && !anyDisk) throw lostDisk(this.file, node, storageId);
+    if (isEmptyDisk(this.file) && !mayBeEmpty && !anyDisk)
+      throw createLostDiskError(this.file, node, storageId);
     mkdirSync(folder, { recursive: true });
-    this.#durability = new Durability({ ...options, databaseFile: this.file, pageBytes });
-    this.#failpoints = options.failpoints ?? unarmed;
+    this.#durability = new LogDurability({ ...options, databaseFile: this.file, pageBytes });
+    this.#failpoints = options.failpoints ?? NO_FAILPOINTS;
     let database: SqliteDatabase | undefined;
     try {
       const { claim } = this.#durability;
@@ -99,11 +100,11 @@ export class LogStore implements Disk {
       database = withFileNamed(this.file, () => openDatabase(this.file));
       this.#database = database;
       this.rows = withFileNamed(this.file, () => {
-        demandDurability(this.#database, this.file);
+        configureDurability(this.#database, this.file);
         return this.#load(options);
       });
       if (missing !== undefined && this.#lastRows.digest !== claim?.digest) throw missing;
-      if (!this.#durability.vouchesFor(this.#lastRows.digest)) throw olderCopy(this.file, node);
+      if (!this.#durability.vouchesFor(this.#lastRows.digest)) throw createRollbackError(this.file, node);
     } catch (error) {
       database?.close();
       this.#durability.close();
@@ -116,10 +117,10 @@ export class LogStore implements Disk {
     this.#commit = this.#database.prepare('COMMIT');
     for (const space of spaces) {
       this.#statements.set(space, {
-        put: this.#database.prepare(putting(space, 1)),
-        putMany: this.#database.prepare(putting(space, rowsAtOnce)),
+        put: this.#database.prepare(insertStatement(space, 1)),
+        putMany: this.#database.prepare(insertStatement(space, rowsAtOnce)),
         remove: this.#database.prepare(`DELETE FROM ${space} WHERE key BETWEEN ? AND ?`),
-        last: this.#database.prepare(lastRowOf(space)),
+        last: this.#database.prepare(lastRowSql(space)),
       });
     }
   }
@@ -128,7 +129,7 @@ export class LogStore implements Disk {
    * Writes a batch in one durable transaction. After a failure, it is unknown what is durable, and the
    * process must exit.
    */
-  write(batch: readonly Persist[], done: () => void): void {
+  write(batch: readonly PersistRequest[], done: () => void): void {
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-begin', batch });
     let digest: number;
     try {
@@ -141,7 +142,7 @@ export class LogStore implements Disk {
       this.#commit.run();
       this.#durability.sync();
     } catch (error) {
-      throw failedWrite(this.file, error);
+      throw createWriteError(this.file, error);
     }
     const frames = this.#durability.committed(digest);
     if (frames > checkpointFrames && !this.#durability.checkpointsOff) this.#checkpoint();
@@ -181,7 +182,7 @@ export class LogStore implements Disk {
     this.#durability.close();
   }
 
-  #run({ deletes, puts }: Persist): void {
+  #run({ deletes, puts }: PersistRequest): void {
     for (const { space, from, to } of deletes) {
       const { remove, last } = this.#statementsOf(space);
       remove.run(from, to);
@@ -230,13 +231,13 @@ export class LogStore implements Disk {
   }
 
   #load({ protocol, storageId, node, mayBeEmpty, anyDisk = false }: LogStoreOptions): Row[] {
-    const kinds = SPACES[protocol];
+    const kinds = ROW_SPACES[protocol];
     const spaces = kinds.map(({ name }) => name);
-    assertSound(this.#database);
-    const tables = ['disk', ...spaces].map(tableOf);
+    assertIntegrity(this.#database);
+    const tables = ['disk', ...spaces].map(createTableSql);
     const found = this.#database.prepare('SELECT sql FROM sqlite_schema ORDER BY rowid').pluck().all();
     if (found.length === 0) {
-      if (!mayBeEmpty && !anyDisk) throw lostDisk(this.file, node, storageId);
+      if (!mayBeEmpty && !anyDisk) throw createLostDiskError(this.file, node, storageId);
       // Register the spaces in the same order as when reopening, because the digest depends on it.
       for (const space of spaces) this.#lastRows.replace(space, undefined);
       this.#makeTables(tables, mayBeEmpty ? storageId : randomUUID());
@@ -255,7 +256,7 @@ export class LogStore implements Disk {
     for (const [at, { space, found }] of rows.entries())
       if (kinds[at]?.isContiguous === true) assertContiguous(this.#database, space, found, start + 1);
     for (const space of spaces) {
-      const last = this.#database.prepare(lastRowOf(space)).get();
+      const last = this.#database.prepare(lastRowSql(space)).get();
       this.#lastRows.replace(space, last as { key: number; checksum: number } | undefined);
     }
     return rows.flatMap(({ found }) => found);
@@ -279,13 +280,13 @@ export class LogStore implements Disk {
     const found = row?.value as { format?: unknown; version?: unknown; storageId?: unknown } | undefined;
     if (found?.format !== format.format) throw new DamagedDiskError(this.file, 'row disk/0', 'it is missing');
     if (found.version !== format.version) {
-      throw new ForeignDiskError(
+      throw new WrongDiskError(
         `${this.file} has format version ${String(found.version)}, but this node reads version ${format.version}. Use the version of Quorum Lab that wrote it`,
       );
     }
     const carried = String(found.storageId);
     if (carried !== storageId && !anyDisk) {
-      throw new ForeignDiskError(
+      throw new WrongDiskError(
         `${this.file} has storage id ${carried}, but the configuration expects ${storageId}: the disk belongs to another node or run. Give the node its own folder`,
       );
     }
@@ -297,12 +298,12 @@ export class LogStore implements Disk {
  * Creates the error for a rolled-back disk. Its storage id and log are valid, and only the witness shows that
  * it is out of date.
  */
-function olderCopy(file: string, node: string): DamagedDiskError {
+function createRollbackError(file: string, node: string): DamagedDiskError {
   const found = `it is a valid but older copy of what ${node} wrote, so all later writes are missing`;
   return new DamagedDiskError(file, 'its last rows', found, replaceRemedy);
 }
 
-function putting(space: string, rows: number): string {
+function insertStatement(space: string, rows: number): string {
   return `INSERT OR REPLACE INTO ${space} VALUES ${Array<string>(rows).fill('(?, ?, ?)').join(', ')}`;
 }
 
@@ -310,10 +311,10 @@ function putting(space: string, rows: number): string {
  * Configures and verifies durable commits on every open, because the library's default in WAL mode does not
  * sync each commit.
  */
-function demandDurability(database: SqliteDatabase, file: string): void {
+function configureDurability(database: SqliteDatabase, file: string): void {
   database.pragma(`page_size = ${pageBytes}`);
   const journal: unknown = database.pragma('journal_mode = WAL', { simple: true });
-  syncToPlatter(database);
+  enableFullSync(database);
   database.pragma('wal_autocheckpoint = 0');
   // Clear deleted rows, so that free space holds no stale copies in which a flipped byte would look like
   // damage.
@@ -330,7 +331,7 @@ function demandDurability(database: SqliteDatabase, file: string): void {
  * Checks the structure of pages, cells and free space. This finds corruption outside of rows, which row
  * checksums do not cover.
  */
-function assertSound(database: SqliteDatabase): void {
+function assertIntegrity(database: SqliteDatabase): void {
   const [first] = database.pragma('quick_check(1)') as { quick_check: string }[];
   if (first?.quick_check === 'ok') return;
   throw new DamagedDiskError(

@@ -9,10 +9,10 @@
  */
 import { existsSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { bytesInForce } from './disk-damage.ts';
+import { committedWalBytes } from './disk-damage.ts';
 
 /** The part of a node's disk that is guaranteed to survive a power loss. */
-export interface Platter {
+export interface SyncedDiskState {
   /** The number of synced bytes in `log.db-wal`. */
   readonly walBytes: number;
   /** The contents of `log.synced` at that time, in base64. */
@@ -24,7 +24,7 @@ export interface Platter {
   readonly witness: string | null;
 }
 
-interface Note extends Platter {
+interface Note extends SyncedDiskState {
   /** True if the power loss has happened and the files must be truncated. */
   readonly lost: boolean;
 }
@@ -42,7 +42,7 @@ export interface PowerLoss {
 
 const noteName = 'platter.json';
 
-export function readPlatter(folder: string): Platter | undefined {
+export function readSyncedState(folder: string): SyncedDiskState | undefined {
   return readNote(folder);
 }
 
@@ -52,7 +52,7 @@ export function readPlatter(folder: string): Platter | undefined {
  * @param lost True if the power is lost now. False if the disk only stops syncing, without the node's
  *   knowledge.
  */
-export function notePlatter(folder: string, platter: Platter, lost: boolean): void {
+export function saveSyncedState(folder: string, platter: SyncedDiskState, lost: boolean): void {
   const note = join(folder, noteName);
   // Write and rename, so that a kill leaves either the old or the new file intact.
   writeFileSync(`${note}.new`, JSON.stringify({ ...platter, lost } satisfies Note));
@@ -60,7 +60,7 @@ export function notePlatter(folder: string, platter: Platter, lost: boolean): vo
 }
 
 /** Deletes the recorded state, because everything is now synced. */
-export function forgetPlatter(folder: string): void {
+export function clearSyncedState(folder: string): void {
   rmSync(join(folder, noteName), { force: true });
 }
 
@@ -71,12 +71,12 @@ export function forgetPlatter(folder: string): void {
  * @param kept The fraction of unsynced bytes that survive, from 0 to 1.
  * @param witness The path of the node's witness file.
  */
-export function losePower(folder: string, kept: number, witness?: string): PowerLoss | undefined {
+export function applyPowerLoss(folder: string, kept: number, witness?: string): PowerLoss | undefined {
   const note = readNote(folder);
   if (note?.lost !== true) return undefined;
   const wal = join(folder, 'log.db-wal');
   const syncedBytes = Math.min(note.walBytes, sizeOf(wal));
-  const bytes = existsSync(wal) ? Math.max(syncedBytes, bytesInForce(readFileSync(wal))) : 0;
+  const bytes = existsSync(wal) ? Math.max(syncedBytes, committedWalBytes(readFileSync(wal))) : 0;
   const cutAt = syncedBytes + Math.floor(kept * (bytes - syncedBytes));
   if (bytes > 0) truncateSync(wal, cutAt);
   writeFileSync(join(folder, 'log.synced'), Buffer.from(note.mark, 'base64'));
@@ -86,7 +86,7 @@ export function losePower(folder: string, kept: number, witness?: string): Power
   if (existsSync(state)) truncateSync(state, Math.floor(kept * sizeOf(state)));
   // The write-ahead log index is in shared memory, which does not survive a power loss.
   for (const file of ['log.db-shm', 'state.db-shm']) rmSync(join(folder, file), { force: true });
-  forgetPlatter(folder);
+  clearSyncedState(folder);
   return { bytes, syncedBytes, cutAt };
 }
 

@@ -1,4 +1,4 @@
-import type { LogIndex, NodeId, Persist, Row, Term } from '../../consensus/replica.ts';
+import type { LogIndex, NodeId, PersistRequest, Row, Term } from '../../consensus/replica.ts';
 import type { DurableFacts } from '../host/ports.ts';
 import type { DiskFacts } from './disk-facts.ts';
 
@@ -6,7 +6,7 @@ import type { DiskFacts } from './disk-facts.ts';
  * Tracks the durable state of a disk: the end of the log (`log`), the term and vote (`meta/0`), and the
  * latest snapshot (`snapshot/0`). An empty log ends at the start recorded in the snapshot row.
  */
-export class RaftFacts implements DiskFacts {
+export class RaftDiskFacts implements DiskFacts {
   lastIndex: LogIndex = 0;
   term: Term = 0;
   votedFor: NodeId | null = null;
@@ -18,7 +18,7 @@ export class RaftFacts implements DiskFacts {
   }
 
   /** Updates the facts with a write that has become durable. */
-  absorb({ deletes, puts }: Persist): void {
+  absorb({ deletes, puts }: PersistRequest): void {
     for (const { space, from, to } of deletes) {
       if (space === 'log' && from <= this.lastIndex && this.lastIndex <= to) this.lastIndex = from - 1;
     }

@@ -9,13 +9,13 @@ import { DamagedDiskError } from './damage.ts';
 
 const spaceName = /^[a-z]{1,30}$/;
 
-export function tableOf(space: string): string {
+export function createTableSql(space: string): string {
   if (!spaceName.test(space)) throw new RangeError(`"${space}" is not a valid name for a row space`);
   return `CREATE TABLE ${space} (key INTEGER PRIMARY KEY, value TEXT NOT NULL, checksum INTEGER NOT NULL) STRICT`;
 }
 
 /** Returns the query for the key and checksum of the last row in a space. */
-export function lastRowOf(space: string): string {
+export function lastRowSql(space: string): string {
   return `SELECT key, checksum FROM ${space} ORDER BY key DESC LIMIT 1`;
 }
 

@@ -13,7 +13,7 @@ import { closeSync, fstatSync, fsyncSync, openSync, readSync, renameSync, rmSync
 import { crc32 } from 'node:zlib';
 import type { LogIndex } from '../../consensus/replica.ts';
 
-export interface SnapshotHead {
+export interface SnapshotHeader {
   readonly index: LogIndex;
   /** The size of the image. */
   readonly bytes: number;
@@ -22,7 +22,7 @@ export interface SnapshotHead {
 
 const magic = Buffer.from('QLABSNAP');
 const version = 1;
-export const snapshotHeadBytes = 40;
+export const snapshotHeaderBytes = 40;
 
 /**
  * Writes the file under a temporary name, syncs it and renames it. The caller must sync the folder.
@@ -54,15 +54,18 @@ export const unfinishedSuffix = '.unfinished';
 /**
  * Reads and verifies the image in a snapshot file. If the file is corrupt, returns what is wrong and where.
  */
-export function readSnapshotFile(file: string, index: LogIndex): Buffer | Flaw {
+export function readSnapshotFile(file: string, index: LogIndex): Buffer | FileCorruption {
   const fd = openSync(file, 'r');
   try {
     const head = readHead(fd, index);
     if ('found' in head) return head;
     const image = Buffer.alloc(head.bytes);
-    const read = readFully(fd, image, snapshotHeadBytes);
+    const read = readFully(fd, image, snapshotHeaderBytes);
     if (read < head.bytes || crc32(image) !== head.checksum)
-      return { place: `bytes ${snapshotHeadBytes} to ${snapshotHeadBytes + head.bytes}`, found: mismatch };
+      return {
+        place: `bytes ${snapshotHeaderBytes} to ${snapshotHeaderBytes + head.bytes}`,
+        found: mismatch,
+      };
     return image;
   } finally {
     closeSync(fd);
@@ -78,13 +81,13 @@ export function readSnapshotSlice(
   index: LogIndex,
   offset: number,
   bytesMax: number,
-): { readonly data: Buffer; readonly total: number } | Flaw {
+): { readonly data: Buffer; readonly total: number } | FileCorruption {
   const fd = openSync(file, 'r');
   try {
     const head = readHead(fd, index);
     if ('found' in head) return head;
     const data = Buffer.alloc(Math.max(0, Math.min(bytesMax, head.bytes - offset)));
-    readFully(fd, data, snapshotHeadBytes + offset);
+    readFully(fd, data, snapshotHeaderBytes + offset);
     return { data, total: head.bytes };
   } finally {
     closeSync(fd);
@@ -92,15 +95,15 @@ export function readSnapshotSlice(
 }
 
 /** The location and description of corruption in a file. */
-export interface Flaw {
+export interface FileCorruption {
   readonly place: string;
   readonly found: string;
 }
 
 const mismatch = 'its checksum does not match its contents';
 
-function encodeHead({ index, bytes, checksum }: SnapshotHead): Buffer {
-  const head = Buffer.alloc(snapshotHeadBytes);
+function encodeHead({ index, bytes, checksum }: SnapshotHeader): Buffer {
+  const head = Buffer.alloc(snapshotHeaderBytes);
   magic.copy(head);
   head.writeUInt32LE(version, 8);
   head.writeUInt32LE(checksum, 12);
@@ -110,12 +113,12 @@ function encodeHead({ index, bytes, checksum }: SnapshotHead): Buffer {
   return head;
 }
 
-function readHead(fd: number, index: LogIndex): SnapshotHead | Flaw {
+function readHead(fd: number, index: LogIndex): SnapshotHeader | FileCorruption {
   const place = 'its header (byte 0)';
-  const head = Buffer.alloc(snapshotHeadBytes);
+  const head = Buffer.alloc(snapshotHeaderBytes);
   const { size } = fstatSync(fd);
-  if (readFully(fd, head, 0) < snapshotHeadBytes)
-    return { place, found: `it is ${size} bytes long, but the header alone needs ${snapshotHeadBytes}` };
+  if (readFully(fd, head, 0) < snapshotHeaderBytes)
+    return { place, found: `it is ${size} bytes long, but the header alone needs ${snapshotHeaderBytes}` };
   if (!head.subarray(0, 8).equals(magic)) return { place, found: 'it does not begin with QLABSNAP' };
   if (crc32(head.subarray(0, 36)) !== head.readUInt32LE(36)) return { place, found: mismatch };
   if (head.readUInt32LE(8) !== version)
@@ -127,10 +130,10 @@ function readHead(fd: number, index: LogIndex): SnapshotHead | Flaw {
   const bytes = Number(head.readBigUInt64LE(24));
   if (held !== index)
     return { place, found: `it is the snapshot at entry ${held}, but entry ${index} was expected` };
-  if (size !== snapshotHeadBytes + bytes)
+  if (size !== snapshotHeaderBytes + bytes)
     return {
       place: `byte ${size}`,
-      found: `it is ${size} bytes long instead of ${snapshotHeadBytes + bytes}`,
+      found: `it is ${size} bytes long instead of ${snapshotHeaderBytes + bytes}`,
     };
   return { index, bytes, checksum: head.readUInt32LE(12) };
 }

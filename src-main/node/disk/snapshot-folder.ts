@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LogIndex } from '../../consensus/replica.ts';
-import { DamagedDiskError, failedWrite } from './damage.ts';
+import { DamagedDiskError, createWriteError } from './damage.ts';
 import {
   readSnapshotFile,
   readSnapshotSlice,
   unfinishedSuffix,
   writeSnapshotFile,
-  type Flaw,
+  type FileCorruption,
 } from './snapshot-file.ts';
 import { syncFolder } from './sync-folder.ts';
 
@@ -28,7 +28,7 @@ export class SnapshotFolder {
   /** The indexes of the stored snapshots, in ascending order. */
   readonly #indexes: LogIndex[] = [];
   /** The snapshots that this process has written or fully verified. */
-  readonly #sound = new Set<LogIndex>();
+  readonly #verified = new Set<LogIndex>();
 
   /**
    * @param reliedOn Returns the index of the snapshot that the log depends on, or 0 if there is none.
@@ -57,7 +57,7 @@ export class SnapshotFolder {
     const bytes = this.#write(index, parts);
     if (!this.#indexes.includes(index)) this.#indexes.push(index);
     this.#indexes.sort((left, right) => left - right);
-    this.#sound.add(index);
+    this.#verified.add(index);
     this.#removeOld();
     return bytes;
   }
@@ -72,7 +72,7 @@ export class SnapshotFolder {
     if (!existsSync(file)) this.#refuse(index, { place: 'byte 0', found: 'the file is missing' });
     const image = readSnapshotFile(file, index);
     if ('found' in image) return this.#refuse(index, image);
-    this.#sound.add(index);
+    this.#verified.add(index);
     return image;
   }
 
@@ -89,7 +89,7 @@ export class SnapshotFolder {
     if (!this.#indexes.includes(index) && index !== this.#reliedOn()) return undefined;
     // Verify the whole image before the first chunk. Otherwise, a follower would find the damage only at the
     // end of every attempt.
-    if (!this.#sound.has(index)) this.read(index);
+    if (!this.#verified.has(index)) this.read(index);
     const file = this.#fileOf(index);
     if (!existsSync(file)) this.#refuse(index, { place: 'byte 0', found: 'the file is missing' });
     const slice = readSnapshotSlice(file, index, offset, bytesMax);
@@ -107,7 +107,7 @@ export class SnapshotFolder {
       syncFolder(this.#folder);
       return bytes;
     } catch (error) {
-      throw failedWrite(file, error);
+      throw createWriteError(file, error);
     }
   }
 
@@ -120,7 +120,7 @@ export class SnapshotFolder {
     for (const index of old) {
       rmSync(this.#fileOf(index), { force: true });
       this.#indexes.splice(this.#indexes.indexOf(index), 1);
-      this.#sound.delete(index);
+      this.#verified.delete(index);
     }
   }
 
@@ -128,7 +128,7 @@ export class SnapshotFolder {
     return join(this.#folder, `snapshot-${index}.bin`);
   }
 
-  #refuse(index: LogIndex, { place, found }: Flaw): never {
+  #refuse(index: LogIndex, { place, found }: FileCorruption): never {
     throw new DamagedDiskError(this.#fileOf(index), place, found, snapshotRemedy);
   }
 }

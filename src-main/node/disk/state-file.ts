@@ -1,13 +1,13 @@
 import { join } from 'node:path';
-import type { Image } from '../../consensus/kv/image.ts';
-import type { Session } from '../../consensus/kv/sessions.ts';
+import type { StoreImage } from '../../consensus/kv/image.ts';
+import type { SessionRecord } from '../../consensus/kv/sessions.ts';
 import type { LogIndex } from '../../consensus/replica.ts';
-import { reasonOf } from '../../runtime/reason.ts';
-import { unarmed } from '../host/failpoints.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
+import { NO_FAILPOINTS } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
-import { DamagedDiskError, failedWrite } from './damage.ts';
+import { DamagedDiskError, createWriteError } from './damage.ts';
 import { rowChecksum } from './rows.ts';
 
 const rebuildRemedy =
@@ -22,7 +22,7 @@ const tables = [
 export interface StateChanges {
   readonly applied: LogIndex;
   readonly pairs: Iterable<readonly [key: string, value: string | null]>;
-  readonly sessions: Iterable<readonly [client: string, session: Session | null]>;
+  readonly sessions: Iterable<readonly [client: string, session: SessionRecord | null]>;
 }
 
 /**
@@ -69,7 +69,7 @@ export class StateFile {
    *
    * @throws DamagedDiskError that names the corrupt row.
    */
-  load(): Image {
+  load(): StoreImage {
     return this.#trusted(() => {
       const [sound] = this.#database.pragma('quick_check(1)') as { quick_check: string }[];
       if (sound?.quick_check !== 'ok')
@@ -83,7 +83,7 @@ export class StateFile {
    *
    * @throws Error if the write fails. Memory is then ahead of the disk, and the process must exit.
    */
-  store(changes: StateChanges, failpoints: Failpoints = unarmed): void {
+  store(changes: StateChanges, failpoints: Failpoints = NO_FAILPOINTS): void {
     if (this.#apart) this.#inTransaction(() => this.#writeApplied(changes.applied));
     this.#inTransaction(() => {
       this.#write(changes);
@@ -92,7 +92,7 @@ export class StateFile {
   }
 
   /** Replaces the entire contents of the file. */
-  replace({ applied, pairs, sessions }: Image): void {
+  replace({ applied, pairs, sessions }: StoreImage): void {
     this.#inTransaction(() => {
       this.#database.exec('DELETE FROM pair; DELETE FROM session');
       this.#write({ applied, pairs, sessions: withNames(sessions) });
@@ -109,7 +109,7 @@ export class StateFile {
       write();
       this.#commit.run();
     } catch (error) {
-      throw failedWrite(this.file, error);
+      throw createWriteError(this.file, error);
     }
   }
 
@@ -129,7 +129,7 @@ export class StateFile {
     this.#setApplied.run(applied, rowChecksum('applied', applied, ''));
   }
 
-  #storeSession({ client, usedAt, forgotten, numbers, results }: Session): void {
+  #storeSession({ client, usedAt, forgotten, numbers, results }: SessionRecord): void {
     const body = JSON.stringify([forgotten, numbers, results]);
     this.#putSession.run(client, usedAt, body, rowChecksum(client, usedAt, body));
   }
@@ -144,8 +144,8 @@ export class StateFile {
     return pairs;
   }
 
-  #loadSessions(): Session[] {
-    const sessions: Session[] = [];
+  #loadSessions(): SessionRecord[] {
+    const sessions: SessionRecord[] = [];
     for (const found of this.#database
       .prepare('SELECT client, used_at, body, checksum FROM session')
       .iterate()) {
@@ -154,9 +154,9 @@ export class StateFile {
       if (rowChecksum(client, usedAt, body) !== checksum)
         this.#refuse(`the session of ${JSON.stringify(client)}`, mismatch);
       const [forgotten, numbers, results] = JSON.parse(body) as [
-        Session['forgotten'],
-        Session['numbers'],
-        Session['results'],
+        SessionRecord['forgotten'],
+        SessionRecord['numbers'],
+        SessionRecord['results'],
       ];
       sessions.push({ client, usedAt, forgotten, numbers, results });
     }
@@ -180,7 +180,7 @@ export class StateFile {
       return read();
     } catch (error) {
       if (error instanceof DamagedDiskError) throw error;
-      return this.#refuse('its pages', reasonOf(error));
+      return this.#refuse('its pages', getErrorMessage(error));
     }
   }
 
@@ -216,6 +216,6 @@ function pairChecksum(key: string, value: string): number {
   return rowChecksum(key, value.length, value);
 }
 
-function* withNames(sessions: Iterable<Session>): Iterable<readonly [string, Session]> {
+function* withNames(sessions: Iterable<SessionRecord>): Iterable<readonly [string, SessionRecord]> {
   for (const session of sessions) yield [session.client, session];
 }

@@ -1,5 +1,5 @@
 /** SQLite's WAL checksum: two running sums over pairs of 32-bit words (SQLite file format, §4.2). */
-export interface WalSum {
+export interface WalChecksum {
   readonly s0: number;
   readonly s1: number;
 }
@@ -12,9 +12,9 @@ export function walChecksum(
   view: DataView,
   offset: number,
   length: number,
-  seed: WalSum,
+  seed: WalChecksum,
   littleEndian: boolean,
-): WalSum {
+): WalChecksum {
   let s0 = seed.s0 | 0;
   let s1 = seed.s1 | 0;
   for (let at = offset, end = offset + length; at < end; at += 8) {

@@ -9,7 +9,7 @@
  * Source: the SQLite file format, §4 "The Write-Ahead Log".
  */
 import { walChecksum } from './wal-checksum.ts';
-import type { WalSum } from './wal-checksum.ts';
+import type { WalChecksum } from './wal-checksum.ts';
 
 export const walHeaderBytes = 32;
 export const walFrameHeaderBytes = 24;
@@ -86,7 +86,7 @@ function layoutOf(view: DataView, pageBytes: number, littleEndian: boolean): Wal
 
 function scanFrames(wal: WalLayout): WalScan {
   const { view, salt1, salt2 } = wal;
-  let sum: WalSum = { s0: view.getUint32(24), s1: view.getUint32(28) };
+  let sum: WalChecksum = { s0: view.getUint32(24), s1: view.getUint32(28) };
   let committedFrames = 0;
   let frame = 1;
   for (; frame <= wal.frames; frame++) {
@@ -161,7 +161,7 @@ function hasSalts(wal: WalLayout, frame: number): boolean {
 }
 
 /** Returns the checksum stored in a frame's header. Frame 0 is the log's header. */
-function storedSum(wal: WalLayout, frame: number): WalSum {
+function storedSum(wal: WalLayout, frame: number): WalChecksum {
   const at = frame === 0 ? 24 : frameOffset(wal, frame) + 16;
   return { s0: wal.view.getUint32(at), s1: wal.view.getUint32(at + 4) };
 }
@@ -170,13 +170,13 @@ function storedSum(wal: WalLayout, frame: number): WalSum {
  * Computes the checksum of the first 8 bytes of a frame's header and its page, continuing from the previous
  * frame.
  */
-function frameSum(wal: WalLayout, frame: number, seed: WalSum): WalSum {
+function frameSum(wal: WalLayout, frame: number, seed: WalChecksum): WalChecksum {
   const at = frameOffset(wal, frame);
   const head = walChecksum(wal.view, at, 8, seed, wal.littleEndian);
   return walChecksum(wal.view, at + walFrameHeaderBytes, wal.pageBytes, head, wal.littleEndian);
 }
 
-function sumEquals(a: WalSum, b: WalSum): boolean {
+function sumEquals(a: WalChecksum, b: WalChecksum): boolean {
   return a.s0 === b.s0 && a.s1 === b.s1;
 }
 

@@ -1,12 +1,12 @@
 import type { NodeId } from '../../consensus/replica.ts';
-import type { DeathPoint } from '../../trace/model/faults/death-points.ts';
-import type { ActingFault } from '../../trace/model/faults/fault.ts';
-import type { Failpoints, Seam } from '../host/failpoints.ts';
-import { isAt, type Places } from './death-places.ts';
+import type { FailpointName } from '../../trace/model/faults/death-points.ts';
+import type { InjectedFault } from '../../trace/model/faults/fault.ts';
+import type { Failpoints, FailpointSite } from '../host/failpoints.ts';
+import { matchesCrashPoint, type CrashPointMatchers } from './death-places.ts';
 
 interface ArmedPoint {
   readonly id: string;
-  readonly point: DeathPoint;
+  readonly point: FailpointName;
   /** The process dies when this count reaches 0. */
   left: number;
 }
@@ -15,23 +15,23 @@ interface ArmedPoint {
  * The armed crash points of a process (`kill` faults with a `point`), each with the number of passes left
  * before it triggers.
  */
-export class ArmedPoints implements Failpoints {
+export class ArmedCrashPoints implements Failpoints {
   armed = false;
   readonly #self: NodeId;
-  readonly #places: Places;
+  readonly #places: CrashPointMatchers;
   readonly #die: () => void;
   #points: readonly ArmedPoint[] = [];
   #kept = 0;
 
   /** @param die Kills the process immediately. Anything not yet passed to the operating system is lost. */
-  constructor(self: NodeId, places: Places, die: () => void = killOwnProcess) {
+  constructor(self: NodeId, places: CrashPointMatchers, die: () => void = killOwnProcess) {
     this.#self = self;
     this.#places = places;
     this.#die = die;
   }
 
   /** Replaces the active faults. Points that remain armed keep their counts. */
-  set(faults: readonly ActingFault[]): void {
+  set(faults: readonly InjectedFault[]): void {
     this.#points = faults.flatMap(({ id, fault }) => {
       if (fault.type !== 'kill' || fault.point === undefined) return [];
       const known = this.#points.find((armed) => armed.id === id);
@@ -40,11 +40,11 @@ export class ArmedPoints implements Failpoints {
     this.armed = this.#points.length > 0;
   }
 
-  pass(seam: Seam): void {
+  pass(seam: FailpointSite): void {
     if (seam.at === 'kept') this.#kept = seam.index;
     const context = { self: this.#self, kept: this.#kept };
     for (const armed of this.#points) {
-      if (isAt(this.#places, armed.point, seam, context) && --armed.left <= 0) this.#die();
+      if (matchesCrashPoint(this.#places, armed.point, seam, context) && --armed.left <= 0) this.#die();
     }
   }
 }

@@ -1,13 +1,13 @@
 /** Maps each named crash point to the hook in the host at which it triggers. */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
-import type { DeathPoint } from '../../trace/model/faults/death-points.ts';
-import type { Seam } from '../host/failpoints.ts';
-import { BASIC_PAXOS_PLACES, PAXOS_PLACES } from './paxos-places.ts';
-import { RAFT_PLACES } from './raft-places.ts';
+import type { FailpointName } from '../../trace/model/faults/death-points.ts';
+import type { FailpointSite } from '../host/failpoints.ts';
+import { BASIC_PAXOS_CRASH_POINTS, PAXOS_CRASH_POINTS } from './paxos-places.ts';
+import { RAFT_CRASH_POINTS } from './raft-places.ts';
 
 /** Additional state that a crash point may depend on. */
-export interface PointContext {
+export interface CrashPointContext {
   readonly self: NodeId;
   /**
    * The index of the last snapshot received from the leader, or 0. Writing the metadata of that snapshot is
@@ -16,26 +16,31 @@ export interface PointContext {
   readonly kept: LogIndex;
 }
 
-export interface Place {
-  readonly at: Seam['at'];
-  readonly is?: (seam: Seam, context: PointContext) => boolean;
+export interface CrashPointMatcher {
+  readonly at: FailpointSite['at'];
+  readonly is?: (seam: FailpointSite, context: CrashPointContext) => boolean;
 }
 
 /** The crash points of one protocol. A point that is not listed never triggers. */
-export type Places = Readonly<Partial<Record<DeathPoint, Place>>>;
+export type CrashPointMatchers = Readonly<Partial<Record<FailpointName, CrashPointMatcher>>>;
 
-export const DEATH_PLACES: Readonly<Record<ProtocolId, Places>> = {
-  raft: RAFT_PLACES,
-  paxos: PAXOS_PLACES,
-  'basic-paxos': BASIC_PAXOS_PLACES,
+export const CRASH_POINT_MATCHERS: Readonly<Record<ProtocolId, CrashPointMatchers>> = {
+  raft: RAFT_CRASH_POINTS,
+  paxos: PAXOS_CRASH_POINTS,
+  'basic-paxos': BASIC_PAXOS_CRASH_POINTS,
 };
 
 /** Returns the crash points that a node of this protocol can reach. */
-export function deathPointsOf(protocol: ProtocolId): readonly DeathPoint[] {
-  return Object.keys(DEATH_PLACES[protocol]) as DeathPoint[];
+export function listCrashPoints(protocol: ProtocolId): readonly FailpointName[] {
+  return Object.keys(CRASH_POINT_MATCHERS[protocol]) as FailpointName[];
 }
 
-export function isAt(places: Places, point: DeathPoint, seam: Seam, context: PointContext): boolean {
+export function matchesCrashPoint(
+  places: CrashPointMatchers,
+  point: FailpointName,
+  seam: FailpointSite,
+  context: CrashPointContext,
+): boolean {
   const place = places[point];
   return place?.at === seam.at && (place.is === undefined || place.is(seam, context));
 }

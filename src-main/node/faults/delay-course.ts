@@ -1,8 +1,8 @@
 import type { Distribution } from '../../trace/model/faults/fault.ts';
-import { quantileAt, spreadMs, standardNormal } from './distribution.ts';
+import { quantileAt, spreadMs, sampleStandardNormal } from './distribution.ts';
 
-/** The sampling interval as a multiple of the distribution's spread. See {@link DelayCourse}. */
-const CHANGE_TIMES = 5;
+/** The sampling interval as a multiple of the distribution's spread. See {@link SmoothRandomDelay}. */
+const INTERVAL_IN_SPREADS = 5;
 
 /**
  * A link's delay as a function of time. To follow the requested distribution without reordering messages, the
@@ -13,33 +13,33 @@ const CHANGE_TIMES = 5;
  * samples. The squares of the weights add up to 1, so the result is standard normal at all times. In about 1
  * case in 1,000, the delay falls so fast that a message would overtake another, and that message waits.
  */
-export class DelayCourse {
+export class SmoothRandomDelay {
   readonly #distribution: Distribution;
   readonly #random: () => number;
-  readonly #stretchMs: number;
-  #stretch = -1;
+  readonly #intervalMs: number;
+  #interval = -1;
   #from = 0;
   #to = 0;
 
   constructor(distribution: Distribution, random: () => number) {
     this.#distribution = distribution;
     this.#random = random;
-    this.#stretchMs = CHANGE_TIMES * spreadMs(distribution);
+    this.#intervalMs = INTERVAL_IN_SPREADS * spreadMs(distribution);
   }
 
   /** Returns the delay for a message that arrives at `atMs`. Calls must be in time order. */
   delayMs(atMs: number): number {
-    if (this.#stretchMs === 0) return quantileAt(this.#distribution, 0);
-    const position = atMs / this.#stretchMs;
-    const stretch = Math.floor(position);
-    if (stretch !== this.#stretch) this.#enter(stretch);
-    const angle = (position - stretch) * (Math.PI / 2);
+    if (this.#intervalMs === 0) return quantileAt(this.#distribution, 0);
+    const position = atMs / this.#intervalMs;
+    const interval = Math.floor(position);
+    if (interval !== this.#interval) this.#enter(interval);
+    const angle = (position - interval) * (Math.PI / 2);
     return quantileAt(this.#distribution, Math.cos(angle) * this.#from + Math.sin(angle) * this.#to);
   }
 
-  #enter(stretch: number): void {
-    this.#from = stretch === this.#stretch + 1 ? this.#to : standardNormal(this.#random);
-    this.#to = standardNormal(this.#random);
-    this.#stretch = stretch;
+  #enter(interval: number): void {
+    this.#from = interval === this.#interval + 1 ? this.#to : sampleStandardNormal(this.#random);
+    this.#to = sampleStandardNormal(this.#random);
+    this.#interval = interval;
   }
 }

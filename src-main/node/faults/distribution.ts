@@ -1,6 +1,6 @@
 /** Samples durations from a `Distribution`. */
 import type { Distribution } from '../../trace/model/faults/fault.ts';
-import { wayBetween } from '../../trace/model/faults/regions.ts';
+import { latencyBetweenRegions } from '../../trace/model/faults/regions.ts';
 
 const PARETO_TIMES_MAX = 100;
 /** The 95th percentile of the standard normal distribution. */
@@ -15,16 +15,16 @@ export function quantileAt(distribution: Distribution, z: number): number {
     case 'fixed':
       return distribution.ms;
     case 'uniform':
-      return distribution.minMs + (distribution.maxMs - distribution.minMs) * shareBelow(z);
+      return distribution.minMs + (distribution.maxMs - distribution.minMs) * normalCdf(z);
     case 'normal':
       return Math.max(0, distribution.meanMs + distribution.deviationMs * z);
     case 'pareto': {
       const { minMs, shape } = distribution;
-      return Math.min(minMs * PARETO_TIMES_MAX, minMs * shareBelow(-z) ** (-1 / shape));
+      return Math.min(minMs * PARETO_TIMES_MAX, minMs * normalCdf(-z) ** (-1 / shape));
     }
     case 'wan': {
-      const { minMs, meanMs, maxMs } = wayBetween(distribution.from, distribution.to);
-      return Math.min(maxMs, minMs - (meanMs - minMs) * Math.log(shareBelow(-z)));
+      const { minMs, meanMs, maxMs } = latencyBetweenRegions(distribution.from, distribution.to);
+      return Math.min(maxMs, minMs - (meanMs - minMs) * Math.log(normalCdf(-z)));
     }
   }
 }
@@ -40,8 +40,8 @@ export function spreadMs(distribution: Distribution): number {
 }
 
 /** The standard normal CDF, accurate to 1.5e-7. Source: Abramowitz and Stegun, 26.2.17. */
-export function shareBelow(z: number): number {
-  if (z < 0) return 1 - shareBelow(-z);
+export function normalCdf(z: number): number {
+  if (z < 0) return 1 - normalCdf(-z);
   const t = 1 / (1 + 0.2316419 * z);
   const series =
     t * (0.31938153 + t * (-0.356563782 + t * (1.781477937 + t * (-1.821255978 + t * 1.330274429))));
@@ -49,6 +49,6 @@ export function shareBelow(z: number): number {
 }
 
 /** Samples a standard normal variable. Source: Box and Muller, 1958. */
-export function standardNormal(random: () => number): number {
+export function sampleStandardNormal(random: () => number): number {
   return Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random());
 }

@@ -4,7 +4,7 @@ import type { EventId, EventPayload, Nanoseconds } from '../../trace/model/event
  * The environment that inbound fault filters (doors) need. A node process provides real time, and the
  * simulation provides virtual time.
  */
-export interface DoorWorld {
+export interface LinkFilterEnvironment {
   /** Returns monotonic nanoseconds. Faults on the node's clock do not affect it. */
   nowNs(): Nanoseconds;
   /**

@@ -1,63 +1,63 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
-import { isDoorFault, type ActingFault } from '../../trace/model/faults/fault.ts';
-import { endsOf } from '../../trace/model/faults/links.ts';
-import type { Door, Envelope } from '../host/ports.ts';
-import type { ReleaseHow, WhichHeld } from '../node-messages.ts';
-import type { DoorWorld } from './door-world.ts';
-import { LinkDoor, type ActingDoorFault, type Held } from './link-door.ts';
+import { isMessageFault, type InjectedFault } from '../../trace/model/faults/fault.ts';
+import { parseLinkName } from '../../trace/model/faults/links.ts';
+import type { InboundFilter, Envelope } from '../host/ports.ts';
+import type { ReleaseAction, HeldMessageSelector } from '../node-messages.ts';
+import type { LinkFilterEnvironment } from './door-world.ts';
+import { LinkFilter, type ActiveLinkFault, type HeldEnvelope } from './link-door.ts';
 
 /**
  * The fault filters (doors) on all inbound links of a node. A message on a link without faults passes
  * immediately.
  */
-export class Doors implements Door {
+export class InboundFilters implements InboundFilter {
   readonly #to: NodeId;
-  readonly #world: DoorWorld;
-  readonly #doors = new Map<NodeId, LinkDoor>();
+  readonly #world: LinkFilterEnvironment;
+  readonly #doors = new Map<NodeId, LinkFilter>();
   /** The filters that have active faults or queued messages. Other links bypass their filter. */
-  readonly #closed = new Map<NodeId, LinkDoor>();
+  readonly #active = new Map<NodeId, LinkFilter>();
 
-  constructor(to: NodeId, world: DoorWorld) {
+  constructor(to: NodeId, world: LinkFilterEnvironment) {
     this.#to = to;
     this.#world = world;
   }
 
   admit(envelope: Envelope, deliver: (envelope: Envelope) => void): void {
     const { from } = envelope.message;
-    const door = this.#closed.size === 0 ? undefined : this.#closed.get(from);
+    const door = this.#active.size === 0 ? undefined : this.#active.get(from);
     if (door === undefined) {
       deliver(envelope);
       return;
     }
     door.admit(envelope, deliver);
-    if (door.idle) this.#closed.delete(from);
+    if (door.idle) this.#active.delete(from);
   }
 
   /** Replaces the active faults. Faults of other kinds or on other links are ignored. */
-  set(faults: readonly ActingFault[]): void {
-    const byFrom = new Map<NodeId, ActingDoorFault[]>();
+  set(faults: readonly InjectedFault[]): void {
+    const byFrom = new Map<NodeId, ActiveLinkFault[]>();
     for (const { id, fault } of faults) {
-      if (!isDoorFault(fault)) continue;
+      if (!isMessageFault(fault)) continue;
       for (const link of fault.links) {
-        const { from, to } = endsOf(link);
+        const { from, to } = parseLinkName(link);
         if (to !== this.#to) continue;
-        const those = byFrom.get(from) ?? [];
-        those.push({ id, fault });
-        byFrom.set(from, those);
+        const linkFaults = byFrom.get(from) ?? [];
+        linkFaults.push({ id, fault });
+        byFrom.set(from, linkFaults);
       }
     }
     for (const from of byFrom.keys())
-      if (!this.#doors.has(from)) this.#doors.set(from, new LinkDoor(from, this.#to, this.#world));
+      if (!this.#doors.has(from)) this.#doors.set(from, new LinkFilter(from, this.#to, this.#world));
     for (const [from, door] of this.#doors) {
       door.set(byFrom.get(from) ?? []);
-      if (door.idle) this.#closed.delete(from);
-      else this.#closed.set(from, door);
+      if (door.idle) this.#active.delete(from);
+      else this.#active.set(from, door);
     }
   }
 
   /** Releases held messages and returns how many were released. */
-  release(which: WhichHeld, how: ReleaseHow, cause?: EventId): number {
+  release(which: HeldMessageSelector, how: ReleaseAction, cause?: EventId): number {
     let released = 0;
     for (const held of this.#chosen(which))
       for (const door of this.#doors.values()) if (door.release(held, how, cause)) released++;
@@ -69,11 +69,11 @@ export class Doors implements Door {
     return this.#held()[0]?.sinceNs;
   }
 
-  #held(): Held[] {
+  #held(): HeldEnvelope[] {
     return [...this.#doors.values()].flatMap((door) => door.held).sort((a, b) => a.sinceNs - b.sinceNs);
   }
 
-  #chosen(which: WhichHeld): readonly Held[] {
+  #chosen(which: HeldMessageSelector): readonly HeldEnvelope[] {
     const held = this.#held();
     if (which === 'all') return held;
     if (which === 'next') return held.slice(0, 1);

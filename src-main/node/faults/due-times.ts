@@ -1,6 +1,6 @@
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
-interface Appointment {
+interface ScheduledTask {
   readonly dueNs: Nanoseconds;
   readonly task: () => void;
 }
@@ -16,10 +16,10 @@ const SLACK_NS = 500_000;
  * the earliest task and runs everything due within half a millisecond. A task runs at most 0.5 ms early, and
  * usually at most 0.5 ms late.
  */
-export class DueTimes {
+export class TaskScheduler {
   readonly #nowNs: () => Nanoseconds;
   /** Sorted by due time. Most new tasks are added at the end. */
-  readonly #appointments: Appointment[] = [];
+  readonly #tasks: ScheduledTask[] = [];
   #timer: NodeJS.Timeout | undefined;
   #timerNs: Nanoseconds = Infinity;
 
@@ -29,38 +29,38 @@ export class DueTimes {
 
   /** Schedules a task. Tasks for the same time run in the order in which they were scheduled. */
   at(dueNs: Nanoseconds, task: () => void): void {
-    const appointment = { dueNs, task };
-    const appointments = this.#appointments;
-    let at = appointments.length;
-    while (at > 0 && (appointments[at - 1]?.dueNs ?? 0) > appointment.dueNs) at--;
-    appointments.splice(at, 0, appointment);
+    const scheduled = { dueNs, task };
+    const tasks = this.#tasks;
+    let at = tasks.length;
+    while (at > 0 && (tasks[at - 1]?.dueNs ?? 0) > scheduled.dueNs) at--;
+    tasks.splice(at, 0, scheduled);
     if (at === 0) this.#arm();
   }
 
   /** Cancels all tasks. */
   stop(): void {
     clearTimeout(this.#timer);
-    this.#appointments.length = 0;
+    this.#tasks.length = 0;
   }
 
   #arm(): void {
-    const first = this.#appointments[0];
+    const first = this.#tasks[0];
     if (first === undefined || first.dueNs >= this.#timerNs) return;
     clearTimeout(this.#timer);
     this.#timerNs = first.dueNs;
     const ms = Math.floor((first.dueNs - this.#nowNs() - SLACK_NS) / 1e6);
-    this.#timer = setTimeout(() => this.#ring(), Math.max(1, ms));
+    this.#timer = setTimeout(() => this.#runDue(), Math.max(1, ms));
   }
 
-  #ring(): void {
+  #runDue(): void {
     this.#timerNs = Infinity;
     // Read the time only once. Otherwise, a task that keeps rescheduling itself within the slack would block
     // the process forever.
     const untilNs = this.#nowNs() + SLACK_NS;
     for (;;) {
-      const first = this.#appointments[0];
+      const first = this.#tasks[0];
       if (first === undefined || first.dueNs > untilNs) break;
-      this.#appointments.shift();
+      this.#tasks.shift();
       first.task();
     }
     this.#arm();

@@ -1,12 +1,12 @@
 import type { EventPayload, FaultId } from '../../trace/model/events.ts';
-import type { ActingFault } from '../../trace/model/faults/fault.ts';
+import type { InjectedFault } from '../../trace/model/faults/fault.ts';
 
 /** Tracks which faults act on a node, so that the node can record when each one really starts and ends. */
-export class FaultRecords {
+export class FaultChangeTracker {
   #acting: readonly FaultId[] = [];
 
   /** Takes the complete new list of faults, and returns an event for each change. */
-  changeTo(faults: readonly ActingFault[]): EventPayload[] {
+  changeTo(faults: readonly InjectedFault[]): EventPayload[] {
     const before = this.#acting;
     const now = faults.map(({ id }) => id);
     this.#acting = now;

@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
-import type { ActingFault, ClockFault, FaultOf } from '../../trace/model/faults/fault.ts';
+import type { InjectedFault, ClockFault, FaultOf } from '../../trace/model/faults/fault.ts';
 
 interface Strobe {
   readonly id: string;
@@ -56,16 +56,16 @@ export class FaultyTime {
   }
 
   /** Replaces the active clock faults and ignores other kinds. Returns true if anything changed. */
-  set(faults: readonly ActingFault[]): boolean {
-    const acting = faults.filter(isOfClock);
+  set(faults: readonly InjectedFault[]): boolean {
+    const acting = faults.filter(isClockFault);
     const ids = acting.map(({ id }) => id).join(' ');
     if (ids === this.#ids) return false;
     this.#ids = ids;
     const realMs = this.#read();
     const strobe = faultOf(acting, 'clock-strobe');
-    const goesOn = strobe !== undefined && strobe.id === this.#strobe?.id;
-    const shownMs = this.#steadyMs(realMs) + (goesOn ? 0 : this.#strobeMs(realMs));
-    if (!goesOn) {
+    const continues = strobe !== undefined && strobe.id === this.#strobe?.id;
+    const shownMs = this.#steadyMs(realMs) + (continues ? 0 : this.#strobeMs(realMs));
+    if (!continues) {
       this.#strobe =
         strobe === undefined
           ? undefined
@@ -109,7 +109,7 @@ interface ActingClockFault {
   readonly fault: ClockFault;
 }
 
-function isOfClock(acting: ActingFault): acting is ActingClockFault {
+function isClockFault(acting: InjectedFault): acting is ActingClockFault {
   return acting.fault.type.startsWith('clock-');
 }
 

@@ -1,9 +1,9 @@
 /** Lanes are FIFO stages on a link. Each delays the messages that pass through it without reordering them. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultOf } from '../../trace/model/faults/fault.ts';
-import { DelayCourse } from './delay-course.ts';
+import { SmoothRandomDelay } from './delay-course.ts';
 
-export interface Lane {
+export interface LinkLane {
   /** The message types that use this lane, or undefined for all types. */
   readonly messages: readonly string[] | undefined;
   /** When the most recent message leaves the lane. */
@@ -13,7 +13,7 @@ export interface Lane {
 }
 
 /** Limits a link's bandwidth in bytes per second. Excess messages queue behind earlier ones. */
-export class RateLane implements Lane {
+export class RateLane implements LinkLane {
   readonly messages = undefined;
   readonly #nsPerByte: number;
   #lastNs: Nanoseconds = 0;
@@ -32,14 +32,14 @@ export class RateLane implements Lane {
   }
 }
 
-export class DelayLane implements Lane {
+export class DelayLane implements LinkLane {
   readonly messages: readonly string[] | undefined;
-  readonly #course: DelayCourse;
+  readonly #course: SmoothRandomDelay;
   #lastNs: Nanoseconds = 0;
 
   constructor({ messages, delay }: FaultOf<'delay'>, random: () => number) {
     this.messages = messages;
-    this.#course = new DelayCourse(delay, random);
+    this.#course = new SmoothRandomDelay(delay, random);
   }
 
   get lastNs(): Nanoseconds {
@@ -56,11 +56,11 @@ export class DelayLane implements Lane {
  * A lane whose fault has ended. It adds no delay, but keeps new messages from overtaking those that are still
  * delayed.
  */
-export class FadingLane implements Lane {
+export class DrainingLane implements LinkLane {
   readonly messages: readonly string[] | undefined;
   readonly lastNs: Nanoseconds;
 
-  constructor({ messages, lastNs }: Lane) {
+  constructor({ messages, lastNs }: LinkLane) {
     this.messages = messages;
     this.lastNs = lastNs;
   }

@@ -1,22 +1,22 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, FaultId, MessageId, Nanoseconds } from '../../trace/model/events.ts';
-import type { DoorFault, FaultOf } from '../../trace/model/faults/fault.ts';
+import type { MessageFault, FaultOf } from '../../trace/model/faults/fault.ts';
 import type { Envelope } from '../host/ports.ts';
-import type { ReleaseHow } from '../node-messages.ts';
-import type { DoorWorld } from './door-world.ts';
-import { DelayLane, FadingLane, RateLane, type Lane } from './lane.ts';
+import type { ReleaseAction } from '../node-messages.ts';
+import type { LinkFilterEnvironment } from './door-world.ts';
+import { DelayLane, DrainingLane, RateLane, type LinkLane } from './lane.ts';
 
 /** An active link fault and the id under which it is recorded. */
-export interface ActingDoorFault {
+export interface ActiveLinkFault {
   readonly id: FaultId;
-  readonly fault: DoorFault;
+  readonly fault: MessageFault;
 }
 
-type Acting<T extends DoorFault['type']> = { readonly id: FaultId; readonly fault: FaultOf<T> };
+type Acting<T extends MessageFault['type']> = { readonly id: FaultId; readonly fault: FaultOf<T> };
 type Deliver = (envelope: Envelope) => void;
 
 /** A copy of a message that has arrived and is waiting. */
-interface Waiting {
+interface WaitingMessage {
   readonly envelope: Envelope;
   readonly deliver: Deliver;
 }
@@ -27,11 +27,11 @@ const NONE: readonly never[] = [];
 const LINE_LENGTH = 256;
 
 /** A message that is delayed in a lane. */
-interface Slowed extends Waiting {
+interface DelayedMessage extends WaitingMessage {
   isOut: boolean;
 }
 
-export interface Held extends Waiting {
+export interface HeldEnvelope extends WaitingMessage {
   readonly id: MessageId;
   readonly fault: FaultId;
   readonly sinceNs: Nanoseconds;
@@ -49,11 +49,11 @@ export interface Held extends Waiting {
  * Delays are measured from the send time, so the observed delay matches the requested one regardless of
  * loopback latency. They happen in the receiver, so a message can outlive its sender.
  */
-export class LinkDoor {
+export class LinkFilter {
   readonly #link: string;
-  readonly #world: DoorWorld;
+  readonly #world: LinkFilterEnvironment;
   readonly #streams = new Map<string, () => number>();
-  #faults: readonly ActingDoorFault[] = [];
+  #faults: readonly ActiveLinkFault[] = [];
   #partitions: readonly Acting<'partition'>[] = [];
   #losses: readonly Acting<'loss'>[] = [];
   #replays: readonly Acting<'replay'>[] = [];
@@ -61,27 +61,27 @@ export class LinkDoor {
   #reorders: readonly Acting<'reorder'>[] = [];
   #clogs: readonly Acting<'clog'>[] = [];
   #holds: readonly Acting<'hold'>[] = [];
-  readonly #lanes = new Map<FaultId, Lane>();
-  #fading: Lane[] = [];
+  readonly #lanes = new Map<FaultId, LinkLane>();
+  #draining: LinkLane[] = [];
   /** The number of message copies waiting in lanes. */
-  #underWay = 0;
+  #inFlight = 0;
   /** The messages queued by each rate limit. They are released when the limit ends. */
-  readonly #slowed = new Map<FaultId, Slowed[]>();
-  readonly #clogged = new Map<FaultId, Waiting[]>();
-  #held: Held[] = [];
+  readonly #slowed = new Map<FaultId, DelayedMessage[]>();
+  readonly #clogged = new Map<FaultId, WaitingMessage[]>();
+  #held: HeldEnvelope[] = [];
 
-  constructor(from: NodeId, to: NodeId, world: DoorWorld) {
+  constructor(from: NodeId, to: NodeId, world: LinkFilterEnvironment) {
     this.#link = `${from}>${to}`;
     this.#world = world;
   }
 
   /** True if no fault is active and no message is delayed, so messages can bypass this filter. */
   get idle(): boolean {
-    return this.#faults.length === 0 && this.#underWay === 0;
+    return this.#faults.length === 0 && this.#inFlight === 0;
   }
 
   /** The held messages, oldest first. */
-  get held(): readonly Held[] {
+  get held(): readonly HeldEnvelope[] {
     return this.#held;
   }
 
@@ -89,9 +89,9 @@ export class LinkDoor {
    * Replaces the active faults. Messages that an ended fault held back, including those queued by a rate
    * limit, are delivered in order unless a partition drops them. Delayed messages keep their delivery time.
    */
-  set(faults: readonly ActingDoorFault[]): void {
+  set(faults: readonly ActiveLinkFault[]): void {
     // Most fault changes in a cluster affect other links.
-    const isSame = ({ id }: ActingDoorFault, at: number): boolean => this.#faults[at]?.id === id;
+    const isSame = ({ id }: ActiveLinkFault, at: number): boolean => this.#faults[at]?.id === id;
     if (faults.length === this.#faults.length && faults.every(isSame)) return;
     const over = this.#faults.filter(({ id }) => !faults.some((fault) => fault.id === id));
     this.#faults = faults;
@@ -107,23 +107,23 @@ export class LinkDoor {
   }
 
   admit(envelope: Envelope, deliver: Deliver): void {
-    if (this.#takenAway(envelope)) return;
+    if (this.#dropIfFaulted(envelope)) return;
     for (const { fault } of this.#replays) {
-      if (!meets(fault, envelope) || !this.#chance('replay', fault.share)) continue;
+      if (!appliesTo(fault, envelope) || !this.#chance('replay', fault.share)) continue;
       const againNs = this.#world.nowNs() + fault.afterMs * 1e6;
       this.#world.at(againNs, () => this.#copy(envelope, deliver, againNs));
     }
     const cameNs = envelope.sentNs === 0 ? this.#world.nowNs() : envelope.sentNs;
     this.#queue(envelope, deliver, cameNs);
     for (const { fault } of this.#duplicates)
-      if (meets(fault, envelope) && this.#chance('duplicate', fault.share))
+      if (appliesTo(fault, envelope) && this.#chance('duplicate', fault.share))
         this.#copy(envelope, deliver, cameNs);
   }
 
   /** Releases a held message. Returns false if this filter does not hold it. */
   release(
-    held: Held,
-    how: ReleaseHow,
+    held: HeldEnvelope,
+    how: ReleaseAction,
     cause: EventId | undefined,
     whyDropped = `dropped manually while held (${held.fault})`,
   ): boolean {
@@ -136,14 +136,14 @@ export class LinkDoor {
     return true;
   }
 
-  #takenAway(envelope: Envelope): boolean {
+  #dropIfFaulted(envelope: Envelope): boolean {
     const [partition] = this.#partitions;
     if (partition !== undefined) {
       this.#drop(envelope, dropReason(partition));
       return true;
     }
     for (const loss of this.#losses) {
-      if (!meets(loss.fault, envelope) || !this.#chance('loss', loss.fault.share)) continue;
+      if (!appliesTo(loss.fault, envelope) || !this.#chance('loss', loss.fault.share)) continue;
       this.#drop(envelope, dropReason(loss));
       return true;
     }
@@ -165,31 +165,31 @@ export class LinkDoor {
     const nowNs = this.#world.nowNs();
     let leavesNs = cameNs;
     let inOrder = false;
-    const slowed: Slowed = { envelope, deliver, isOut: false };
-    for (const lane of this.#fading) {
-      if (!meets(lane, envelope)) continue;
+    const slowed: DelayedMessage = { envelope, deliver, isOut: false };
+    for (const lane of this.#draining) {
+      if (!appliesTo(lane, envelope)) continue;
       leavesNs = lane.leave(leavesNs, envelope.bytes);
       inOrder = true;
     }
     for (const [id, lane] of this.#lanes) {
-      if (!meets(lane, envelope)) continue;
+      if (!appliesTo(lane, envelope)) continue;
       leavesNs = lane.leave(leavesNs, envelope.bytes);
       inOrder = true;
-      this.#letWait(this.#slowed.get(id), slowed);
+      this.#enqueue(this.#slowed.get(id), slowed);
     }
     for (const { fault } of this.#reorders)
-      if (meets(fault, envelope) && this.#chance('reorder', fault.share)) leavesNs += fault.byMs * 1e6;
-    if (leavesNs <= nowNs && !(inOrder && this.#underWay > 0)) {
+      if (appliesTo(fault, envelope) && this.#chance('reorder', fault.share)) leavesNs += fault.byMs * 1e6;
+    if (leavesNs <= nowNs && !(inOrder && this.#inFlight > 0)) {
       slowed.isOut = true;
       this.#pass(envelope, deliver);
       return;
     }
-    this.#underWay++;
-    this.#world.at(leavesNs, () => this.#comeOut(slowed));
+    this.#inFlight++;
+    this.#world.at(leavesNs, () => this.#leaveLane(slowed));
   }
 
   /** Adds a message to a rate limit's queue, and occasionally prunes messages that have already left. */
-  #letWait(line: Slowed[] | undefined, slowed: Slowed): void {
+  #enqueue(line: DelayedMessage[] | undefined, slowed: DelayedMessage): void {
     if (line === undefined) return;
     if (line.length >= LINE_LENGTH && line[0]?.isOut === true) {
       const first = line.findIndex(({ isOut }) => !isOut);
@@ -198,10 +198,10 @@ export class LinkDoor {
     line.push(slowed);
   }
 
-  #comeOut(slowed: Slowed): void {
+  #leaveLane(slowed: DelayedMessage): void {
     if (slowed.isOut) return;
     slowed.isOut = true;
-    this.#underWay--;
+    this.#inFlight--;
     this.#pass(slowed.envelope, slowed.deliver);
   }
 
@@ -212,14 +212,14 @@ export class LinkDoor {
       return;
     }
     for (const { id, fault } of this.#clogs) {
-      if (!meets(fault, envelope)) continue;
+      if (!appliesTo(fault, envelope)) continue;
       const waiting = this.#clogged.get(id);
       if (waiting === undefined) this.#clogged.set(id, [{ envelope, deliver }]);
       else waiting.push({ envelope, deliver });
       return;
     }
     for (const { id, fault } of this.#holds) {
-      if (!meets(fault, envelope)) continue;
+      if (!appliesTo(fault, envelope)) continue;
       this.#hold(envelope, deliver, id);
       return;
     }
@@ -238,8 +238,8 @@ export class LinkDoor {
     const slowed = this.#slowed.get(id);
     this.#lanes.delete(id);
     this.#slowed.delete(id);
-    if (lane !== undefined && slowed === undefined) this.#fading.push(new FadingLane(lane));
-    for (const one of slowed ?? []) this.#comeOut(one);
+    if (lane !== undefined && slowed === undefined) this.#draining.push(new DrainingLane(lane));
+    for (const one of slowed ?? []) this.#leaveLane(one);
     const clogged = this.#clogged.get(id) ?? [];
     this.#clogged.delete(id);
     for (const { envelope, deliver } of clogged) this.#pass(envelope, deliver);
@@ -254,7 +254,7 @@ export class LinkDoor {
    */
   #openLanes(): void {
     const nowNs = this.#world.nowNs();
-    this.#fading = this.#fading.filter(({ lastNs }) => lastNs > nowNs);
+    this.#draining = this.#draining.filter(({ lastNs }) => lastNs > nowNs);
     for (const { id, fault } of this.#of('rate'))
       if (!this.#lanes.has(id)) {
         this.#lanes.set(id, new RateLane(fault));
@@ -268,7 +268,7 @@ export class LinkDoor {
     for (const [id, lane] of delays) this.#lanes.set(id, lane);
   }
 
-  #of<T extends DoorFault['type']>(type: T): readonly Acting<T>[] {
+  #of<T extends MessageFault['type']>(type: T): readonly Acting<T>[] {
     // Avoid an allocation: this runs for every fault type, and few are active at a time.
     if (!this.#faults.some(({ fault }) => fault.type === type)) return NONE;
     return this.#faults.filter((acting): acting is Acting<T> => acting.fault.type === type);
@@ -279,7 +279,7 @@ export class LinkDoor {
     this.#world.record({ kind: 'drop', message: id, reason }, id);
   }
 
-  #chance(type: DoorFault['type'], share: number): boolean {
+  #chance(type: MessageFault['type'], share: number): boolean {
     return this.#stream(type)() < share;
   }
 
@@ -287,7 +287,7 @@ export class LinkDoor {
    * Returns the random stream for a fault type. Each type has its own, so that one does not affect another's
    * random choices.
    */
-  #stream(type: DoorFault['type']): () => number {
+  #stream(type: MessageFault['type']): () => number {
     let stream = this.#streams.get(type);
     if (stream === undefined) {
       stream = this.#world.random(`${type} ${this.#link}`);
@@ -297,7 +297,7 @@ export class LinkDoor {
   }
 }
 
-function meets(
+function appliesTo(
   { messages }: { readonly messages?: readonly string[] | undefined },
   { message }: Envelope,
 ): boolean {

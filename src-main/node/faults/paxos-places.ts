@@ -4,33 +4,33 @@
  */
 import { proposerOf } from '../../consensus/paxos/ballots.ts';
 import type { Message, Row, Term } from '../../consensus/replica.ts';
-import type { Places, PointContext } from './death-places.ts';
+import type { CrashPointMatchers, CrashPointContext } from './death-places.ts';
 import {
-  isCandidacy,
-  isEntry,
-  isLeadersMark,
-  isOwnMark,
-  isVote,
+  isCandidacyRow,
+  isEntryRow,
+  isReceivedSnapshotRow,
+  isOwnSnapshotRow,
+  isVoteRow,
   matchMessage,
-  rows,
+  matchRows,
 } from './places-of-rows.ts';
 
 /**
  * The Multi-Paxos crash points. There are none for truncation or configuration changes, which Paxos does not
  * have.
  */
-export const PAXOS_PLACES: Places = {
+export const PAXOS_CRASH_POINTS: CrashPointMatchers = {
   receive: { at: 'deliver' },
-  'vote-before-write': { at: 'write-begin', is: rows(isVote) },
-  'vote-in-write': { at: 'write-open', is: rows(isVote) },
-  'vote-after-write': { at: 'write-durable', is: rows(isVote) },
+  'vote-before-write': { at: 'write-begin', is: matchRows(isVoteRow) },
+  'vote-in-write': { at: 'write-open', is: matchRows(isVoteRow) },
+  'vote-after-write': { at: 'write-durable', is: matchRows(isVoteRow) },
   'vote-before-reply': { at: 'send', is: matchMessage(isOfType('Promise')) },
   'vote-after-reply': { at: 'sent', is: matchMessage(isOfType('Promise')) },
-  'candidacy-before-write': { at: 'write-begin', is: rows(isCandidacy) },
-  'candidacy-after-write': { at: 'write-durable', is: rows(isCandidacy) },
-  'append-before-write': { at: 'write-begin', is: rows(isEntry) },
-  'append-in-write': { at: 'write-open', is: rows(isEntry) },
-  'append-after-write': { at: 'write-durable', is: rows(isEntry) },
+  'candidacy-before-write': { at: 'write-begin', is: matchRows(isCandidacyRow) },
+  'candidacy-after-write': { at: 'write-durable', is: matchRows(isCandidacyRow) },
+  'append-before-write': { at: 'write-begin', is: matchRows(isEntryRow) },
+  'append-in-write': { at: 'write-open', is: matchRows(isEntryRow) },
+  'append-after-write': { at: 'write-durable', is: matchRows(isEntryRow) },
   'append-before-reply': { at: 'send', is: matchMessage(isOfType('Accepted')) },
   'append-after-reply': { at: 'sent', is: matchMessage(isOfType('Accepted')) },
   'replicate-before-send': { at: 'send', is: matchMessage(isOfType('Accept')) },
@@ -42,12 +42,12 @@ export const PAXOS_PLACES: Places = {
   'answer-after-send': { at: 'answered' },
   'snapshot-before-save': { at: 'save' },
   'snapshot-after-save': { at: 'saved' },
-  'compact-before-write': { at: 'write-begin', is: rows(isOwnMark) },
-  'compact-in-write': { at: 'write-open', is: rows(isOwnMark) },
-  'compact-after-write': { at: 'write-durable', is: rows(isOwnMark) },
+  'compact-before-write': { at: 'write-begin', is: matchRows(isOwnSnapshotRow) },
+  'compact-in-write': { at: 'write-open', is: matchRows(isOwnSnapshotRow) },
+  'compact-after-write': { at: 'write-durable', is: matchRows(isOwnSnapshotRow) },
   'install-before-keep': { at: 'keep' },
   'install-after-keep': { at: 'kept' },
-  'install-after-write': { at: 'write-durable', is: rows(isLeadersMark) },
+  'install-after-write': { at: 'write-durable', is: matchRows(isReceivedSnapshotRow) },
   'restore-before': { at: 'restore' },
   'restore-after': { at: 'restored' },
 };
@@ -56,20 +56,20 @@ export const PAXOS_PLACES: Places = {
  * The basic Paxos crash points. Promises are per slot, and a node stores its own ballot like any other
  * promise.
  */
-export const BASIC_PAXOS_PLACES: Places = {
-  ...PAXOS_PLACES,
-  'vote-before-write': { at: 'write-begin', is: rows(isPromiseToOther) },
-  'vote-in-write': { at: 'write-open', is: rows(isPromiseToOther) },
-  'vote-after-write': { at: 'write-durable', is: rows(isPromiseToOther) },
-  'candidacy-before-write': { at: 'write-begin', is: rows(isOwnBallot) },
-  'candidacy-after-write': { at: 'write-durable', is: rows(isOwnBallot) },
+export const BASIC_PAXOS_CRASH_POINTS: CrashPointMatchers = {
+  ...PAXOS_CRASH_POINTS,
+  'vote-before-write': { at: 'write-begin', is: matchRows(isPromiseToOther) },
+  'vote-in-write': { at: 'write-open', is: matchRows(isPromiseToOther) },
+  'vote-after-write': { at: 'write-durable', is: matchRows(isPromiseToOther) },
+  'candidacy-before-write': { at: 'write-begin', is: matchRows(isOwnBallot) },
+  'candidacy-after-write': { at: 'write-durable', is: matchRows(isOwnBallot) },
 };
 
-function isPromiseToOther(row: Row, context: PointContext): boolean {
+function isPromiseToOther(row: Row, context: CrashPointContext): boolean {
   return row.space === 'promise' && !isOwnBallot(row, context);
 }
 
-function isOwnBallot({ space, value }: Row, { self }: PointContext): boolean {
+function isOwnBallot({ space, value }: Row, { self }: CrashPointContext): boolean {
   return space === 'promise' && proposerOf((value as { readonly ballot: Term }).ballot) === self;
 }
 

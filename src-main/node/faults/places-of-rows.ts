@@ -2,18 +2,20 @@
  * Predicates that identify crash points by the rows being written: votes or promises, entries and snapshots.
  * They apply to every protocol.
  */
-import type { Message, Persist, Row } from '../../consensus/replica.ts';
-import type { Place, PointContext } from './death-places.ts';
+import type { Message, PersistRequest, Row } from '../../consensus/replica.ts';
+import type { CrashPointMatcher, CrashPointContext } from './death-places.ts';
 
-export function rows(is: (row: Row, context: PointContext) => boolean): Place['is'] {
-  return persists(({ puts }, context) => puts.some((row) => is(row, context)));
+export function matchRows(is: (row: Row, context: CrashPointContext) => boolean): CrashPointMatcher['is'] {
+  return matchPersists(({ puts }, context) => puts.some((row) => is(row, context)));
 }
 
-export function persists(is: (persist: Persist, context: PointContext) => boolean): Place['is'] {
+export function matchPersists(
+  is: (persist: PersistRequest, context: CrashPointContext) => boolean,
+): CrashPointMatcher['is'] {
   return (seam, context) => 'batch' in seam && seam.batch.some((persist) => is(persist, context));
 }
 
-export function matchMessage(is: (message: Message) => boolean): Place['is'] {
+export function matchMessage(is: (message: Message) => boolean): CrashPointMatcher['is'] {
   return (seam) => 'message' in seam && is(seam.message);
 }
 
@@ -21,31 +23,31 @@ function votedFor({ space, value }: Row): unknown {
   return space === 'meta' ? (value as { readonly votedFor?: unknown }).votedFor : null;
 }
 
-export function isVote(row: Row, { self }: PointContext): boolean {
+export function isVoteRow(row: Row, { self }: CrashPointContext): boolean {
   const voted = votedFor(row);
   return typeof voted === 'string' && voted !== self;
 }
 
-export function isCandidacy(row: Row, { self }: PointContext): boolean {
+export function isCandidacyRow(row: Row, { self }: CrashPointContext): boolean {
   return votedFor(row) === self;
 }
 
-export function isEntry({ space }: Row): boolean {
+export function isEntryRow({ space }: Row): boolean {
   return space === 'log';
 }
 
-export function isMark({ space }: Row): boolean {
+export function isSnapshotRow({ space }: Row): boolean {
   return space === 'snapshot';
 }
 
-function indexOfMark({ value }: Row): unknown {
+function snapshotIndexOf({ value }: Row): unknown {
   return (value as { readonly index?: unknown }).index;
 }
 
-export function isOwnMark(row: Row, { kept }: PointContext): boolean {
-  return isMark(row) && indexOfMark(row) !== kept;
+export function isOwnSnapshotRow(row: Row, { kept }: CrashPointContext): boolean {
+  return isSnapshotRow(row) && snapshotIndexOf(row) !== kept;
 }
 
-export function isLeadersMark(row: Row, { kept }: PointContext): boolean {
-  return isMark(row) && indexOfMark(row) === kept;
+export function isReceivedSnapshotRow(row: Row, { kept }: CrashPointContext): boolean {
+  return isSnapshotRow(row) && snapshotIndexOf(row) === kept;
 }

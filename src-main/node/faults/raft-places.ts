@@ -1,35 +1,35 @@
 /** The crash points of a Raft node, identified by the rows that it writes and the messages that it sends. */
-import type { LogIndex, Message, Persist, Row } from '../../consensus/replica.ts';
-import type { DeathPoint } from '../../trace/model/faults/death-points.ts';
-import type { Place } from './death-places.ts';
+import type { LogIndex, Message, PersistRequest, Row } from '../../consensus/replica.ts';
+import type { FailpointName } from '../../trace/model/faults/death-points.ts';
+import type { CrashPointMatcher } from './death-places.ts';
 import {
-  isCandidacy,
-  isEntry,
-  isLeadersMark,
-  isMark,
-  isOwnMark,
-  isVote,
+  isCandidacyRow,
+  isEntryRow,
+  isReceivedSnapshotRow,
+  isSnapshotRow,
+  isOwnSnapshotRow,
+  isVoteRow,
   matchMessage,
-  persists,
-  rows,
+  matchPersists,
+  matchRows,
 } from './places-of-rows.ts';
 
-export const RAFT_PLACES: Readonly<Record<DeathPoint, Place>> = {
+export const RAFT_CRASH_POINTS: Readonly<Record<FailpointName, CrashPointMatcher>> = {
   receive: { at: 'deliver' },
-  'vote-before-write': { at: 'write-begin', is: rows(isVote) },
-  'vote-in-write': { at: 'write-open', is: rows(isVote) },
-  'vote-after-write': { at: 'write-durable', is: rows(isVote) },
+  'vote-before-write': { at: 'write-begin', is: matchRows(isVoteRow) },
+  'vote-in-write': { at: 'write-open', is: matchRows(isVoteRow) },
+  'vote-after-write': { at: 'write-durable', is: matchRows(isVoteRow) },
   'vote-before-reply': { at: 'send', is: matchMessage(isGrant) },
   'vote-after-reply': { at: 'sent', is: matchMessage(isGrant) },
-  'candidacy-before-write': { at: 'write-begin', is: rows(isCandidacy) },
-  'candidacy-after-write': { at: 'write-durable', is: rows(isCandidacy) },
-  'append-before-write': { at: 'write-begin', is: rows(isEntry) },
-  'append-in-write': { at: 'write-open', is: rows(isEntry) },
-  'append-after-write': { at: 'write-durable', is: rows(isEntry) },
+  'candidacy-before-write': { at: 'write-begin', is: matchRows(isCandidacyRow) },
+  'candidacy-after-write': { at: 'write-durable', is: matchRows(isCandidacyRow) },
+  'append-before-write': { at: 'write-begin', is: matchRows(isEntryRow) },
+  'append-in-write': { at: 'write-open', is: matchRows(isEntryRow) },
+  'append-after-write': { at: 'write-durable', is: matchRows(isEntryRow) },
   'append-before-reply': { at: 'send', is: matchMessage(isAcknowledgement) },
   'append-after-reply': { at: 'sent', is: matchMessage(isAcknowledgement) },
-  'truncate-before-write': { at: 'write-begin', is: persists(truncates) },
-  'truncate-after-write': { at: 'write-durable', is: persists(truncates) },
+  'truncate-before-write': { at: 'write-begin', is: matchPersists(truncates) },
+  'truncate-after-write': { at: 'write-durable', is: matchPersists(truncates) },
   'replicate-before-send': { at: 'send', is: matchMessage(carriesEntries) },
   'replicate-after-send': { at: 'sent', is: matchMessage(carriesEntries) },
   'commit-before-apply': { at: 'apply' },
@@ -39,16 +39,16 @@ export const RAFT_PLACES: Readonly<Record<DeathPoint, Place>> = {
   'answer-after-send': { at: 'answered' },
   'snapshot-before-save': { at: 'save' },
   'snapshot-after-save': { at: 'saved' },
-  'compact-before-write': { at: 'write-begin', is: rows(isOwnMark) },
-  'compact-in-write': { at: 'write-open', is: rows(isOwnMark) },
-  'compact-after-write': { at: 'write-durable', is: rows(isOwnMark) },
+  'compact-before-write': { at: 'write-begin', is: matchRows(isOwnSnapshotRow) },
+  'compact-in-write': { at: 'write-open', is: matchRows(isOwnSnapshotRow) },
+  'compact-after-write': { at: 'write-durable', is: matchRows(isOwnSnapshotRow) },
   'install-before-keep': { at: 'keep' },
   'install-after-keep': { at: 'kept' },
-  'install-after-write': { at: 'write-durable', is: rows(isLeadersMark) },
+  'install-after-write': { at: 'write-durable', is: matchRows(isReceivedSnapshotRow) },
   'restore-before': { at: 'restore' },
   'restore-after': { at: 'restored' },
-  'configuration-before-write': { at: 'write-begin', is: rows(isConfiguration) },
-  'configuration-after-write': { at: 'write-durable', is: rows(isConfiguration) },
+  'configuration-before-write': { at: 'write-begin', is: matchRows(isConfiguration) },
+  'configuration-after-write': { at: 'write-durable', is: matchRows(isConfiguration) },
 };
 
 function isConfiguration({ space, value }: Row): boolean {
@@ -59,8 +59,8 @@ function isConfiguration({ space, value }: Row): boolean {
  * True if a write truncates conflicting entries. Compaction also deletes entries, but always together with a
  * snapshot row.
  */
-function truncates({ deletes, puts }: Persist): boolean {
-  return deletes.some(({ space }) => space === 'log') && !puts.some(isMark);
+function truncates({ deletes, puts }: PersistRequest): boolean {
+  return deletes.some(({ space }) => space === 'log') && !puts.some(isSnapshotRow);
 }
 
 function isGrant({ type, body }: Message): boolean {

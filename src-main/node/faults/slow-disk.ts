@@ -1,7 +1,7 @@
-import type { Persist } from '../../consensus/replica.ts';
-import type { ActingFault, FaultOf } from '../../trace/model/faults/fault.ts';
+import type { PersistRequest } from '../../consensus/replica.ts';
+import type { InjectedFault, FaultOf } from '../../trace/model/faults/fault.ts';
 import type { Disk, DurableFacts } from '../host/ports.ts';
-import { quantileAt, standardNormal } from './distribution.ts';
+import { quantileAt, sampleStandardNormal } from './distribution.ts';
 
 /**
  * Delays disk writes (the `slow-disk` fault). A write starts only after its delay, so it is lost if the node
@@ -20,17 +20,17 @@ export class SlowDisk implements Disk {
   }
 
   /** Replaces the active faults. A pending write keeps its delay. */
-  set(faults: readonly ActingFault[]): void {
+  set(faults: readonly InjectedFault[]): void {
     this.#fault = undefined;
     for (const { fault } of faults) if (fault.type === 'slow-disk') this.#fault = fault;
   }
 
-  write(batch: readonly Persist[], done: () => void): void {
+  write(batch: readonly PersistRequest[], done: () => void): void {
     if (this.#fault === undefined) {
       this.#disk.write(batch, done);
       return;
     }
-    const ms = quantileAt(this.#fault.write, standardNormal(this.#random));
+    const ms = quantileAt(this.#fault.write, sampleStandardNormal(this.#random));
     this.#waiting = setTimeout(() => this.#disk.write(batch, done), ms);
   }
 

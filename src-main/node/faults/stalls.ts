@@ -1,11 +1,11 @@
-import type { ActingFault, FaultOf } from '../../trace/model/faults/fault.ts';
+import type { InjectedFault, FaultOf } from '../../trace/model/faults/fault.ts';
 
 /** Implements the `cpu-stall` fault by periodically blocking the process's only thread in a busy loop. */
-export class Stalls {
+export class CpuStalls {
   #id: string | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  set(faults: readonly ActingFault[]): void {
+  set(faults: readonly InjectedFault[]): void {
     const acting = faults.find((one): one is { id: string; fault: FaultOf<'cpu-stall'> } => {
       return one.fault.type === 'cpu-stall';
     });

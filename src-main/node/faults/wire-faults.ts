@@ -1,13 +1,13 @@
 import type { NodeId } from '../../consensus/replica.ts';
-import { isTransportFault, type ActingFault, type TransportFault } from '../../trace/model/faults/fault.ts';
-import { endsOf } from '../../trace/model/faults/links.ts';
-import type { Disturbance } from '../transport/disturbance.ts';
-import type { DoorWorld } from './door-world.ts';
+import { isTransportFault, type InjectedFault, type TransportFault } from '../../trace/model/faults/fault.ts';
+import { parseLinkName } from '../../trace/model/faults/links.ts';
+import type { ConnectionFaultEffects } from '../transport/disturbance.ts';
+import type { LinkFilterEnvironment } from './door-world.ts';
 
 /** Controls a node's inbound connections. */
-export interface Wire {
+export interface InboundConnections {
   /** Applies a disturbance to the current and future connections from a node. Undefined removes it. */
-  disturb(from: NodeId, disturbance: Disturbance | undefined): void;
+  disturb(from: NodeId, disturbance: ConnectionFaultEffects | undefined): void;
   /** Resets the connection from that node, if there is one. */
   reset(from: NodeId, reason: string): void;
 }
@@ -23,20 +23,20 @@ interface ActingTransportFault {
  */
 export class WireFaults {
   readonly #to: NodeId;
-  readonly #wire: Wire;
-  readonly #world: Omit<DoorWorld, 'record'>;
+  readonly #wire: InboundConnections;
+  readonly #world: Omit<LinkFilterEnvironment, 'record'>;
   /** The ids of the active faults on each inbound link. */
   #ids = new Map<NodeId, string>();
   #resets = new Set<string>();
 
-  constructor(to: NodeId, wire: Wire, world: Omit<DoorWorld, 'record'>) {
+  constructor(to: NodeId, wire: InboundConnections, world: Omit<LinkFilterEnvironment, 'record'>) {
     this.#to = to;
     this.#wire = wire;
     this.#world = world;
   }
 
   /** Replaces the active faults. Faults of other kinds or on other links are ignored. */
-  set(faults: readonly ActingFault[]): void {
+  set(faults: readonly InjectedFault[]): void {
     const byFrom = this.#byFrom(faults);
     const ids = new Map<NodeId, string>();
     for (const [from, acting] of byFrom) ids.set(from, acting.map(({ id }) => id).join(' '));
@@ -48,7 +48,7 @@ export class WireFaults {
     this.#beginResets(faults);
   }
 
-  #byFrom(faults: readonly ActingFault[]): Map<NodeId, ActingTransportFault[]> {
+  #byFrom(faults: readonly InjectedFault[]): Map<NodeId, ActingTransportFault[]> {
     const byFrom = new Map<NodeId, ActingTransportFault[]>();
     for (const { id, fault } of faults) {
       if (!isTransportFault(fault) || fault.type === 'reset') continue;
@@ -61,13 +61,16 @@ export class WireFaults {
     return byFrom;
   }
 
-  #disturbance(from: NodeId, acting: readonly ActingTransportFault[]): Disturbance | undefined {
+  #disturbance(from: NodeId, acting: readonly ActingTransportFault[]): ConnectionFaultEffects | undefined {
     if (acting.length === 0) return undefined;
     const note = acting.map(({ id, fault }) => `${fault.type} (${id})`).join(', ');
-    return Object.assign({ note }, ...acting.map(({ fault }) => this.#part(from, fault))) as Disturbance;
+    return Object.assign(
+      { note },
+      ...acting.map(({ fault }) => this.#part(from, fault)),
+    ) as ConnectionFaultEffects;
   }
 
-  #part(from: NodeId, fault: TransportFault): Partial<Disturbance> {
+  #part(from: NodeId, fault: TransportFault): Partial<ConnectionFaultEffects> {
     const { nowNs, at, random } = this.#world;
     switch (fault.type) {
       case 'corrupt': {
@@ -85,7 +88,7 @@ export class WireFaults {
     }
   }
 
-  #beginResets(faults: readonly ActingFault[]): void {
+  #beginResets(faults: readonly InjectedFault[]): void {
     const before = this.#resets;
     this.#resets = new Set();
     for (const { id, fault } of faults) {
@@ -104,7 +107,7 @@ export class WireFaults {
   }
 
   #sendersOf({ links }: TransportFault): NodeId[] {
-    return links.flatMap((link) => (endsOf(link).to === this.#to ? [endsOf(link).from] : []));
+    return links.flatMap((link) => (parseLinkName(link).to === this.#to ? [parseLinkName(link).from] : []));
   }
 }
 

@@ -2,16 +2,16 @@
  * The hooks at which a node process can be made to crash. They are independent of the protocol: the code that
  * arms a crash point inspects the rows, message or entries to decide whether it matches.
  */
-import type { Entry, LogIndex, Message, Persist } from '../../consensus/replica.ts';
+import type { Entry, LogIndex, Message, PersistRequest } from '../../consensus/replica.ts';
 
-export type Seam =
+export type FailpointSite =
   /** A message's delivery is recorded, but the replica has not seen it yet. */
   | { readonly at: 'deliver'; readonly message: Message }
   /**
    * `write-begin`: nothing is on disk yet. `write-open`: the transaction is written but not committed.
    * `write-durable`: it is synced but not yet reported.
    */
-  | { readonly at: 'write-begin' | 'write-open' | 'write-durable'; readonly batch: readonly Persist[] }
+  | { readonly at: 'write-begin' | 'write-open' | 'write-durable'; readonly batch: readonly PersistRequest[] }
   /** The send is recorded. `send` is before the message is passed to the network, and `sent` is after. */
   | { readonly at: 'send' | 'sent'; readonly message: Message }
   /** Committed entries are about to be applied. */
@@ -33,11 +33,11 @@ export interface Failpoints {
   /** Call `pass` only if this is true, so that the hooks cost nothing when no crash point is armed. */
   readonly armed: boolean;
   /** Reports that a hook was reached. It returns unless an armed crash point triggers. */
-  pass(seam: Seam): void;
+  pass(seam: FailpointSite): void;
 }
 
 /** Failpoints that never trigger. */
-export const unarmed: Failpoints = {
+export const NO_FAILPOINTS: Failpoints = {
   armed: false,
   pass: () => undefined,
 };

@@ -4,7 +4,7 @@ import type {
   Entry,
   Input,
   LogIndex,
-  MachineAnswer,
+  StateMachineResponse,
   Milliseconds,
   OperatorInput,
   Proposal,
@@ -14,25 +14,35 @@ import type {
 } from '../../consensus/replica.ts';
 import { eventId } from '../../trace/model/events.ts';
 import type { EventId } from '../../trace/model/events.ts';
-import { unarmed } from './failpoints.ts';
+import { NO_FAILPOINTS } from './failpoints.ts';
 import type { Failpoints } from './failpoints.ts';
-import { obeyMachineRequest } from './machine-requests.ts';
+import { executeMachineRequest } from './machine-requests.ts';
 import { Outbox } from './outbox.ts';
-import { openDoor } from './ports.ts';
-import type { Clock, Disk, Door, Envelope, Machine, Network, Parcel, Recorder, Request } from './ports.ts';
+import { PASS_THROUGH_FILTER } from './ports.ts';
+import type {
+  Clock,
+  Disk,
+  InboundFilter,
+  Envelope,
+  StateMachine,
+  Network,
+  PackedMessage,
+  Recorder,
+  Request,
+} from './ports.ts';
 import { WaitingClients } from './waiting-clients.ts';
 import { WaitingReads } from './waiting-reads.ts';
-import { Writes } from './writes.ts';
-import type { Batch } from './writes.ts';
+import { WriteQueue } from './writes.ts';
+import type { WriteBatch } from './writes.ts';
 
-export interface HostParts<P extends Parcel> {
+export interface HostOptions<P extends PackedMessage> {
   readonly replica: Replica;
   readonly clock: Clock;
   readonly disk: Disk;
   readonly network: Network<P>;
   readonly recorder: Recorder;
-  readonly machine: Machine;
-  readonly door?: Door;
+  readonly machine: StateMachine;
+  readonly door?: InboundFilter;
   readonly failpoints?: Failpoints;
 }
 
@@ -51,18 +61,18 @@ interface OperatorCommand {
  * makes all of the turn's writes durable together, sends the messages that waited for them, applies committed
  * entries and replies to clients. All output goes through the outbox, which records it first.
  */
-export class Host<P extends Parcel = Parcel> {
+export class Host<P extends PackedMessage = PackedMessage> {
   readonly #replica: Replica;
   readonly #clock: Clock;
   readonly #disk: Disk;
   readonly #recorder: Recorder;
-  readonly #machine: Machine;
-  readonly #door: Door;
+  readonly #machine: StateMachine;
+  readonly #door: InboundFilter;
   readonly #failpoints: Failpoints;
   readonly #outbox: Outbox<P>;
   readonly #clients: WaitingClients<P>;
   readonly #reads: WaitingReads<P>;
-  readonly #writes = new Writes();
+  readonly #writes = new WriteQueue();
 
   #arrived: Envelope[] = [];
   #requests: Request[] = [];
@@ -74,14 +84,14 @@ export class Host<P extends Parcel = Parcel> {
   #armedTimer = 'election';
   #armedBy: EventId | undefined;
 
-  constructor(parts: HostParts<P>) {
+  constructor(parts: HostOptions<P>) {
     this.#replica = parts.replica;
     this.#clock = parts.clock;
     this.#disk = parts.disk;
     this.#recorder = parts.recorder;
     this.#machine = parts.machine;
-    this.#door = parts.door ?? openDoor;
-    this.#failpoints = parts.failpoints ?? unarmed;
+    this.#door = parts.door ?? PASS_THROUGH_FILTER;
+    this.#failpoints = parts.failpoints ?? NO_FAILPOINTS;
     this.#outbox = new Outbox(parts.recorder, parts.network, this.#failpoints);
     this.#clients = new WaitingClients(this.#outbox);
     this.#reads = new WaitingReads(this.#outbox, parts.machine);
@@ -126,7 +136,7 @@ export class Host<P extends Parcel = Parcel> {
     this.#stepRequests();
     this.#stepOperators();
     this.#stepTimer();
-    this.#obey();
+    this.#executeEffects();
     this.#clock.alarm(this.#replica.deadline);
   }
 
@@ -213,7 +223,7 @@ export class Host<P extends Parcel = Parcel> {
    * Executes the effects of this turn's steps, and any effects that those cause. Output that is ready is sent
    * before the next write starts, so that peers write in parallel and no client waits for an unrelated write.
    */
-  #obey(): void {
+  #executeEffects(): void {
     do {
       const batch = this.#writes.begin();
       const begun = batch === undefined ? undefined : this.#recordBegun(batch);
@@ -222,29 +232,29 @@ export class Host<P extends Parcel = Parcel> {
       this.#makeHeldChanges();
       this.#outbox.release();
       if (batch !== undefined && begun !== undefined) this.#write(batch, begun);
-    } while (this.#writes.canGoOn(this.#machine.busy !== true));
+    } while (this.#writes.hasWork(this.#machine.busy !== true));
     // Flush the events that caused no output. The others were flushed before their output was sent.
     this.#recorder.flush();
   }
 
-  #recordBegun({ ids, rows, cause }: Batch): EventId {
+  #recordBegun({ ids, rows, cause }: WriteBatch): EventId {
     return eventId(this.#recorder.record({ kind: 'persist-begun', ids, rows }, ++this.#step, cause));
   }
 
-  #write(batch: Batch, begun: EventId): void {
+  #write(batch: WriteBatch, begun: EventId): void {
     const startedNs = this.#recorder.now();
     let returned = false;
     this.#disk.write(batch.persists, () => {
-      this.#noteWritten(batch, begun, startedNs);
+      this.#onWriteCompleted(batch, begun, startedNs);
       if (!returned) return;
       // The write completed asynchronously, outside any turn, so continue from here.
-      this.#obey();
+      this.#executeEffects();
       this.#clock.alarm(this.#replica.deadline);
     });
     returned = true;
   }
 
-  #noteWritten(batch: Batch, begun: EventId, startedNs: number): void {
+  #onWriteCompleted(batch: WriteBatch, begun: EventId, startedNs: number): void {
     const { ids } = batch;
     this.#writes.completed(batch);
     const atNs = this.#recorder.now();
@@ -315,7 +325,7 @@ export class Host<P extends Parcel = Parcel> {
     const effects: Effects = this.#replica.step(input, now);
     for (const transition of effects.transitions) this.#recordTransition(transition, now, step, cause);
     for (const message of effects.send) this.#outbox.stageMessage(message, step, cause);
-    if (effects.persist !== undefined) this.#writes.ask(effects.persist, cause);
+    if (effects.persist !== undefined) this.#writes.enqueue(effects.persist, cause);
     for (const message of effects.sendAfterPersist) this.#writes.holdMessage({ message, step, cause });
     if (effects.apply.length > 0)
       this.#writes.holdChange({ kind: 'apply', entries: effects.apply, hash: effects.applyHash, cause });
@@ -323,20 +333,20 @@ export class Host<P extends Parcel = Parcel> {
       if (!this.#clients.answerReply(reply, step, cause)) this.#reads.answerReply(reply, step, cause);
     }
     for (const { id, atIndex } of effects.reads) this.#reads.serve(id, atIndex, step, cause);
-    if (effects.machine.length > 0) this.#obeyMachineRequests(effects, cause);
+    if (effects.machine.length > 0) this.#executeMachineRequests(effects, cause);
   }
 
   /**
    * Executes state machine requests immediately and feeds back their responses. A restore is queued instead,
    * because it changes the state.
    */
-  #obeyMachineRequests({ machine }: Effects, cause: EventId | undefined): void {
+  #executeMachineRequests({ machine }: Effects, cause: EventId | undefined): void {
     for (const request of machine) {
       if (request.kind === 'restore-snapshot') {
         this.#writes.holdChange({ kind: 'restore', index: request.index, cause });
         continue;
       }
-      const answer: MachineAnswer = obeyMachineRequest(this.#machine, request, this.#failpoints);
+      const answer: StateMachineResponse = executeMachineRequest(this.#machine, request, this.#failpoints);
       this.#feed({ kind: 'machine', answer }, ++this.#step, cause);
     }
   }

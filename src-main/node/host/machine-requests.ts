@@ -1,16 +1,16 @@
-import type { MachineAnswer, MachineRequest } from '../../consensus/replica.ts';
+import type { StateMachineResponse, StateMachineRequest } from '../../consensus/replica.ts';
 import type { Failpoints } from './failpoints.ts';
-import type { Machine } from './ports.ts';
+import type { StateMachine } from './ports.ts';
 
 /**
  * Executes a replica's request to the state machine. Restores are not handled here, because they are queued
  * with the entries to apply.
  */
-export function obeyMachineRequest(
-  machine: Machine,
-  request: Exclude<MachineRequest, { kind: 'restore-snapshot' }>,
+export function executeMachineRequest(
+  machine: StateMachine,
+  request: Exclude<StateMachineRequest, { kind: 'restore-snapshot' }>,
   failpoints: Failpoints,
-): MachineAnswer {
+): StateMachineResponse {
   const { kind, index } = request;
   switch (kind) {
     case 'save-snapshot': {

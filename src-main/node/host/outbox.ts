@@ -2,7 +2,7 @@ import type { Message } from '../../consensus/replica.ts';
 import { eventId } from '../../trace/model/events.ts';
 import type { EventId, EventPayload } from '../../trace/model/events.ts';
 import type { Failpoints } from './failpoints.ts';
-import type { Answer, ClientLink, Envelope, Network, Parcel, Recorder } from './ports.ts';
+import type { ClientReply, ClientLink, Envelope, Network, PackedMessage, Recorder } from './ports.ts';
 import { recordedBody } from './recorded-body.ts';
 
 interface StagedMessage<P> {
@@ -13,14 +13,14 @@ interface StagedMessage<P> {
 
 interface StagedAnswer {
   readonly client: ClientLink;
-  readonly answer: Answer;
+  readonly answer: ClientReply;
 }
 
 /**
  * The only path by which messages and replies leave a node. Staging records an event. `release` flushes the
  * events and only then passes the output to the network, so nothing can be sent without being recorded.
  */
-export class Outbox<P extends Parcel> {
+export class Outbox<P extends PackedMessage> {
   readonly #recorder: Recorder;
   readonly #network: Network<P>;
   readonly #failpoints: Failpoints;
@@ -56,7 +56,7 @@ export class Outbox<P extends Parcel> {
   }
 
   /** Stages a reply. If the client has disconnected, the reply is neither recorded nor sent. */
-  stageAnswer(client: ClientLink, answer: Answer, step: number, cause: EventId | undefined): void {
+  stageAnswer(client: ClientLink, answer: ClientReply, step: number, cause: EventId | undefined): void {
     if (client.gone) return;
     this.#recorder.record(answerPayload(answer), step, cause);
     this.#answers.push({ client, answer });
@@ -110,7 +110,7 @@ export class Outbox<P extends Parcel> {
   }
 }
 
-function answerPayload({ operation, outcome, index, reason, reasonCode, read }: Answer): EventPayload {
+function answerPayload({ operation, outcome, index, reason, reasonCode, read }: ClientReply): EventPayload {
   // Fast path without spreads for a successful write.
   if (index !== null && reason === null && read === 'log')
     return { kind: 'answer', operation, outcome, index };

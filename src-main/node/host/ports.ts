@@ -10,7 +10,7 @@ import type {
   Milliseconds,
   NodeId,
   OperationId,
-  Persist,
+  PersistRequest,
   ReadMode,
   Term,
 } from '../../consensus/replica.ts';
@@ -53,12 +53,12 @@ export interface Disk {
    * The host does not call `write` again before `done`. A failed write throws and ends the node, because a
    * successful retry would not prove what is durable.
    */
-  write(batch: readonly Persist[], done: () => void): void;
+  write(batch: readonly PersistRequest[], done: () => void): void;
   durable(): DurableFacts;
 }
 
 /** The result of applying one entry. */
-export interface MachineResult {
+export interface StateMachineResult {
   readonly ok: boolean;
   readonly value: string | null;
   /** A human-readable reason for a failure. */
@@ -73,7 +73,7 @@ export interface MachineResult {
 }
 
 /** The replicated state machine and its snapshot images. */
-export interface Machine {
+export interface StateMachine {
   readonly applied: LogIndex;
   /** While true, committed entries wait. The code that clears it must ask the clock for a turn. */
   readonly busy?: boolean;
@@ -81,9 +81,9 @@ export interface Machine {
    * Applies the entries in index order and returns one result per entry. The state and the applied index are
    * stored in one transaction.
    */
-  apply(entries: readonly Entry[]): readonly MachineResult[];
+  apply(entries: readonly Entry[]): readonly StateMachineResult[];
   /** Runs a read-only command against the local state, which may be stale. */
-  read(data: string): MachineResult;
+  read(data: string): StateMachineResult;
   /**
    * Saves a durable image of the current state and returns its size in bytes. The same state produces the
    * same bytes on every node.
@@ -134,14 +134,14 @@ export interface ClientLink {
  * How a read is served: through the log, with ReadIndex or a lease, or directly from the local state, which
  * may be stale.
  */
-export type ReadHow = 'log' | ReadMode | 'stale';
+export type ClientReadMode = 'log' | ReadMode | 'stale';
 
 export interface Request {
   readonly operation: OperationId;
   /** The encoded state machine command. */
   readonly data: string;
   /** The read mode. It is `log` for writes. */
-  readonly read: ReadHow;
+  readonly read: ClientReadMode;
   readonly client: ClientLink;
   /** The client's `invoke` event. */
   readonly cause?: EventId;
@@ -152,7 +152,7 @@ export interface Request {
  * it was definitely not applied, and `leader` may name a node to try. `uncertain` means that it may still be
  * applied.
  */
-export interface Answer {
+export interface ClientReply {
   readonly operation: OperationId;
   readonly outcome: 'ok' | 'fail' | 'refused' | 'uncertain';
   readonly value: string | null;
@@ -162,20 +162,20 @@ export interface Answer {
   /** Recorded in the trace, but not sent to the client. */
   readonly reasonCode?: ReasonCode | undefined;
   /** How a read was served. It is `log` for writes. */
-  readonly read: ReadHow;
+  readonly read: ClientReadMode;
 }
 
 /** A serialized message that does not have its id yet. */
-export interface Parcel {
+export interface PackedMessage {
   readonly bytes: number;
 }
 
-export interface Network<P extends Parcel = Parcel> {
+export interface Network<P extends PackedMessage = PackedMessage> {
   /** Serializes a message without sending it. */
   pack(message: Message): P;
   /** Queues a serialized message for sending. Returns the reason if it has to be dropped. */
   send(parcel: P, envelope: Envelope): string | undefined;
-  answer(client: ClientLink, answer: Answer): void;
+  answer(client: ClientLink, answer: ClientReply): void;
   /** Sends everything that is queued, with one write per connection. */
   flush(): void;
 }
@@ -184,13 +184,13 @@ export interface Network<P extends Parcel = Parcel> {
  * A door is the inbound fault filter of a node. It decides whether and when an arriving message reaches the
  * replica.
  */
-export interface Door {
+export interface InboundFilter {
   /** Calls `deliver` now, later, more than once or never. */
   admit(envelope: Envelope, deliver: (envelope: Envelope) => void): void;
 }
 
 /** A filter that delivers every message immediately. */
-export const openDoor: Door = {
+export const PASS_THROUGH_FILTER: InboundFilter = {
   admit(envelope, deliver) {
     deliver(envelope);
   },

@@ -1,13 +1,13 @@
 import type { Entry, OperationId, Reply } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
-import { Passing } from '../passing.ts';
+import { HighChurnMap } from '../passing.ts';
 import type { Outbox } from './outbox.ts';
-import type { Answer, ClientLink, MachineResult, Parcel, Request } from './ports.ts';
+import type { ClientReply, ClientLink, StateMachineResult, PackedMessage, Request } from './ports.ts';
 
 /** Tracks the clients whose operations are in progress on this node, and sends their replies. */
-export class WaitingClients<P extends Parcel> {
+export class WaitingClients<P extends PackedMessage> {
   readonly #outbox: Outbox<P>;
-  readonly #waiting = new Passing<OperationId, ClientLink>();
+  readonly #waiting = new HighChurnMap<OperationId, ClientLink>();
 
   constructor(outbox: Outbox<P>) {
     this.#outbox = outbox;
@@ -20,7 +20,7 @@ export class WaitingClients<P extends Parcel> {
   /** Replies to the clients of applied entries. `results` has one item per entry. */
   answerApplied(
     entries: readonly Entry[],
-    results: readonly MachineResult[],
+    results: readonly StateMachineResult[],
     step: number,
     cause: EventId,
   ): void {
@@ -55,7 +55,7 @@ export class WaitingClients<P extends Parcel> {
   }
 
   /** Sends a reply, unless the operation's client is connected to another node. */
-  #answer(answer: Answer, step: number, cause: EventId | undefined): void {
+  #answer(answer: ClientReply, step: number, cause: EventId | undefined): void {
     const client = this.#waiting.get(answer.operation);
     if (client === undefined) return;
     this.#waiting.delete(answer.operation);

@@ -1,7 +1,7 @@
 import type { LogIndex, OperationId, ReadId, Reply } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { Outbox } from './outbox.ts';
-import type { Machine, Parcel, Request } from './ports.ts';
+import type { StateMachine, PackedMessage, Request } from './ports.ts';
 
 interface Confirmed {
   readonly request: Request;
@@ -12,13 +12,13 @@ interface Confirmed {
  * Tracks reads that do not go through the log. Each waits for the replica to confirm it, and then for the
  * state machine to catch up.
  */
-export class WaitingReads<P extends Parcel> {
+export class WaitingReads<P extends PackedMessage> {
   readonly #outbox: Outbox<P>;
-  readonly #machine: Machine;
+  readonly #machine: StateMachine;
   readonly #asked = new Map<ReadId, Request>();
   #confirmed: Confirmed[] = [];
 
-  constructor(outbox: Outbox<P>, machine: Machine) {
+  constructor(outbox: Outbox<P>, machine: StateMachine) {
     this.#outbox = outbox;
     this.#machine = machine;
   }

@@ -1,8 +1,15 @@
-import type { ChainHash, Entry, LogIndex, Message, Persist, PersistId } from '../../consensus/replica.ts';
+import type {
+  ChainHash,
+  Entry,
+  LogIndex,
+  Message,
+  PersistRequest,
+  PersistId,
+} from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
 
 /** A message that waits for all writes requested before it. */
-export interface HeldBack {
+export interface DeferredMessage {
   readonly message: Message;
   readonly step: number;
   readonly cause: EventId | undefined;
@@ -12,7 +19,7 @@ export interface HeldBack {
  * A state machine change that waits for all earlier writes, so that the stored state is never ahead of the
  * stored log. It is either committed entries or a snapshot restore.
  */
-export type HeldChange =
+export type DeferredChange =
   | {
       readonly kind: 'apply';
       readonly entries: readonly Entry[];
@@ -22,8 +29,8 @@ export type HeldChange =
     }
   | { readonly kind: 'restore'; readonly index: LogIndex; readonly cause: EventId | undefined };
 
-export interface Batch {
-  readonly persists: readonly Persist[];
+export interface WriteBatch {
+  readonly persists: readonly PersistRequest[];
   readonly ids: readonly PersistId[];
   readonly rows: number;
   /** The cause of the step that requested the first write. */
@@ -40,26 +47,26 @@ interface Held<T> {
  * Tracks which writes are queued, in flight and durable, and the messages and state changes that wait for
  * them.
  */
-export class Writes {
-  #queued: Persist[] = [];
+export class WriteQueue {
+  #queued: PersistRequest[] = [];
   #cause: EventId | undefined;
   #writing = false;
   #lastAsked: PersistId = 0;
   #lastDurable: PersistId = 0;
-  #messages: Held<HeldBack>[] = [];
-  #changes: Held<HeldChange>[] = [];
+  #messages: Held<DeferredMessage>[] = [];
+  #changes: Held<DeferredChange>[] = [];
 
-  ask(persist: Persist, cause: EventId | undefined): void {
+  enqueue(persist: PersistRequest, cause: EventId | undefined): void {
     this.#queued.push(persist);
     this.#cause ??= cause;
     this.#lastAsked = persist.id;
   }
 
-  holdMessage(message: HeldBack): void {
+  holdMessage(message: DeferredMessage): void {
     this.#messages.push({ barrier: this.#lastAsked, what: message });
   }
 
-  holdChange(change: HeldChange): void {
+  holdChange(change: DeferredChange): void {
     this.#changes.push({ barrier: this.#lastAsked, what: change });
   }
 
@@ -67,13 +74,13 @@ export class Writes {
    * True if no write is in flight and there is work to do. `changes` says whether the state machine currently
    * accepts changes.
    */
-  canGoOn(changes: boolean): boolean {
+  hasWork(changes: boolean): boolean {
     if (this.#writing) return false;
     return this.#queued.length + this.#messages.length > 0 || (changes && this.#changes.length > 0);
   }
 
   /** Takes all queued writes as one batch. Returns undefined if there are none or a write is in flight. */
-  begin(): Batch | undefined {
+  begin(): WriteBatch | undefined {
     if (this.#writing || this.#queued.length === 0) return undefined;
     const persists = this.#queued;
     const cause = this.#cause;
@@ -90,20 +97,20 @@ export class Writes {
   }
 
   /** Marks the batch in flight as durable. */
-  completed({ ids }: Batch): void {
+  completed({ ids }: WriteBatch): void {
     this.#writing = false;
     this.#lastDurable = ids[ids.length - 1] ?? this.#lastDurable;
   }
 
   /** Removes and returns the messages whose writes are durable, in order. */
-  takeMessages(): readonly HeldBack[] {
+  takeMessages(): readonly DeferredMessage[] {
     const free = this.#messages.filter(({ barrier }) => barrier <= this.#lastDurable);
     if (free.length > 0) this.#messages = this.#messages.filter(({ barrier }) => barrier > this.#lastDurable);
     return free.map(({ what }) => what);
   }
 
   /** Removes and returns the next state machine change, if its writes are durable. */
-  takeChange(): HeldChange | undefined {
+  takeChange(): DeferredChange | undefined {
     const next = this.#changes[0];
     if (next === undefined || next.barrier > this.#lastDurable) return undefined;
     this.#changes.shift();

@@ -12,14 +12,14 @@ import type { AcceptorFacts, RestoredNode, SlotPromise } from './restore-message
  * The value in a slot. `term` is the ballot in which it was first proposed and identifies it, and `ballot` is
  * the one in which it was accepted.
  */
-export interface Held {
+export interface SlotValue {
   readonly term: Term;
   readonly ballot: Term;
 }
 
-export interface Contents {
+export interface AcceptorDiskContents {
   /** Indexed by slot. Slots up to `start` have been compacted, but their values are still tracked here. */
-  slots: (Held | undefined)[];
+  slots: (SlotValue | undefined)[];
   start: LogIndex;
   /** The value of row `chosen/0`, or null if it does not exist. */
   chosenTo: LogIndex | null;
@@ -31,7 +31,7 @@ export interface Contents {
   promises: Map<LogIndex, Term>;
 }
 
-type Change = (contents: Contents) => void;
+type Change = (contents: AcceptorDiskContents) => void;
 type EventOf<Kind extends EventKind> = Extract<TraceEvent, { kind: Kind }>;
 
 /**
@@ -42,9 +42,9 @@ export type SnapshotBallots = Map<string, Term>;
 
 export class AcceptorDisk {
   readonly #ballots: SnapshotBallots;
-  #disk: Contents = { slots: [], start: 0, chosenTo: null, snapshot: null, promises: new Map() };
+  #disk: AcceptorDiskContents = { slots: [], start: 0, chosenTo: null, snapshot: null, promises: new Map() };
   /** The contents once all pending writes have completed. */
-  #memory: Contents = copyOf(this.#disk);
+  #memory: AcceptorDiskContents = copyOf(this.#disk);
   #asked: Change[] = [];
   #writing: Change[] = [];
   /** The end of the chosen prefix and the chain hash there. */
@@ -76,7 +76,7 @@ export class AcceptorDisk {
     if (mark !== null) ballots.set(`${id}/${mark.index}`, mark.ballot);
   }
 
-  get contents(): Contents {
+  get contents(): AcceptorDiskContents {
     return this.#disk;
   }
 
@@ -127,7 +127,7 @@ export class AcceptorDisk {
         break;
       case 'commit':
         this.#chosen = { index: event.to, hash: event.hash };
-        if (event.step === this.#step) this.#tellChosen();
+        if (event.step === this.#step) this.#writeChosenPrefix();
         break;
       case 'snapshot':
         if (event.stage === 'saved') this.#save(event);
@@ -185,11 +185,11 @@ export class AcceptorDisk {
       for (const slot of fresh) slots[slot] = held;
     });
     this.#step = step;
-    this.#tellChosen();
+    this.#writeChosenPrefix();
   }
 
   /** Updates the end of the chosen prefix, which is written only together with slots. */
-  #tellChosen(): void {
+  #writeChosenPrefix(): void {
     const { index } = this.#chosen;
     this.#change((contents) => {
       contents.chosenTo = index;
@@ -225,17 +225,17 @@ export class AcceptorDisk {
   }
 }
 
-function copyOf({ slots, promises, ...rest }: Contents): Contents {
+function copyOf({ slots, promises, ...rest }: AcceptorDiskContents): AcceptorDiskContents {
   return { slots: [...slots], promises: new Map(promises), ...rest };
 }
 
-function promisesOf({ promises }: Contents): SlotPromise[] {
+function promisesOf({ promises }: AcceptorDiskContents): SlotPromise[] {
   return [...promises]
     .map(([slot, ballot]) => ({ slot, ballot }))
     .sort((left, right) => left.slot - right.slot);
 }
 
-function slotsOf(runs: readonly TermRun[], slots: (Held | undefined)[] = []): (Held | undefined)[] {
+function slotsOf(runs: readonly TermRun[], slots: (SlotValue | undefined)[] = []): (SlotValue | undefined)[] {
   for (const { first, last, term, ballot = term } of runs) {
     const held = { term, ballot };
     for (let slot = first; slot <= last; slot++) slots[slot] = held;
@@ -243,7 +243,7 @@ function slotsOf(runs: readonly TermRun[], slots: (Held | undefined)[] = []): (H
   return slots;
 }
 
-function runsOf({ slots, start }: Contents): TermRun[] {
+function runsOf({ slots, start }: AcceptorDiskContents): TermRun[] {
   const runs: { first: LogIndex; last: LogIndex; term: Term; ballot: Term }[] = [];
   for (let slot = start + 1; slot < slots.length; slot++) {
     const held = slots[slot];
@@ -255,7 +255,10 @@ function runsOf({ slots, start }: Contents): TermRun[] {
   return runs;
 }
 
-function isAsFound(contents: Contents, { log, snapshot, term }: EventOf<'node-started'>): boolean {
+function isAsFound(
+  contents: AcceptorDiskContents,
+  { log, snapshot, term }: EventOf<'node-started'>,
+): boolean {
   const { promises } = contents;
   return (
     contents.snapshot?.index === snapshot?.index &&
@@ -269,10 +272,10 @@ function isAsFound(contents: Contents, { log, snapshot, term }: EventOf<'node-st
  * replaced. Applied slots are known to be chosen.
  */
 function asFound(
-  { slots, promises }: Contents,
+  { slots, promises }: AcceptorDiskContents,
   { log, snapshot, applied, term }: EventOf<'node-started'>,
   ballot: Term | undefined,
-): Contents {
+): AcceptorDiskContents {
   const index = snapshot?.index ?? 0;
   // The slots covered by a snapshot have no gaps.
   const start = Math.min(index, (log[0]?.first ?? Infinity) - 1);

@@ -4,9 +4,9 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds } from '../../trace/model/events.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import type { DisksAtMoment } from './node-at-moment.ts';
+import type { DiskReconstruction } from './node-at-moment.ts';
 import { BASIC_PAXOS_DISK_KINDS, PAXOS_DISK_KINDS, PaxosDisks } from './paxos-disks.ts';
-import { raftDisks } from './raft-disks.ts';
+import { reconstructRaftDisks } from './raft-disks.ts';
 import type { RestoredNode } from './restore-messages.ts';
 
 type ReadDisks = (
@@ -14,16 +14,16 @@ type ReadDisks = (
   atNs: Nanoseconds,
   /** The nodes' initial states, if the run is itself a fork. */
   written: ReadonlyMap<NodeId, RestoredNode>,
-) => DisksAtMoment;
+) => DiskReconstruction;
 
-export const READ_DISKS: Readonly<Record<ProtocolId, ReadDisks>> = {
-  raft: raftDisks,
-  paxos: (trace, atNs, written) => fed(new PaxosDisks(written), PAXOS_DISK_KINDS, trace, atNs),
+export const DISK_READERS: Readonly<Record<ProtocolId, ReadDisks>> = {
+  raft: reconstructRaftDisks,
+  paxos: (trace, atNs, written) => replayEvents(new PaxosDisks(written), PAXOS_DISK_KINDS, trace, atNs),
   'basic-paxos': (trace, atNs, written) =>
-    fed(new PaxosDisks(written, true), BASIC_PAXOS_DISK_KINDS, trace, atNs),
+    replayEvents(new PaxosDisks(written, true), BASIC_PAXOS_DISK_KINDS, trace, atNs),
 };
 
-function fed(
+function replayEvents(
   disks: PaxosDisks,
   kinds: ReadonlySet<EventKind>,
   trace: SqliteDatabase,

@@ -2,15 +2,15 @@
  * Builds the `inherited` events of a forked run, which list every entry of the restored logs exactly once.
  */
 import type { Entry } from '../../consensus/replica.ts';
-import type { KnownEntry } from '../../trace/entry-tree.ts';
-import type { NodeAtMoment } from './node-at-moment.ts';
-import type { Inherited } from './restore-messages.ts';
+import type { HashedEntry } from '../../trace/entry-tree.ts';
+import type { ReconstructedNode } from './node-at-moment.ts';
+import type { InheritedEntriesEvent } from './restore-messages.ts';
 
 /** The size limits of one event. */
 const ENTRIES_MAX = 500;
 const CHARACTERS_MAX = 262_144;
 
-type Logs = readonly (readonly KnownEntry[])[];
+type Logs = readonly (readonly HashedEntry[])[];
 
 /**
  * Returns the `inherited` events in index order, so that each entry follows its predecessors.
@@ -18,15 +18,15 @@ type Logs = readonly (readonly KnownEntry[])[];
  * @param committed The cluster's committed entries, which may extend beyond what any node knows.
  */
 export function inheritedEntries(
-  nodes: readonly NodeAtMoment[],
-  committed: readonly KnownEntry[],
-): Inherited[] {
+  nodes: readonly ReconstructedNode[],
+  committed: readonly HashedEntry[],
+): InheritedEntriesEvent[] {
   const logs = [...nodes.map(({ log }) => log), committed];
   const runs = [...settledRuns(logs), ...openRuns(nodes, logs)];
   return runs.map(eventOf).sort((left, right) => left.first - right.first);
 }
 
-function settledRuns(logs: Logs): KnownEntry[][] {
+function settledRuns(logs: Logs): HashedEntry[][] {
   const known = new Set<number>();
   return logs.flatMap((log) =>
     // The chain hash identifies an entry together with all earlier entries.
@@ -39,7 +39,7 @@ function settledRuns(logs: Logs): KnownEntry[][] {
 }
 
 /** Returns the values that were not known to be chosen. Each is identified by its slot and ballot. */
-function openRuns(nodes: readonly NodeAtMoment[], logs: Logs): Entry[][] {
+function openRuns(nodes: readonly ReconstructedNode[], logs: Logs): Entry[][] {
   const known = new Set<string>();
   return nodes.flatMap(({ open }) =>
     runsOf(open, ({ index, term }) => {
@@ -61,9 +61,9 @@ function runsOf<E extends Entry>(entries: readonly E[], fresh: (entry: E) => boo
   for (const entry of entries) {
     if (!fresh(entry)) continue;
     const last = run[run.length - 1];
-    const goesOn = last?.index === entry.index - 1 && last.term === entry.term;
+    const continuesRun = last?.index === entry.index - 1 && last.term === entry.term;
     characters += entry.data.length;
-    if (!goesOn || run.length >= ENTRIES_MAX || characters > CHARACTERS_MAX) {
+    if (!continuesRun || run.length >= ENTRIES_MAX || characters > CHARACTERS_MAX) {
       run = [];
       runs.push(run);
       characters = entry.data.length;
@@ -73,7 +73,7 @@ function runsOf<E extends Entry>(entries: readonly E[], fresh: (entry: E) => boo
   return runs;
 }
 
-function eventOf(run: readonly (Entry & { readonly hash?: number })[]): Inherited {
+function eventOf(run: readonly (Entry & { readonly hash?: number })[]): InheritedEntriesEvent {
   const [first] = run;
   const last = run[run.length - 1];
   if (first === undefined || last === undefined) throw new Error('a run of entries must not be empty');

@@ -1,27 +1,27 @@
 /** Describes, for the user, the state that existed at the fork point and cannot be restored from disk. */
 import type { NodeId } from '../../consensus/replica.ts';
-import { countHeld } from '../../trace/model/held.ts';
-import type { ProtocolWords } from '../../trace/model/protocol-words.ts';
-import { wordsOf } from '../../trace/model/protocols.ts';
+import { countHeldMessages } from '../../trace/model/held.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocol-words.ts';
+import { getVocabulary } from '../../trace/model/protocols.ts';
 import type { ClusterState, NodeState } from '../../trace/model/state.ts';
 import type { TraceConnection } from '../../trace/reader/connection.ts';
-import type { NodeAtMoment } from './node-at-moment.ts';
+import type { ReconstructedNode } from './node-at-moment.ts';
 
 /** The faults that a fork preserves: nodes that were down stay down, and paused nodes stay paused. */
 const RESTORED_FAULTS: ReadonlySet<string> = new Set(['kill', 'stop', 'crash', 'pause']);
 
-export function lossesOf(
+export function describeUnrestoredState(
   trace: TraceConnection,
   state: ClusterState,
-  restored: readonly NodeAtMoment[],
+  restored: readonly ReconstructedNode[],
   leader: NodeId | null,
 ): string[] {
-  const words = wordsOf(trace.protocol);
+  const words = getVocabulary(trace.protocol);
   const kept = new Set(restored.map(({ facts }) => facts.id));
   const nodes = state.nodes.filter(({ id }) => kept.has(id));
   return [
     ...messages(trace, state),
-    ...office(nodes, leader, words),
+    ...describeLeadership(nodes, leader, words),
     'All timers restart. Their remaining time and any clock skew are not restored.',
     ...operations(trace, state, words),
     ...commitIndexes(nodes, restored, words),
@@ -31,17 +31,17 @@ export function lossesOf(
 }
 
 function messages(trace: TraceConnection, { atNs, nodes }: ClusterState): string[] {
-  const underWay = trace
+  const inFlight = trace
     .statement(
       `SELECT count(*) FROM message WHERE sent_ns <= ? AND sent_ns >= ? AND (ended_ns IS NULL OR ended_ns > ?)`,
     )
     .pluck()
     .get(atNs, atNs - LONG_NS, atNs) as number;
-  const held = nodes.reduce((sum, node) => sum + countHeld(node), 0);
+  const held = nodes.reduce((sum, node) => sum + countHeldMessages(node), 0);
   const lines: string[] = [];
-  if (underWay > 0)
+  if (inFlight > 0)
     lines.push(
-      `${counted(underWay, 'message')} in flight ${underWay === 1 ? 'is' : 'are'} lost${held > 0 ? `, including ${held} that ${were(held)} held` : ''}.`,
+      `${counted(inFlight, 'message')} in flight ${inFlight === 1 ? 'is' : 'are'} lost${held > 0 ? `, including ${held} that ${were(held)} held` : ''}.`,
     );
   return lines;
 }
@@ -49,7 +49,11 @@ function messages(trace: TraceConnection, { atNs, nodes }: ClusterState): string
 /** An undelivered message older than this counts as lost rather than in flight. */
 const LONG_NS = 60e9;
 
-function office(nodes: readonly NodeState[], leader: NodeId | null, words: ProtocolWords): string[] {
+function describeLeadership(
+  nodes: readonly NodeState[],
+  leader: NodeId | null,
+  words: ProtocolVocabulary,
+): string[] {
   if (!words.isLed) return ownBallots(nodes, words);
   const node = nodes.find(({ id }) => id === leader);
   const lines: string[] = [];
@@ -75,7 +79,7 @@ function office(nodes: readonly NodeState[], leader: NodeId | null, words: Proto
 }
 
 /** Describes the ballots in progress in basic Paxos, where every node proposes. */
-function ownBallots(nodes: readonly NodeState[], words: ProtocolWords): string[] {
+function ownBallots(nodes: readonly NodeState[], words: ProtocolVocabulary): string[] {
   const open = nodes.flatMap(({ id, status, ownBallot }) =>
     status !== 'killed' && (ownBallot?.stage === 'begun' || ownBallot?.stage === 'proposed')
       ? [`${words.number(ownBallot.ballot)} for slot ${ownBallot.slot} (${id})`]
@@ -87,7 +91,11 @@ function ownBallots(nodes: readonly NodeState[], words: ProtocolWords): string[]
   ];
 }
 
-function operations(trace: TraceConnection, { atNs }: ClusterState, { committed }: ProtocolWords): string[] {
+function operations(
+  trace: TraceConnection,
+  { atNs }: ClusterState,
+  { committed }: ProtocolVocabulary,
+): string[] {
   const open = trace
     .statement(
       'SELECT count(*) FROM operation WHERE invoked_ns <= ? AND (completed_ns IS NULL OR completed_ns > ?)',
@@ -102,17 +110,17 @@ function operations(trace: TraceConnection, { atNs }: ClusterState, { committed 
 
 function commitIndexes(
   nodes: readonly NodeState[],
-  restored: readonly NodeAtMoment[],
-  { committed, isLed }: ProtocolWords,
+  restored: readonly ReconstructedNode[],
+  { committed, isLed }: ProtocolVocabulary,
 ): string[] {
   const begunWith = new Map(
     restored.map(({ facts: { id, applied, acceptor } }) => [id, Math.max(applied, acceptor?.chosenTo ?? 0)]),
   );
   const ahead = nodes.filter(({ id, commit }) => commit > (begunWith.get(id) ?? 0));
   if (ahead.length === 0) return [];
-  const hear = ahead.length === 1 ? 'It learns' : 'They learn';
+  const subject = ahead.length === 1 ? 'It learns' : 'They learn';
   return [
-    `${names(ahead)} had not saved to disk that some entries were ${committed}. ${hear} this again from ${isLed ? 'the next leader' : 'other nodes, or with the next command'}.`,
+    `${names(ahead)} had not saved to disk that some entries were ${committed}. ${subject} this again from ${isLed ? 'the next leader' : 'other nodes, or with the next command'}.`,
   ];
 }
 

@@ -2,16 +2,16 @@
  * The entry point of the process that restores disks from a trace. It sends the inherited log entries before
  * its result.
  */
-import { answerOnce } from '../../runtime/forked.ts';
-import type { FromRestorer, RestoreRequest } from './restore-messages.ts';
-import { restore } from './restore.ts';
+import { handleSingleRequest } from '../../runtime/forked.ts';
+import type { RestoreResponse, RestoreRequest } from './restore-messages.ts';
+import { restoreDisksFromTrace } from './restore.ts';
 
 /** The maximum number of events per message. */
 const EVENTS_MAX = 50;
 
-answerOnce<RestoreRequest, FromRestorer>(
+handleSingleRequest<RestoreRequest, RestoreResponse>(
   (request, lab) => {
-    const { inherited, restoration } = restore(request);
+    const { inherited, restoration } = restoreDisksFromTrace(request);
     for (let at = 0; at < inherited.length; at += EVENTS_MAX)
       lab.say({ kind: 'inherited', entries: inherited.slice(at, at + EVENTS_MAX) });
     return { kind: 'restored', restoration };

@@ -1,19 +1,19 @@
 /** The contents of a node's disk at a point in time, reconstructed from the trace. */
 import type { Configuration, Entry, Row } from '../../consensus/replica.ts';
 import type { NodeState } from '../../trace/model/state.ts';
-import type { KnownEntry } from '../../trace/entry-tree.ts';
+import type { HashedEntry } from '../../trace/entry-tree.ts';
 import type { RestoredNode } from './restore-messages.ts';
 
 /** Thrown if a node cannot be restored. The message names the node and the reason. */
-export class NotRestorable extends Error {}
+export class NotRestorableError extends Error {}
 
-export interface NodeAtMoment {
+export interface ReconstructedNode {
   readonly facts: RestoredNode;
   /**
    * The log with chain hashes, including compacted entries, with entry i at position i − 1. For a log that
    * may have gaps, this is only the chosen prefix.
    */
-  readonly log: readonly KnownEntry[];
+  readonly log: readonly HashedEntry[];
   /** The values that the node has accepted but that are not in `log`. */
   readonly open: readonly Entry[];
   /** Returns the rows for the node's log store. */
@@ -21,26 +21,26 @@ export interface NodeAtMoment {
 }
 
 /** The disks of a run's nodes at a point in time. Each protocol has its own implementation. */
-export interface DisksAtMoment {
+export interface DiskReconstruction {
   /**
    * Reconstructs a node's disk.
    *
    * @throws NotRestorable if the trace lacks data that the node had.
    */
-  of(node: NodeState, configuration: Configuration): NodeAtMoment;
+  of(node: NodeState, configuration: Configuration): ReconstructedNode;
   /**
    * Returns the unchanged initial disk of a node that a forked run never started.
    *
    * @throws NotRestorable if the trace lacks data that the node had.
    */
-  asWritten(facts: RestoredNode): NodeAtMoment;
+  asWritten(facts: RestoredNode): ReconstructedNode;
   /** Describes, for the user, what happens to writes that these nodes had not reported as durable. */
-  writesUnderWay(nodes: readonly NodeState[]): string[];
+  describePendingWrites(nodes: readonly NodeState[]): string[];
   /** Returns the committed entries up to the given one, as far as the trace has them. */
-  committedTo(committed: { readonly index: number; readonly hash: number }): readonly KnownEntry[];
+  committedTo(committed: { readonly index: number; readonly hash: number }): readonly HashedEntry[];
 }
 
-export const STATUS_RESTORED: Readonly<Record<NodeState['status'], RestoredNode['status']>> = {
+export const RESTORED_STATUSES: Readonly<Record<NodeState['status'], RestoredNode['status']>> = {
   absent: 'down',
   starting: 'running',
   running: 'running',
@@ -55,8 +55,8 @@ export const STATUS_RESTORED: Readonly<Record<NodeState['status'], RestoredNode[
  *
  * @param what The missing entry or value, such as `slot 7`.
  */
-export function lacking(id: string, what: string): NotRestorable {
-  return new NotRestorable(
+export function createMissingEntryError(id: string, what: string): NotRestorableError {
+  return new NotRestorableError(
     `${id} cannot be restored: the trace does not contain ${what} of its log, or the entries before it. The trace has a gap, was redacted, or comes from another system. Fork the original trace, or choose an earlier time.`,
   );
 }
@@ -66,7 +66,7 @@ export function lacking(id: string, what: string): NotRestorable {
  *
  * @throws NotRestorable if the trace does not record it.
  */
-export function diskOf({ id, storageId }: NodeState): string {
+export function requireStorageId({ id, storageId }: NodeState): string {
   if (storageId !== null) return storageId;
-  throw new NotRestorable(`${id} cannot be restored: the trace does not record which disk it had.`);
+  throw new NotRestorableError(`${id} cannot be restored: the trace does not record which disk it had.`);
 }

@@ -5,15 +5,21 @@
  */
 import { chainHash, EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { proposerOf } from '../../consensus/paxos/ballots.ts';
-import { rangesOf } from '../../consensus/paxos/messages.ts';
+import { toSlotRanges } from '../../consensus/paxos/messages.ts';
 import type { Configuration, Entry, LogIndex, NodeId, Row, Term } from '../../consensus/replica.ts';
-import { entriesOf, type KnownEntry } from '../../trace/entry-tree.ts';
+import { expandEntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
-import { PAXOS_WORDS } from '../../trace/model/protocol-words.ts';
+import { PAXOS_VOCABULARY } from '../../trace/model/protocol-words.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import { AcceptorDisk, type SnapshotBallots } from './acceptor-disk.ts';
-import { diskOf, lacking, STATUS_RESTORED, type DisksAtMoment, type NodeAtMoment } from './node-at-moment.ts';
-import { markAt } from './raft-disks.ts';
+import {
+  requireStorageId,
+  createMissingEntryError,
+  RESTORED_STATUSES,
+  type DiskReconstruction,
+  type ReconstructedNode,
+} from './node-at-moment.ts';
+import { logPositionAt } from './raft-disks.ts';
 import type { RestoredNode } from './restore-messages.ts';
 
 export const PAXOS_DISK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -36,7 +42,7 @@ export const BASIC_PAXOS_DISK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>
 ]);
 
 /** The disks of all Paxos nodes. Feed it every event of the kinds above, up to the fork point. */
-export class PaxosDisks implements DisksAtMoment {
+export class PaxosDisks implements DiskReconstruction {
   readonly #disks = new Map<NodeId, AcceptorDisk>();
   readonly #ballots: SnapshotBallots = new Map();
   /** All values proposed for each slot. */
@@ -47,7 +53,7 @@ export class PaxosDisks implements DisksAtMoment {
    * The chosen entries of the first node that was reconstructed. Other nodes share them as far as their logs
    * agree.
    */
-  readonly #chain: KnownEntry[] = [];
+  readonly #chain: HashedEntry[] = [];
 
   readonly #promisesBySlot: boolean;
 
@@ -72,7 +78,7 @@ export class PaxosDisks implements DisksAtMoment {
     if (event.kind === 'commit') this.#choose(event.from + 1, event.to, (slot) => disk.termAt(slot));
   }
 
-  of(node: NodeState, configuration: Configuration): NodeAtMoment {
+  of(node: NodeState, configuration: Configuration): ReconstructedNode {
     const { id, status, role, commit } = node;
     const disk = this.#diskOf(id);
     const { slots, start, snapshot } = disk.contents;
@@ -81,9 +87,9 @@ export class PaxosDisks implements DisksAtMoment {
     const log = this.#logOf(id, disk, applied);
     const facts: RestoredNode = {
       id,
-      status: STATUS_RESTORED[status],
+      status: RESTORED_STATUSES[status],
       role,
-      storageId: diskOf(node),
+      storageId: requireStorageId(node),
       configuration,
       term: disk.promise,
       votedFor: proposerOf(disk.promise),
@@ -99,23 +105,23 @@ export class PaxosDisks implements DisksAtMoment {
     return this.#nodeWith(facts, disk, log);
   }
 
-  asWritten(facts: RestoredNode): NodeAtMoment {
+  asWritten(facts: RestoredNode): ReconstructedNode {
     const disk = this.#diskOf(facts.id);
     return this.#nodeWith(facts, disk, this.#logOf(facts.id, disk, facts.applied));
   }
 
-  committedTo({ index }: { readonly index: LogIndex }): readonly KnownEntry[] {
+  committedTo({ index }: { readonly index: LogIndex }): readonly HashedEntry[] {
     return this.#chainOf('The cluster', (slot) => this.#chosen[slot], index);
   }
 
-  writesUnderWay(nodes: readonly NodeState[]): string[] {
+  describePendingWrites(nodes: readonly NodeState[]): string[] {
     const lost = nodes.flatMap(({ id, term }) => {
       const { unwritten, unwrittenPromises, promise } = this.#diskOf(id);
       const promised = unwrittenPromises.map(
-        ({ slot, ballot }) => `${id}'s promise of ${PAXOS_WORDS.named(ballot)} for slot ${slot}`,
+        ({ slot, ballot }) => `${id}'s promise of ${PAXOS_VOCABULARY.named(ballot)} for slot ${slot}`,
       );
       if (!this.#promisesBySlot && term > promise)
-        promised.push(`${id}'s promise of ${PAXOS_WORDS.named(term)}`);
+        promised.push(`${id}'s promise of ${PAXOS_VOCABULARY.named(term)}`);
       return [
         ...(unwritten.length === 0
           ? []
@@ -143,13 +149,13 @@ export class PaxosDisks implements DisksAtMoment {
   }
 
   #learnValues({ first, term, entries }: Extract<TraceEvent, { kind: 'inherited' | 'accept' }>): void {
-    for (const entry of entriesOf(first, term, entries ?? [])) {
+    for (const entry of expandEntryBatch(first, term, entries ?? [])) {
       const known = this.#values[entry.index] ?? [];
       if (!known.some((value) => value.term === term)) this.#values[entry.index] = [...known, entry];
     }
   }
 
-  #nodeWith(facts: RestoredNode, disk: AcceptorDisk, log: readonly KnownEntry[]): NodeAtMoment {
+  #nodeWith(facts: RestoredNode, disk: AcceptorDisk, log: readonly HashedEntry[]): ReconstructedNode {
     const { id } = facts;
     const { slots, start } = disk.contents;
     const held: (Entry & { readonly ballot: Term })[] = [];
@@ -166,16 +172,17 @@ export class PaxosDisks implements DisksAtMoment {
   }
 
   /** Returns the node's chosen prefix, verified against the chain hash that it recorded. */
-  #logOf(id: NodeId, disk: AcceptorDisk, applied: LogIndex): readonly KnownEntry[] {
+  #logOf(id: NodeId, disk: AcceptorDisk, applied: LogIndex): readonly HashedEntry[] {
     const { chosen, contents } = disk;
     const to = Math.max(chosen.index, applied, contents.chosenTo ?? 0);
     const log = this.#chainOf(id, (slot) => disk.termAt(slot) ?? this.#chosen[slot], to);
-    if (markAt(log, chosen.index).hash !== chosen.hash) throw lacking(id, `slot ${chosen.index}`);
+    if (logPositionAt(log, chosen.index).hash !== chosen.hash)
+      throw createMissingEntryError(id, `slot ${chosen.index}`);
     return log;
   }
 
-  #chainOf(id: NodeId, termAt: (slot: LogIndex) => Term | undefined, to: LogIndex): readonly KnownEntry[] {
-    const log: KnownEntry[] = [];
+  #chainOf(id: NodeId, termAt: (slot: LogIndex) => Term | undefined, to: LogIndex): readonly HashedEntry[] {
+    const log: HashedEntry[] = [];
     let isShared = true;
     let hash = EMPTY_LOG_HASH;
     for (let slot = 1; slot <= to; slot++) {
@@ -196,7 +203,7 @@ export class PaxosDisks implements DisksAtMoment {
 
   #valueOf(id: NodeId, slot: LogIndex, term: Term): Entry {
     const value = this.#values[slot]?.find((each) => each.term === term);
-    if (value === undefined) throw lacking(id, `slot ${slot}`);
+    if (value === undefined) throw createMissingEntryError(id, `slot ${slot}`);
     return value;
   }
 }
@@ -204,7 +211,7 @@ export class PaxosDisks implements DisksAtMoment {
 /** Builds the rows described in `consensus/paxos/persistence.ts` and `consensus/basic-paxos/promises.ts`. */
 function rowsOf(
   { term, votedFor, compacted, snapshot, configuration, acceptor }: RestoredNode,
-  log: readonly KnownEntry[],
+  log: readonly HashedEntry[],
   held: readonly (Entry & { readonly ballot: Term })[],
 ): Row[] {
   const rows: Row[] = [];
@@ -215,13 +222,18 @@ function rowsOf(
     rows.push({ space: 'promise', key: promise.slot, value: { ballot: promise.ballot } });
   if (chosenTo !== null) rows.push({ space: 'chosen', key: 0, value: chosenTo });
   if (snapshot === null) return rows;
-  const value = { ...markAt(log, snapshot), configuration, ballot, start: markAt(log, compacted) };
+  const value = {
+    ...logPositionAt(log, snapshot),
+    configuration,
+    ballot,
+    start: logPositionAt(log, compacted),
+  };
   rows.push({ space: 'snapshot', key: 0, value });
   return rows;
 }
 
 function rangesText(slots: readonly LogIndex[]): string {
-  return rangesOf(slots)
+  return toSlotRanges(slots)
     .map(([first, last]) => (first === last ? String(first) : `${first} to ${last}`))
     .join(', ');
 }

@@ -5,33 +5,33 @@
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { readConfiguration } from '../../consensus/configuration.ts';
 import type { Configuration, LogIndex, Row } from '../../consensus/replica.ts';
-import { branchTo, EntryTree, type Creation, type KnownEntry } from '../../trace/entry-tree.ts';
+import { logEndingAt, EntryTree, type EntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import {
-  diskOf,
-  lacking,
-  NotRestorable,
-  STATUS_RESTORED,
-  type DisksAtMoment,
-  type NodeAtMoment,
+  requireStorageId,
+  createMissingEntryError,
+  NotRestorableError,
+  RESTORED_STATUSES,
+  type DiskReconstruction,
+  type ReconstructedNode,
 } from './node-at-moment.ts';
 import type { RestoredNode } from './restore-messages.ts';
 
-export function raftDisks(trace: SqliteDatabase): DisksAtMoment {
+export function reconstructRaftDisks(trace: SqliteDatabase): DiskReconstruction {
   const tree = readEntryTree(trace);
   return {
     of: (node, configuration) => nodeAtMoment(node, configuration, tree),
     asWritten: (facts) => nodeAsWritten(facts, tree),
-    writesUnderWay,
+    describePendingWrites,
     committedTo: ({ index, hash }) => {
       const tip = tree.find(index, hash);
-      return tip === undefined ? [] : branchTo(tip);
+      return tip === undefined ? [] : logEndingAt(tip);
     },
   };
 }
 
-function writesUnderWay(nodes: readonly NodeState[]): string[] {
+function describePendingWrites(nodes: readonly NodeState[]): string[] {
   const pending = nodes.filter(
     ({ durableIndex, lastIndex, compacted }) => lastIndex > Math.max(durableIndex, compacted),
   );
@@ -44,19 +44,19 @@ function writesUnderWay(nodes: readonly NodeState[]): string[] {
   ];
 }
 
-function nodeAtMoment(state: NodeState, configuration: Configuration, tree: EntryTree): NodeAtMoment {
+function nodeAtMoment(state: NodeState, configuration: Configuration, tree: EntryTree): ReconstructedNode {
   const { id, term, votedFor, lastIndex, compacted, snapshot, role, commit } = state;
-  const storageId = diskOf(state);
+  const storageId = requireStorageId(state);
   const log = logOf(state, tree);
   // A snapshot counts as applied, even if the node had not restored it yet.
   const applied = Math.max(state.applied, snapshot?.index ?? 0);
   if (applied > lastIndex)
-    throw new NotRestorable(
+    throw new NotRestorableError(
       `${id} cannot be restored: according to the trace, it had applied entry ${applied}, but its log ends at ${lastIndex}.`,
     );
   const facts: RestoredNode = {
     id,
-    status: STATUS_RESTORED[state.status],
+    status: RESTORED_STATUSES[state.status],
     role,
     storageId,
     configuration,
@@ -73,33 +73,35 @@ function nodeAtMoment(state: NodeState, configuration: Configuration, tree: Entr
   return nodeWith(facts, log);
 }
 
-function nodeAsWritten(facts: RestoredNode, tree: EntryTree): NodeAtMoment {
+function nodeAsWritten(facts: RestoredNode, tree: EntryTree): ReconstructedNode {
   const { id, lastIndex, lastHash, term } = facts;
   const tip = tree.find(lastIndex, lastHash);
-  if (tip === undefined && lastIndex > 0) throw lacking(id, `entry ${lastIndex} of term ${term}`);
-  return nodeWith(facts, tip === undefined ? [] : branchTo(tip));
+  if (tip === undefined && lastIndex > 0)
+    throw createMissingEntryError(id, `entry ${lastIndex} of term ${term}`);
+  return nodeWith(facts, tip === undefined ? [] : logEndingAt(tip));
 }
 
-function nodeWith(facts: RestoredNode, log: readonly KnownEntry[]): NodeAtMoment {
+function nodeWith(facts: RestoredNode, log: readonly HashedEntry[]): ReconstructedNode {
   return { facts, log, open: [], rows: () => rowsOf(facts, log) };
 }
 
-function logOf(state: NodeState, tree: EntryTree): readonly KnownEntry[] {
+function logOf(state: NodeState, tree: EntryTree): readonly HashedEntry[] {
   const { id, lastIndex, lastHash, log: runs, snapshot } = state;
   if (lastIndex === 0) return [];
   const lastTerm = runs.at(-1)?.term ?? snapshot?.term ?? 0;
   const tips = tree.ofTerm(lastIndex, lastTerm).filter(({ hash }) => lastHash === 0 || hash === lastHash);
   const [tip] = tips;
-  if (tip === undefined || tips.length > 1) throw lacking(id, `entry ${lastIndex} of term ${lastTerm}`);
-  const log = branchTo(tip);
+  if (tip === undefined || tips.length > 1)
+    throw createMissingEntryError(id, `entry ${lastIndex} of term ${lastTerm}`);
+  const log = logEndingAt(tip);
   for (const { first, last, term } of runs)
     for (let index = first; index <= last; index++)
-      if (log[index - 1]?.term !== term) throw lacking(id, `entry ${index} of term ${term}`);
+      if (log[index - 1]?.term !== term) throw createMissingEntryError(id, `entry ${index} of term ${term}`);
   return log;
 }
 
 /** Builds the rows for the term and vote, the uncompacted entries and the snapshot metadata. */
-function rowsOf(facts: RestoredNode, log: readonly KnownEntry[]): Row[] {
+function rowsOf(facts: RestoredNode, log: readonly HashedEntry[]): Row[] {
   const { term, votedFor, compacted, snapshot } = facts;
   const rows: Row[] = [];
   if (term > 0) rows.push({ space: 'meta', key: 0, value: { term, votedFor } });
@@ -108,15 +110,15 @@ function rowsOf(facts: RestoredNode, log: readonly KnownEntry[]): Row[] {
     rows.push({ space: 'log', key: index, value });
   }
   if (snapshot === null) return rows;
-  const start = markAt(log, compacted);
-  const mark = { ...markAt(log, snapshot), configuration: configurationAt(facts, log, snapshot) };
+  const start = logPositionAt(log, compacted);
+  const mark = { ...logPositionAt(log, snapshot), configuration: configurationAt(facts, log, snapshot) };
   rows.push({ space: 'snapshot', key: 0, value: { ...mark, start } });
   return rows;
 }
 
 /** Returns a log position in the form that row `snapshot/0` uses. */
-export function markAt(
-  log: readonly KnownEntry[],
+export function logPositionAt(
+  log: readonly HashedEntry[],
   index: LogIndex,
 ): { index: LogIndex; term: number; hash: number } {
   const entry = log[index - 1];
@@ -124,7 +126,7 @@ export function markAt(
 }
 
 /** Returns the configuration that is active at `index`, which is the latest one up to that entry. */
-function configurationAt(facts: RestoredNode, log: readonly KnownEntry[], index: LogIndex): Configuration {
+function configurationAt(facts: RestoredNode, log: readonly HashedEntry[], index: LogIndex): Configuration {
   const brought = log.slice(0, index).findLast(({ kind }) => kind === 'configuration');
   return brought === undefined ? facts.configuration : readConfiguration(brought.data);
 }
@@ -138,6 +140,6 @@ function readEntryTree(trace: SqliteDatabase): EntryTree {
        ORDER BY at_ns, source, incarnation, seq`,
     )
     .pluck();
-  for (const body of creations.iterate() as Iterable<string>) tree.add(JSON.parse(body) as Creation);
+  for (const body of creations.iterate() as Iterable<string>) tree.add(JSON.parse(body) as EntryBatch);
   return tree;
 }

@@ -13,7 +13,7 @@ import type {
 } from '../../consensus/replica.ts';
 import type { TermRun } from '../../consensus/status.ts';
 import type { EventPayload, Nanoseconds } from '../../trace/model/events.ts';
-import type { WorkloadAsked } from '../../trace/model/workload.ts';
+import type { WorkloadRequest } from '../../trace/model/workload.ts';
 
 /** The only request: write the disks that the run's nodes had at time `atNs`. */
 export interface RestoreRequest {
@@ -25,7 +25,7 @@ export interface RestoreRequest {
 }
 
 /** The event that records a forked run's initial entries in the new trace. */
-export type Inherited = Extract<EventPayload, { kind: 'inherited' }>;
+export type InheritedEntriesEvent = Extract<EventPayload, { kind: 'inherited' }>;
 
 /** A node's state at the fork point, as written to its new disk. */
 export interface RestoredNode {
@@ -78,7 +78,7 @@ export interface Restoration {
   /** The highest commit index that any node had reported, or null if nothing was committed. */
   committed: { index: LogIndex; hash: ChainHash } | null;
   /** The workload that was running. */
-  workload: WorkloadAsked;
+  workload: WorkloadRequest;
   /**
    * The first number for new client operations, so that none is mistaken for a duplicate of an earlier one.
    */
@@ -87,7 +87,7 @@ export interface Restoration {
   notRestored: string[];
 }
 
-export type FromRestorer =
-  | { kind: 'inherited'; entries: Inherited[] }
+export type RestoreResponse =
+  | { kind: 'inherited'; entries: InheritedEntriesEvent[] }
   | { kind: 'restored'; restoration: Restoration }
   | { kind: 'refused'; error: string };

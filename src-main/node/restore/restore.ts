@@ -1,25 +1,25 @@
 /** Recreates the disks of a run's nodes as they were at a given time, using only the trace. */
 import { isMember } from '../../consensus/members.ts';
 import { EMPTY_CONFIGURATION } from '../../consensus/configuration.ts';
-import { parseOperation } from '../../consensus/kv/sessions.ts';
+import { parseOperationId } from '../../consensus/kv/sessions.ts';
 import type { ChainHash, Configuration, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ClusterState, NodeState } from '../../trace/model/state.ts';
 import { formatTimestamp } from '../../trace/model/time-format.ts';
-import { workloadForm, type WorkloadAsked } from '../../trace/model/workload.ts';
+import { workloadRequestSchema, type WorkloadRequest } from '../../trace/model/workload.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { stateAt } from '../../trace/reader/queries/state-at.ts';
-import { forgottenToNs } from '../../trace/reader/forgotten.ts';
-import { hadSessions, protocolOf } from '../../checks/trace/run-options.ts';
-import { READ_DISKS } from './disks.ts';
+import { discardedUntilNs } from '../../trace/reader/forgotten.ts';
+import { usedClientSessions, readProtocol } from '../../checks/trace/run-options.ts';
+import { DISK_READERS } from './disks.ts';
 import { inheritedEntries } from './inherited.ts';
-import { lossesOf } from './losses.ts';
-import { NotRestorable, type NodeAtMoment } from './node-at-moment.ts';
-import type { Inherited, Restoration, RestoredNode, RestoreRequest } from './restore-messages.ts';
+import { describeUnrestoredState } from './losses.ts';
+import { NotRestorableError, type ReconstructedNode } from './node-at-moment.ts';
+import type { InheritedEntriesEvent, Restoration, RestoredNode, RestoreRequest } from './restore-messages.ts';
 import { writeDisks } from './write-disks.ts';
 
-export interface Restored {
-  readonly inherited: readonly Inherited[];
+export interface RestoreResult {
+  readonly inherited: readonly InheritedEntriesEvent[];
   readonly restoration: Restoration;
 }
 
@@ -30,29 +30,29 @@ export interface Restored {
  * @throws TraceRefused if the trace cannot be read.
  * @throws Error if a disk cannot be written.
  */
-export function restore({ traceFile, atNs, folder }: RestoreRequest): Restored {
+export function restoreDisksFromTrace({ traceFile, atNs, folder }: RestoreRequest): RestoreResult {
   // The trace may be untrusted.
   const trace = new TraceConnection(traceFile, { foreign: true });
   try {
-    demandWithin(trace, atNs);
+    assertWithinRun(trace, atNs);
     const state = stateAt(trace, atNs);
     const written = nodesWritten(trace);
-    const members = state.nodes.filter((node) => takesPart(node, state, written.has(node.id)));
-    const protocol = protocolOf(trace.database);
-    const disks = READ_DISKS[protocol](trace.database, atNs, written);
+    const members = state.nodes.filter((node) => isParticipant(node, state, written.has(node.id)));
+    const protocol = readProtocol(trace.database);
+    const disks = DISK_READERS[protocol](trace.database, atNs, written);
     const nodes = members.map((node) => {
       const before = written.get(node.id);
       if (before !== undefined && node.configuration === null)
         return disks.asWritten({ ...before, status: node.status === 'starting' ? 'running' : 'down' });
-      demandKnown(trace, node, atNs);
+      assertStateKnown(trace, node, atNs);
       const known = before?.storageId === node.storageId ? before : undefined;
       return disks.of(node, known?.configuration ?? firstConfiguration(trace, node, atNs));
     });
     if (nodes.every(({ facts }) => facts.status === 'down'))
-      throw new NotRestorable(
+      throw new NotRestorableError(
         `No node was up at ${formatTimestamp(atNs)}. Choose a time at which at least one node was up.`,
       );
-    writeDisks(nodes, { folder, protocol, sessions: hadSessions(trace.database) });
+    writeDisks(nodes, { folder, protocol, sessions: usedClientSessions(trace.database) });
     const leader = leaderOf(state);
     const committed = committedAt(trace, nodes, atNs);
     const restoration: Restoration = {
@@ -61,7 +61,10 @@ export function restore({ traceFile, atNs, folder }: RestoreRequest): Restored {
       committed,
       workload: workloadAt(trace, atNs),
       operationsFrom: highestNumber(nodes) + 1,
-      notRestored: [...lossesOf(trace, state, nodes, leader), ...disks.writesUnderWay(members)],
+      notRestored: [
+        ...describeUnrestoredState(trace, state, nodes, leader),
+        ...disks.describePendingWrites(members),
+      ],
     };
     const settled = committed === null ? [] : disks.committedTo(committed);
     return { inherited: inheritedEntries(nodes, settled), restoration };
@@ -70,20 +73,20 @@ export function restore({ traceFile, atNs, folder }: RestoreRequest): Restored {
   }
 }
 
-function demandWithin(trace: TraceConnection, atNs: Nanoseconds): void {
+function assertWithinRun(trace: TraceConnection, atNs: Nanoseconds): void {
   const endNs = trace.statement('SELECT duration_ns FROM run').pluck().get() as number;
   if (atNs > endNs)
-    throw new NotRestorable(
+    throw new NotRestorableError(
       `${formatTimestamp(atNs)} is after the end of the run, which lasts ${formatTimestamp(endNs)}.`,
     );
-  if (forgottenToNs(trace.database) > 0)
-    throw new NotRestorable(
+  if (discardedUntilNs(trace.database) > 0)
+    throw new NotRestorableError(
       'Only parts of this run were kept, so the earlier log entries are missing. To fork a run, record it with --keep all.',
     );
 }
 
 /** True unless the node was removed, that is, it is down and no configuration includes it. */
-function takesPart(node: NodeState, { nodes }: ClusterState, isWritten: boolean): boolean {
+function isParticipant(node: NodeState, { nodes }: ClusterState, isWritten: boolean): boolean {
   const isUp = node.status === 'starting' || node.status === 'running' || node.status === 'paused';
   return (
     isUp ||
@@ -96,7 +99,7 @@ function takesPart(node: NodeState, { nodes }: ClusterState, isWritten: boolean)
 }
 
 /** Checks that the node had reported its disk and that none of its later events is missing. */
-function demandKnown(
+function assertStateKnown(
   trace: TraceConnection,
   { id, incarnation, configuration, status }: NodeState,
   atNs: Nanoseconds,
@@ -112,7 +115,7 @@ function demandKnown(
       startedNs === null
         ? 'and it never did'
         : `until ${formatTimestamp(startedNs)}. Fork the run at that time or later`;
-    throw new NotRestorable(
+    throw new NotRestorableError(
       `${id} cannot be restored at ${formatTimestamp(atNs)}: it ${startedNs === null ? 'had not started,' : 'did not start'} ${when}.`,
     );
   }
@@ -123,7 +126,7 @@ function demandKnown(
     )
     .get(atNs, id, incarnation) as { first: number; last: number } | undefined;
   if (gap !== undefined)
-    throw new NotRestorable(
+    throw new NotRestorableError(
       `${id} cannot be restored: its events ${gap.first} to ${gap.last} are missing from the trace, so its log and vote at ${formatTimestamp(atNs)} are unknown. Choose a time before the gap, or after the node's next start.`,
     );
 }
@@ -170,10 +173,10 @@ function leaderOf({ nodes }: ClusterState): NodeId | null {
  */
 function committedAt(
   trace: TraceConnection,
-  nodes: readonly NodeAtMoment[],
+  nodes: readonly ReconstructedNode[],
   atNs: Nanoseconds,
 ): Restoration['committed'] {
-  const said = trace
+  const reported = trace
     .statement(
       `SELECT CAST(body ->> '$.to' AS INTEGER) AS "index", CAST(body ->> '$.hash' AS INTEGER) AS hash
       FROM event INDEXED BY event_by_kind WHERE kind = 'commit' AND at_ns <= ? ORDER BY 1 DESC LIMIT 1`,
@@ -181,18 +184,18 @@ function committedAt(
     .get(atNs) as { index: LogIndex; hash: ChainHash } | undefined;
   const [furthest] = [...nodes].sort((left, right) => right.facts.applied - left.facts.applied);
   const applied = { index: furthest?.facts.applied ?? 0, hash: furthest?.facts.appliedHash ?? 0 };
-  const committed = (said?.index ?? 0) >= applied.index && said !== undefined ? said : applied;
+  const committed = (reported?.index ?? 0) >= applied.index && reported !== undefined ? reported : applied;
   if (committed.index === 0) return null;
   for (const { facts, log } of nodes)
     if (facts.commit >= committed.index && log[committed.index - 1]?.hash !== committed.hash)
-      throw new NotRestorable(
+      throw new NotRestorableError(
         `${facts.id} cannot be restored: entry ${committed.index} in its log differs from the entry that the trace shows as committed.`,
       );
   return committed;
 }
 
 /** Returns the most recently requested workload, or no workload if it cannot be parsed. */
-function workloadAt(trace: TraceConnection, atNs: Nanoseconds): WorkloadAsked {
+function workloadAt(trace: TraceConnection, atNs: Nanoseconds): WorkloadRequest {
   const asked = trace
     .statement(
       `SELECT json_remove(body -> '$.command', '$.kind') FROM event INDEXED BY event_by_kind
@@ -201,13 +204,13 @@ function workloadAt(trace: TraceConnection, atNs: Nanoseconds): WorkloadAsked {
     )
     .pluck()
     .get(atNs) as string | undefined;
-  return workloadForm.catch({ clients: 0 }).parse(JSON.parse(asked ?? '{}'));
+  return workloadRequestSchema.catch({ clients: 0 }).parse(JSON.parse(asked ?? '{}'));
 }
 
-function highestNumber(nodes: readonly NodeAtMoment[]): number {
+function highestNumber(nodes: readonly ReconstructedNode[]): number {
   let highest = 0;
   for (const { log, open } of nodes)
     for (const { id } of [...log, ...open])
-      if (id !== undefined) highest = Math.max(highest, parseOperation(id)?.number ?? 0);
+      if (id !== undefined) highest = Math.max(highest, parseOperationId(id)?.number ?? 0);
   return highest;
 }

@@ -6,11 +6,11 @@ import type { LogIndex } from '../../consensus/replica.ts';
 import { LogStore } from '../disk/log-store.ts';
 import { SnapshotFolder } from '../disk/snapshot-folder.ts';
 import { StateFile } from '../disk/state-file.ts';
-import type { NodeAtMoment } from './node-at-moment.ts';
+import type { ReconstructedNode } from './node-at-moment.ts';
 
 const ROWS_AT_ONCE = 10_000;
 
-export interface Written {
+export interface WriteDisksOptions {
   /** The folder in which a subfolder is created for each node. */
   readonly folder: string;
   readonly protocol: ProtocolId;
@@ -19,12 +19,15 @@ export interface Written {
 }
 
 /** Writes each node's log, snapshot and state. Throws if a disk cannot be written. */
-export function writeDisks(nodes: readonly NodeAtMoment[], { folder, protocol, sessions }: Written): void {
+export function writeDisks(
+  nodes: readonly ReconstructedNode[],
+  { folder, protocol, sessions }: WriteDisksOptions,
+): void {
   for (const node of nodes) writeLog(node, path.join(folder, node.facts.id), protocol);
   writeStates(nodes, folder, sessions);
 }
 
-function writeLog(node: NodeAtMoment, folder: string, protocol: ProtocolId): void {
+function writeLog(node: ReconstructedNode, folder: string, protocol: ProtocolId): void {
   const { id, storageId } = node.facts;
   const store = new LogStore({ folder, storageId, protocol, node: id, mayBeEmpty: true });
   try {
@@ -40,8 +43,8 @@ function writeLog(node: NodeAtMoment, folder: string, protocol: ProtocolId): voi
  * Writes each node's state and snapshot. Committed entries are the same in all logs, so they are applied only
  * once.
  */
-function writeStates(nodes: readonly NodeAtMoment[], folder: string, sessions: boolean): void {
-  const longest = nodes.reduce<NodeAtMoment | undefined>(
+function writeStates(nodes: readonly ReconstructedNode[], folder: string, sessions: boolean): void {
+  const longest = nodes.reduce<ReconstructedNode | undefined>(
     (best, node) => (best === undefined || node.facts.applied > best.facts.applied ? node : best),
     undefined,
   );

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 import { Slicer } from './disturbance.ts';
-import type { Disturbance } from './disturbance.ts';
-import { FrameReader, frameOf, handshakePayloadBytesMax, payloadBytesMax } from './frame.ts';
-import type { HandshakeStep, Stranger } from './handshake.ts';
+import type { ConnectionFaultEffects } from './disturbance.ts';
+import { FrameReader, encodeFrame, handshakePayloadBytesMax, payloadBytesMax } from './frame.ts';
+import type { HandshakeStep, RemoteIdentity } from './handshake.ts';
 
 /** How long the other end may take to authenticate. */
 const handshakeMsMax = 1000;
@@ -11,7 +11,7 @@ export interface ConnectionEvents {
   /** Handles a handshake payload. After `ignored`, nothing is sent and nothing more is read. */
   shake(payload: Buffer): HandshakeStep | { readonly state: 'ignored' };
   /** Called once the other end is authenticated. Frames may be staged from then on. */
-  opened(other: Stranger): void;
+  opened(other: RemoteIdentity): void;
   /** Handles a payload after the handshake. Returning an error message closes the connection. */
   payload(payload: Buffer): string | undefined;
   /** Called exactly once when the connection ends, for any reason. */
@@ -25,10 +25,10 @@ export class Connection {
   readonly #socket: Socket;
   readonly #events: ConnectionEvents;
   readonly #reader: FrameReader;
-  readonly #patience: NodeJS.Timeout;
+  readonly #handshakeTimer: NodeJS.Timeout;
   #staged: Buffer[] = [];
   #stagedBytes = 0;
-  #disturbance: Disturbance | undefined;
+  #disturbance: ConnectionFaultEffects | undefined;
   #slicer: Slicer | undefined;
   #closing: NodeJS.Timeout | undefined;
 
@@ -36,7 +36,7 @@ export class Connection {
     this.#socket = socket;
     this.#events = events;
     this.#reader = new FrameReader(handshakePayloadBytesMax, (payload) => this.#take(payload));
-    this.#patience = setTimeout(() => this.close('the handshake timed out'), handshakeMsMax);
+    this.#handshakeTimer = setTimeout(() => this.close('the handshake timed out'), handshakeMsMax);
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => {
       if (this.#slicer === undefined) this.#read(chunk);
@@ -63,7 +63,7 @@ export class Connection {
 
   /** Sends a handshake payload immediately. */
   say(payload: Buffer): void {
-    this.#socket.write(frameOf(payload));
+    this.#socket.write(encodeFrame(payload));
   }
 
   stage(frame: Buffer): void {
@@ -90,7 +90,7 @@ export class Connection {
    * Applies a disturbance to incoming data. Undefined removes it. A half-open connection is reset when that
    * fault ends.
    */
-  disturb(disturbance: Disturbance | undefined): void {
+  disturb(disturbance: ConnectionFaultEffects | undefined): void {
     if (this.#closed) return;
     const before = this.#disturbance;
     this.#disturbance = disturbance;
@@ -125,7 +125,7 @@ export class Connection {
     this.#closed = true;
     this.#open = false;
     this.#reader.stop();
-    clearTimeout(this.#patience);
+    clearTimeout(this.#handshakeTimer);
     clearTimeout(this.#closing);
     this.#socket.destroy();
     this.#events.closed(reason);
@@ -169,17 +169,17 @@ export class Connection {
     if (step.state === 'proved') this.#become(step.other);
   }
 
-  #become(other: Stranger): void {
+  #become(other: RemoteIdentity): void {
     this.#open = true;
-    clearTimeout(this.#patience);
+    clearTimeout(this.#handshakeTimer);
     this.#reader.payloadLimit = payloadBytesMax;
     this.#events.opened(other);
   }
 
   /** Sends the rejection before closing, so that the other end can report the reason. */
-  #refuse(reason: string, told: Buffer | undefined): void {
+  #refuse(reason: string, reply: Buffer | undefined): void {
     this.#reader.stop();
-    if (told === undefined) this.close(reason);
-    else this.#socket.end(frameOf(told), () => this.close(reason));
+    if (reply === undefined) this.close(reason);
+    else this.#socket.end(encodeFrame(reply), () => this.close(reason));
   }
 }

@@ -1,20 +1,20 @@
 /** The effects of faults on the receiving end of a connection. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
-export interface Disturbance {
+export interface ConnectionFaultEffects {
   /** A description of the faults, included in the reason if they close the connection. */
   readonly note: string;
   /** May flip bits in a payload before its checksum is verified. Returns true if it did. */
   readonly damage?: (payload: Buffer) => boolean;
   /** If true, nothing more is read, and the other end is not notified. */
   readonly deaf?: boolean;
-  readonly slices?: Slices;
+  readonly slices?: SliceSettings;
   /** The delay before a close by the other end is noticed. */
   readonly slowCloseMs?: number;
 }
 
 /** Settings for reading a few bytes at a time, with pauses in between. */
-export interface Slices {
+export interface SliceSettings {
   readonly bytes: number;
   readonly gapNs: Nanoseconds;
   readonly nowNs: () => Nanoseconds;
@@ -23,14 +23,14 @@ export interface Slices {
 
 /** Delivers incoming data in small slices. The socket is paused while data is waiting. */
 export class Slicer {
-  readonly #slices: Slices;
+  readonly #slices: SliceSettings;
   readonly #read: (bytes: Buffer) => void;
   readonly #hold: (held: boolean) => void;
   #waiting: Buffer | undefined;
   #nextNs: Nanoseconds = 0;
   #over = false;
 
-  constructor(slices: Slices, read: (bytes: Buffer) => void, hold: (held: boolean) => void) {
+  constructor(slices: SliceSettings, read: (bytes: Buffer) => void, hold: (held: boolean) => void) {
     this.#slices = slices;
     this.#read = read;
     this.#hold = hold;

@@ -32,7 +32,7 @@ export class FlatWriter {
 }
 
 /**
- * Reads fields in the order in which they were written. Check `wasSound` at the end to see whether the input
+ * Reads fields in the order in which they were written. Check `wasValid` at the end to see whether the input
  * was valid.
  */
 export class FlatReader {
@@ -40,15 +40,15 @@ export class FlatReader {
   readonly #numbers: readonly unknown[];
   #textAt = 0;
   #numberAt = 0;
-  #isSound: boolean;
+  #isValid: boolean;
 
   /** @param rows The unvalidated value received from the network. */
   constructor(rows: unknown) {
     const parts: readonly unknown[] = Array.isArray(rows) ? rows : [];
-    const isSound = parts.length === 2 && typeof parts[0] === 'string' && Array.isArray(parts[1]);
-    this.#isSound = isSound;
-    this.#text = isSound ? (parts[0] as string) : '';
-    this.#numbers = isSound ? (parts[1] as readonly unknown[]) : [];
+    const isValid = parts.length === 2 && typeof parts[0] === 'string' && Array.isArray(parts[1]);
+    this.#isValid = isValid;
+    this.#text = isValid ? (parts[0] as string) : '';
+    this.#numbers = isValid ? (parts[1] as readonly unknown[]) : [];
   }
 
   get hasMore(): boolean {
@@ -56,8 +56,8 @@ export class FlatReader {
   }
 
   /** True if every field that was read was valid and no data is left over. */
-  get wasSound(): boolean {
-    return this.#isSound && !this.hasMore && this.#textAt === this.#text.length;
+  get wasValid(): boolean {
+    return this.#isValid && !this.hasMore && this.#textAt === this.#text.length;
   }
 
   text(): string | null {
@@ -71,7 +71,7 @@ export class FlatReader {
   number(): number | null {
     const number = this.#numbers[this.#numberAt++];
     if (typeof number === 'number' && Number.isSafeInteger(number) && number >= 0) return number;
-    if (number !== NONE) this.#isSound = false;
+    if (number !== NONE) this.#isValid = false;
     return null;
   }
 }

@@ -4,7 +4,7 @@
  */
 import { crc32 } from 'node:zlib';
 
-export const frameHeadBytes = 8;
+export const frameHeaderBytes = 8;
 /** The maximum payload size on an authenticated connection. */
 export const payloadBytesMax = 8 * 1024 * 1024;
 /** The maximum payload size during the handshake. */
@@ -12,15 +12,15 @@ export const handshakePayloadBytesMax = 4096;
 
 /** Fills in the header of a frame whose payload starts at byte 8 of `frame`. */
 export function sealFrame(frame: Buffer): Buffer {
-  const payload = frame.subarray(frameHeadBytes);
+  const payload = frame.subarray(frameHeaderBytes);
   frame.writeUInt32LE(payload.length, 0);
   frame.writeUInt32LE(crc32(payload), 4);
   return frame;
 }
 
-export function frameOf(payload: Uint8Array): Buffer {
-  const frame = Buffer.allocUnsafe(frameHeadBytes + payload.length);
-  frame.set(payload, frameHeadBytes);
+export function encodeFrame(payload: Uint8Array): Buffer {
+  const frame = Buffer.allocUnsafe(frameHeaderBytes + payload.length);
+  frame.set(payload, frameHeaderBytes);
   return sealFrame(frame);
 }
 
@@ -33,7 +33,7 @@ export class FrameReader {
   /** True once `damage` has corrupted a payload. */
   damaged = false;
   readonly #onPayload: (payload: Buffer) => void;
-  readonly #head = Buffer.alloc(frameHeadBytes);
+  readonly #head = Buffer.alloc(frameHeaderBytes);
   #headFilled = 0;
   #payload: Buffer | undefined;
   #payloadFilled = 0;
@@ -63,11 +63,11 @@ export class FrameReader {
   }
 
   #takeHead(chunk: Buffer, from: number): number {
-    const missing = frameHeadBytes - this.#headFilled;
+    const missing = frameHeaderBytes - this.#headFilled;
     const taken = chunk.copy(this.#head, this.#headFilled, from, from + missing);
     this.#headFilled += taken;
     const at = from + taken;
-    if (this.#headFilled < frameHeadBytes) return at;
+    if (this.#headFilled < frameHeaderBytes) return at;
     const length = this.#head.readUInt32LE(0);
     if (length === 0 || length > this.payloadLimit) {
       this.#fault = `invalid frame length ${length} (must be 1 to ${this.payloadLimit} bytes)`;

@@ -12,9 +12,9 @@
  */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 
-export type Role = 'peer' | 'client';
+export type EndpointRole = 'peer' | 'client';
 
-export interface Self {
+export interface LocalIdentity {
   readonly runId: string;
   readonly secret: Uint8Array;
   /** A node id or a client name. */
@@ -22,8 +22,8 @@ export interface Self {
   readonly incarnation: number;
 }
 
-export interface Stranger {
-  readonly role: Role;
+export interface RemoteIdentity {
+  readonly role: EndpointRole;
   readonly id: string;
   readonly incarnation: number;
 }
@@ -32,7 +32,7 @@ export type HandshakeStep =
   /** Send `send` and wait for the next payload. */
   | { readonly state: 'going-on'; readonly send: Buffer }
   /** The other end is authenticated. `send`, if present, completes the handshake for that end. */
-  | { readonly state: 'proved'; readonly other: Stranger; readonly send?: Buffer }
+  | { readonly state: 'proved'; readonly other: RemoteIdentity; readonly send?: Buffer }
   /** Send `send`, if present, and close the connection. */
   | { readonly state: 'refused'; readonly reason: string; readonly send?: Buffer };
 
@@ -44,7 +44,7 @@ const reasonLengthMax = 200;
 interface Hello {
   readonly version: number;
   readonly runId: string;
-  readonly role: Role;
+  readonly role: EndpointRole;
   readonly id: string;
   readonly to: string;
   readonly incarnation: number;
@@ -53,12 +53,12 @@ interface Hello {
 
 /** The handshake of the end that opened the connection. */
 export class ConnectorHandshake {
-  readonly #self: Self;
+  readonly #self: LocalIdentity;
   readonly #to: string;
   readonly #hello: Buffer;
-  #other: Stranger | undefined;
+  #other: RemoteIdentity | undefined;
 
-  constructor(self: Self, role: Role, to: string) {
+  constructor(self: LocalIdentity, role: EndpointRole, to: string) {
     this.#self = self;
     this.#to = to;
     const { runId, id, incarnation } = self;
@@ -112,19 +112,19 @@ export class ConnectorHandshake {
  * The handshake of the end that accepted the connection. `knows` decides whether an id may connect in a role.
  */
 export class ListenerHandshake {
-  readonly #self: Self;
-  readonly #knows: (role: Role, id: string) => boolean;
+  readonly #self: LocalIdentity;
+  readonly #knows: (role: EndpointRole, id: string) => boolean;
   #hello: Buffer | undefined;
   #challenge: Buffer | undefined;
-  #other: Stranger | undefined;
+  #other: RemoteIdentity | undefined;
 
-  constructor(self: Self, knows: (role: Role, id: string) => boolean) {
+  constructor(self: LocalIdentity, knows: (role: EndpointRole, id: string) => boolean) {
     this.#self = self;
     this.#knows = knows;
   }
 
   /** The identity that the other end claims, once it has sent its hello. */
-  get claimed(): Stranger | undefined {
+  get claimed(): RemoteIdentity | undefined {
     return this.#other;
   }
 

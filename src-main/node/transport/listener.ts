@@ -2,40 +2,44 @@ import { createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
 import { Connection } from './connection.ts';
 import { ListenerHandshake } from './handshake.ts';
-import type { Role, Self, Stranger } from './handshake.ts';
+import type { EndpointRole, LocalIdentity, RemoteIdentity } from './handshake.ts';
 import { isConnectedToItself } from './outgoing-link.ts';
 
 /** The maximum number of connections that are not yet authenticated. */
-const strangersMax = 64;
+const unauthenticatedMax = 64;
 
-export interface Guest {
-  readonly other: Stranger;
+export interface AcceptedConnection {
+  readonly other: RemoteIdentity;
   readonly connection: Connection;
 }
 
 export interface ListenerEvents {
   /** True if connections that claim this identity should be ignored. */
-  ignores(other: Stranger): boolean;
-  opened(guest: Guest): void;
+  ignores(other: RemoteIdentity): boolean;
+  opened(guest: AcceptedConnection): void;
   /** Handles a payload. Returning an error message closes the connection. */
-  payload(guest: Guest, payload: Buffer): string | undefined;
+  payload(guest: AcceptedConnection, payload: Buffer): string | undefined;
   /** Called when a connection closes. `guest` is undefined if it never authenticated. */
-  closed(guest: Guest | undefined, reason: string): void;
+  closed(guest: AcceptedConnection | undefined, reason: string): void;
 }
 
 /** Accepts and authenticates connections on 127.0.0.1. */
 export class Listener {
   readonly #server: Server;
-  readonly #self: Self;
+  readonly #self: LocalIdentity;
   readonly #events: ListenerEvents;
   readonly #connections = new Set<Connection>();
-  #strangers = 0;
+  #unauthenticated = 0;
 
-  constructor(self: Self, knows: (role: Role, id: string) => boolean, events: ListenerEvents) {
+  constructor(
+    self: LocalIdentity,
+    knows: (role: EndpointRole, id: string) => boolean,
+    events: ListenerEvents,
+  ) {
     this.#self = self;
     this.#events = events;
     this.#server = createServer({ noDelay: true }, (socket) => {
-      if (this.#strangers >= strangersMax || isConnectedToItself(socket)) socket.destroy();
+      if (this.#unauthenticated >= unauthenticatedMax || isConnectedToItself(socket)) socket.destroy();
       else this.#accept(new ListenerHandshake(self, knows), socket);
     });
   }
@@ -66,8 +70,8 @@ export class Listener {
   }
 
   #accept(handshake: ListenerHandshake, socket: Socket): void {
-    this.#strangers++;
-    let guest: Guest | undefined;
+    this.#unauthenticated++;
+    let guest: AcceptedConnection | undefined;
     const connection = new Connection(socket, {
       shake: (payload) => {
         const step = handshake.take(payload);
@@ -75,13 +79,13 @@ export class Listener {
         return claimed !== undefined && this.#events.ignores(claimed) ? { state: 'ignored' } : step;
       },
       opened: (other) => {
-        this.#strangers--;
+        this.#unauthenticated--;
         guest = { other, connection };
         this.#events.opened(guest);
       },
       payload: (payload) => (guest === undefined ? 'no handshake' : this.#events.payload(guest, payload)),
       closed: (reason) => {
-        if (guest === undefined) this.#strangers--;
+        if (guest === undefined) this.#unauthenticated--;
         this.#connections.delete(connection);
         this.#events.closed(guest, reason);
       },

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { Connection } from './connection.ts';
 import { payloadBytesMax } from './frame.ts';
 import { ConnectorHandshake } from './handshake.ts';
-import type { Role, Self } from './handshake.ts';
+import type { EndpointRole, LocalIdentity } from './handshake.ts';
 
 /** Retry delays are short, so that a restarted node is reconnected quickly. */
 const retryMsMin = 10;
@@ -25,16 +25,21 @@ export interface OutgoingLinkEvents {
 export class OutgoingLink {
   readonly to: string;
   readonly port: number;
-  readonly #self: Self;
-  readonly #role: Role;
+  readonly #self: LocalIdentity;
+  readonly #role: EndpointRole;
   readonly #events: OutgoingLinkEvents;
   #connection: Connection | undefined;
   #retry: NodeJS.Timeout | undefined;
   #retryMs = retryMsMin;
-  #toldReason: string | undefined;
+  #reportedReason: string | undefined;
   #ended = false;
 
-  constructor(self: Self, role: Role, to: { id: string; port: number }, events: OutgoingLinkEvents) {
+  constructor(
+    self: LocalIdentity,
+    role: EndpointRole,
+    to: { id: string; port: number },
+    events: OutgoingLinkEvents,
+  ) {
     this.#self = self;
     this.#role = role;
     this.to = to.id;
@@ -86,7 +91,7 @@ export class OutgoingLink {
       shake: (payload) => handshake.take(payload),
       opened: () => {
         this.#retryMs = retryMsMin;
-        this.#toldReason = undefined;
+        this.#reportedReason = undefined;
         this.#events.up();
       },
       payload: (payload) => this.#events.payload(payload),
@@ -101,8 +106,8 @@ export class OutgoingLink {
 
   #closed(reason: string): void {
     this.#connection = undefined;
-    if (reason !== this.#toldReason) this.#events.down(reason);
-    this.#toldReason = reason;
+    if (reason !== this.#reportedReason) this.#events.down(reason);
+    this.#reportedReason = reason;
     if (this.#ended) return;
     this.#retry = setTimeout(() => this.start(), this.#retryMs);
     this.#retryMs = Math.min(this.#retryMs * 2, retryMsMax);

@@ -1,17 +1,24 @@
 import type { Message, NodeId } from '../../consensus/replica.ts';
-import type { Answer, ClientLink, Envelope, Network, Recorder, Request } from '../host/ports.ts';
-import type { Wire } from '../faults/wire-faults.ts';
+import type { ClientReply, ClientLink, Envelope, Network, Recorder, Request } from '../host/ports.ts';
+import type { InboundConnections } from '../faults/wire-faults.ts';
 import type { PeerAddress } from '../node-messages.ts';
-import type { Disturbance } from './disturbance.ts';
-import type { Self } from './handshake.ts';
+import type { ConnectionFaultEffects } from './disturbance.ts';
+import type { LocalIdentity } from './handshake.ts';
 import { Listener } from './listener.ts';
-import type { Guest } from './listener.ts';
+import type { AcceptedConnection } from './listener.ts';
 import { OutgoingLink } from './outgoing-link.ts';
-import { addressParcel, answersFrame, inFrames, packMessage, readMessage, readRequests } from './wire.ts';
-import type { TcpParcel } from './wire.ts';
+import {
+  finalizeMessageFrame,
+  encodeRepliesFrame,
+  splitIntoFrames,
+  packMessage,
+  readMessage,
+  readRequests,
+} from './wire.ts';
+import type { TcpPackedMessage } from './wire.ts';
 
 export interface TcpNetworkOptions {
-  readonly self: Self;
+  readonly self: LocalIdentity;
   /** The addresses of all nodes, including this one. */
   readonly members: readonly PeerAddress[];
   /** The names under which clients may connect. */
@@ -19,17 +26,17 @@ export interface TcpNetworkOptions {
   readonly recorder: Recorder;
 }
 
-export interface Arrivals {
+export interface InboundHandler {
   arrive(envelope: Envelope): void;
   request(request: Request): void;
 }
 
 /** A client's connection and the replies that wait for the next flush. */
 class ClientConnection implements ClientLink {
-  readonly #guest: Guest;
-  #answers: Answer[] = [];
+  readonly #guest: AcceptedConnection;
+  #answers: ClientReply[] = [];
 
-  constructor(guest: Guest) {
+  constructor(guest: AcceptedConnection) {
     this.#guest = guest;
   }
 
@@ -37,7 +44,7 @@ class ClientConnection implements ClientLink {
     return this.#guest.connection.gone;
   }
 
-  stage(answer: Answer): void {
+  stage(answer: ClientReply): void {
     this.#answers.push(answer);
   }
 
@@ -45,11 +52,11 @@ class ClientConnection implements ClientLink {
     const answers = this.#answers;
     if (answers.length === 0) return;
     this.#answers = [];
-    for (const some of inFrames(
+    for (const some of splitIntoFrames(
       answers,
       ({ value, reason }) => (value?.length ?? 0) + (reason?.length ?? 0),
     )) {
-      this.#guest.connection.stage(answersFrame(some));
+      this.#guest.connection.stage(encodeRepliesFrame(some));
     }
     this.#guest.connection.flush();
   }
@@ -60,18 +67,18 @@ class ClientConnection implements ClientLink {
  * messages on the connections that it opened and receives them on those that others opened. Replies to a
  * client use the connection of the request.
  */
-export class TcpNetwork implements Network<TcpParcel>, Wire {
-  readonly #self: Self;
+export class TcpNetwork implements Network<TcpPackedMessage>, InboundConnections {
+  readonly #self: LocalIdentity;
   readonly #recorder: Recorder;
   readonly #links = new Map<NodeId, OutgoingLink>();
   readonly #listener: Listener;
-  readonly #inbound = new Map<NodeId, Guest>();
+  readonly #inbound = new Map<NodeId, AcceptedConnection>();
   /** The active disturbance for each sender. */
-  readonly #disturbances = new Map<NodeId, Disturbance>();
-  readonly #clients = new Map<Guest, ClientConnection>();
+  readonly #disturbances = new Map<NodeId, ConnectionFaultEffects>();
+  readonly #clients = new Map<AcceptedConnection, ClientConnection>();
   #dirtyLinks = new Set<OutgoingLink>();
   #dirtyClients = new Set<ClientConnection>();
-  #arrivals: Arrivals | undefined;
+  #arrivals: InboundHandler | undefined;
 
   constructor({ self, members, clients, recorder }: TcpNetworkOptions) {
     this.#self = self;
@@ -90,7 +97,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
   }
 
   /** Starts listening and connecting to the other nodes. Throws if the port is in use. */
-  async start(port: number, arrivals: Arrivals): Promise<void> {
+  async start(port: number, arrivals: InboundHandler): Promise<void> {
     this.#arrivals = arrivals;
     await this.#listener.listen(port);
     for (const link of this.#links.values()) link.start();
@@ -115,7 +122,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
     }
   }
 
-  disturb(from: NodeId, disturbance: Disturbance | undefined): void {
+  disturb(from: NodeId, disturbance: ConnectionFaultEffects | undefined): void {
     if (disturbance === undefined) this.#disturbances.delete(from);
     else this.#disturbances.set(from, disturbance);
     this.#inbound.get(from)?.connection.disturb(disturbance);
@@ -125,22 +132,22 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
     this.#inbound.get(from)?.connection.reset(reason);
   }
 
-  pack(message: Message): TcpParcel {
+  pack(message: Message): TcpPackedMessage {
     return packMessage(message);
   }
 
-  send(parcel: TcpParcel, envelope: Envelope): string | undefined {
+  send(parcel: TcpPackedMessage, envelope: Envelope): string | undefined {
     const { to } = envelope.message;
     const link = this.#links.get(to);
     if (link === undefined) return `unknown node ${to}`;
     const refusal = link.refusal(parcel.bytes);
     if (refusal !== undefined) return refusal;
-    link.stage(addressParcel(parcel, envelope));
+    link.stage(finalizeMessageFrame(parcel, envelope));
     this.#dirtyLinks.add(link);
     return undefined;
   }
 
-  answer(client: ClientLink, answer: Answer): void {
+  answer(client: ClientLink, answer: ClientReply): void {
     if (!(client instanceof ClientConnection))
       throw new TypeError('the client does not belong to this network');
     client.stage(answer);
@@ -167,7 +174,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
     });
   }
 
-  #opened(guest: Guest): void {
+  #opened(guest: AcceptedConnection): void {
     const { role, id } = guest.other;
     if (role === 'client') {
       this.#clients.set(guest, new ClientConnection(guest));
@@ -185,7 +192,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
     this.#links.get(id)?.start();
   }
 
-  #payload(guest: Guest, payload: Buffer): string | undefined {
+  #payload(guest: AcceptedConnection, payload: Buffer): string | undefined {
     const { role, id, incarnation } = guest.other;
     if (role === 'peer') {
       const envelope = readMessage(payload, id, incarnation, this.#self.id);
@@ -201,7 +208,7 @@ export class TcpNetwork implements Network<TcpParcel>, Wire {
     return undefined;
   }
 
-  #closed(guest: Guest | undefined, reason: string): void {
+  #closed(guest: AcceptedConnection | undefined, reason: string): void {
     if (guest === undefined) return;
     const { role, id } = guest.other;
     if (role === 'client') this.#clients.delete(guest);

@@ -7,12 +7,19 @@
  */
 import { Packr, RESERVE_START_SPACE, Unpackr } from 'msgpackr';
 import type { Entry, Message, NodeId, Term } from '../../consensus/replica.ts';
-import type { Answer, ClientLink, Envelope, Parcel, ReadHow, Request } from '../host/ports.ts';
+import type {
+  ClientReply,
+  ClientLink,
+  Envelope,
+  PackedMessage,
+  ClientReadMode,
+  Request,
+} from '../host/ports.ts';
 import { FlatReader, FlatWriter, type FlatRows } from './flat-rows.ts';
-import { frameHeadBytes, sealFrame } from './frame.ts';
+import { frameHeaderBytes, sealFrame } from './frame.ts';
 
 /** A frame with a serialized body whose id is not filled in yet. */
-export interface TcpParcel extends Parcel {
+export interface TcpPackedMessage extends PackedMessage {
   readonly frame: Buffer;
 }
 
@@ -29,16 +36,16 @@ const idBytes = 20;
 const packr = new Packr({ useRecords: false });
 const unpackr = new Unpackr({ useRecords: false, mapsAsObjects: true });
 const kinds: readonly Entry['kind'][] = ['command', 'no-op', 'configuration'];
-const outcomes: readonly Answer['outcome'][] = ['ok', 'fail', 'refused', 'uncertain'];
-const reads: readonly ReadHow[] = ['log', 'read-index', 'lease', 'stale'];
+const outcomes: readonly ClientReply['outcome'][] = ['ok', 'fail', 'refused', 'uncertain'];
+const reads: readonly ClientReadMode[] = ['log', 'read-index', 'lease', 'stale'];
 
-export function packMessage({ type, term, body }: Message): TcpParcel {
+export function packMessage({ type, term, body }: Message): TcpPackedMessage {
   const { entries } = body as { readonly entries?: readonly WireEntry[] };
   const parts =
     entries === undefined || entries.length === 0
       ? [type, term, body]
       : [type, term, { ...body, entries: null }, flatEntries(entries)];
-  const frame = packr.pack(parts, RESERVE_START_SPACE | (frameHeadBytes + idBytes));
+  const frame = packr.pack(parts, RESERVE_START_SPACE | (frameHeaderBytes + idBytes));
   return { frame, bytes: frame.length };
 }
 
@@ -73,14 +80,17 @@ function readEntries(rows: unknown): WireEntry[] | undefined {
     const entry = id === null ? { index, term, kind, data } : { index, term, kind, data, id };
     entries.push(ballot === null ? entry : { ...entry, ballot });
   }
-  return reader.wasSound ? entries : undefined;
+  return reader.wasValid ? entries : undefined;
 }
 
 /** Writes the id into a serialized message and returns the complete frame. */
-export function addressParcel({ frame }: TcpParcel, { incarnation, seq, sentNs }: Envelope): Buffer {
-  frame.writeUInt32LE(incarnation, frameHeadBytes);
-  frame.writeDoubleLE(seq, frameHeadBytes + 4);
-  frame.writeDoubleLE(sentNs, frameHeadBytes + 12);
+export function finalizeMessageFrame(
+  { frame }: TcpPackedMessage,
+  { incarnation, seq, sentNs }: Envelope,
+): Buffer {
+  frame.writeUInt32LE(incarnation, frameHeaderBytes);
+  frame.writeDoubleLE(seq, frameHeaderBytes + 4);
+  frame.writeDoubleLE(sentNs, frameHeaderBytes + 12);
   return sealFrame(frame);
 }
 
@@ -112,7 +122,7 @@ export function readMessage(
     (body as { entries?: readonly WireEntry[] }).entries = entries;
   }
   const message = { type, from, to, term, body };
-  return { incarnation, seq, message, bytes: frameHeadBytes + payload.length, sentNs };
+  return { incarnation, seq, message, bytes: frameHeaderBytes + payload.length, sentNs };
 }
 
 /**
@@ -125,7 +135,7 @@ const frameCharactersMax = 1024 * 1024;
  * Splits a list into consecutive batches that each fit in one frame. `length` returns an item's size in
  * characters.
  */
-export function inFrames<T>(items: readonly T[], length: (item: T) => number): (readonly T[])[] {
+export function splitIntoFrames<T>(items: readonly T[], length: (item: T) => number): (readonly T[])[] {
   const frames: T[][] = [];
   let run: T[] = [];
   let characters = 0;
@@ -143,7 +153,7 @@ export function inFrames<T>(items: readonly T[], length: (item: T) => number): (
   return frames;
 }
 
-export function requestsFrame(requests: readonly WireRequest[]): Buffer {
+export function encodeRequestsFrame(requests: readonly WireRequest[]): Buffer {
   const writer = new FlatWriter();
   for (const { operation, data, read, invokeIncarnation, invokeSeq } of requests) {
     writer.text(operation);
@@ -171,10 +181,10 @@ export function readRequests(payload: Buffer, from: string, client: ClientLink):
     if (incarnation === null || seq === null) return 'a request without the id of its invocation';
     requests.push({ operation, data, read, client, cause: `${from}/${incarnation}/${seq}` });
   }
-  return reader.wasSound ? requests : 'a malformed list of requests';
+  return reader.wasValid ? requests : 'a malformed list of requests';
 }
 
-export function answersFrame(answers: readonly Answer[]): Buffer {
+export function encodeRepliesFrame(answers: readonly ClientReply[]): Buffer {
   const writer = new FlatWriter();
   for (const { operation, outcome, value, index, leader, reason, read } of answers) {
     writer.text(operation);
@@ -189,9 +199,9 @@ export function answersFrame(answers: readonly Answer[]): Buffer {
 }
 
 /** Decodes a batch of replies. Returns an error message if the payload is malformed. */
-export function readAnswers(payload: Buffer): Answer[] | string {
+export function readReplies(payload: Buffer): ClientReply[] | string {
   const reader = new FlatReader(unpack(payload));
-  const answers: Answer[] = [];
+  const answers: ClientReply[] = [];
   while (reader.hasMore) {
     const operation = reader.text();
     const outcome = outcomes[reader.number() ?? outcomes.length];
@@ -203,11 +213,11 @@ export function readAnswers(payload: Buffer): Answer[] | string {
     if (operation === null || outcome === undefined || read === undefined) return 'a malformed reply';
     answers.push({ operation, outcome, value, index, leader, reason, read });
   }
-  return reader.wasSound ? answers : 'a malformed list of replies';
+  return reader.wasValid ? answers : 'a malformed list of replies';
 }
 
 function frameOfRows({ rows }: FlatWriter): Buffer {
-  return sealFrame(packr.pack(rows, RESERVE_START_SPACE | frameHeadBytes));
+  return sealFrame(packr.pack(rows, RESERVE_START_SPACE | frameHeaderBytes));
 }
 
 /** Decodes msgpack, or returns undefined if the bytes are invalid. */

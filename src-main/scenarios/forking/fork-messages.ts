@@ -2,21 +2,21 @@
  * Messages between the lab and the child process that forks simulated runs (sent with
  * `serialization: 'advanced'`).
  */
-import type { ForkedSimulation, ForkSimulation } from '../../simulation/fork/fork-request.ts';
+import type { SimulationForkResult, SimulationForkRequest } from '../../simulation/fork/fork-request.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { ScenarioResult } from '../judge.ts';
-import type { StagedFork } from '../staged-run.ts';
-import type { SimulateAnew } from './simulate-anew.ts';
+import type { VirtualFork } from '../staged-run.ts';
+import type { SimulateRequest } from './simulate-anew.ts';
 
 /**
  * A request to replay the header's scenario, apply the fork, and verify that the new trace matches the
  * original up to the fork point.
  */
-export interface ForkScenario {
+export interface ForkScenarioRequest {
   kind: 'fork-scenario';
   /** The trace of the run to fork. */
   traceFile: string;
-  fork: StagedFork;
+  fork: VirtualFork;
   /** The duration limit of the original run. */
   forMs?: number;
   header: RunHeader;
@@ -33,9 +33,9 @@ export interface ForkedScenario {
 }
 
 /** A request to the fork process, which handles exactly one. */
-export type ToForker = ForkSimulation | ForkScenario | SimulateAnew;
-export type FromForker =
-  | { kind: 'forked'; result: ForkedSimulation }
+export type ForkerRequest = SimulationForkRequest | ForkScenarioRequest | SimulateRequest;
+export type ForkerReply =
+  | { kind: 'forked'; result: SimulationForkResult }
   | { kind: 'scenario-forked'; result: ForkedScenario }
   | { kind: 'simulated'; result: ScenarioResult | null }
   | { kind: 'refused'; error: string; isMismatch: boolean };

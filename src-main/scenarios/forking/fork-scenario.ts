@@ -3,51 +3,51 @@
  */
 import path from 'node:path';
 import { z } from 'zod';
-import { protocolNamed, type ProtocolOptions } from '../../consensus/protocols.ts';
+import { getProtocol, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS } from '../../node/planted-bugs.ts';
-import { demandSamePrefix, ReplayMismatch } from '../../simulation/fork/same-prefix.ts';
+import { assertSamePrefix, ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { optionsSchema } from '../options-schema.ts';
-import { judgeSimulated, recordSimulated } from '../run-simulated.ts';
-import { readKeptScenario } from '../scenario.ts';
-import { EndedBeforeFork, type StagedFork } from '../staged-run.ts';
+import { evaluateSimulatedRun, recordSimulated } from '../run-simulated.ts';
+import { readStoredScenario } from '../scenario.ts';
+import { EndedBeforeForkError, type VirtualFork } from '../staged-run.ts';
 import { withBug } from '../with-bug.ts';
-import type { ForkedScenario, ForkScenario } from './fork-messages.ts';
+import type { ForkedScenario, ForkScenarioRequest } from './fork-messages.ts';
 
 /** Replays and forks the scenario. Rejects with a user-facing message if that is not possible. */
-export async function forkScenario(request: ForkScenario): Promise<ForkedScenario> {
+export async function forkScenario(request: ForkScenarioRequest): Promise<ForkedScenario> {
   const { traceFile, fork, forMs, header, file } = request;
   const { atNs } = fork.from;
   const { bug: planted, ...recorded } = header.options as ProtocolOptions & { readonly bug?: string };
   const bug = PLANTED_BUGS.find((known) => known === planted);
   const plan = {
-    scenario: withBug(readKeptScenario(traceFile, header.scenario ?? ''), bug ?? 'none'),
-    options: protocolNamed(header.protocol).options.resolve(recorded),
+    scenario: withBug(readStoredScenario(traceFile, header.scenario ?? ''), bug ?? 'none'),
+    options: getProtocol(header.protocol).options.resolve(recorded),
     ...{ header, folder: path.dirname(file), traceFile: file },
     ...(bug === undefined ? {} : { bug }),
     ...(forMs === undefined ? {} : { forMs }),
   };
   const earlier = forksBefore(traceFile, atNs);
   const run = await recordSimulated({ ...plan, forks: [...earlier, fork] }).catch(async (error: unknown) => {
-    if (error instanceof EndedBeforeFork) {
+    if (error instanceof EndedBeforeForkError) {
       // Either the recorded run also ended before the fork, or the replay diverged. Record the replay to find
       // out which.
       await recordSimulated({ ...plan, forks: earlier }).catch(asMismatch);
-      demandSamePrefix(traceFile, file, atNs);
+      assertSamePrefix(traceFile, file, atNs);
     }
     throw error;
   });
-  const sameEvents = demandSamePrefix(traceFile, file, atNs);
-  return { sameEvents, result: await judgeSimulated(run) };
+  const sameEvents = assertSamePrefix(traceFile, file, atNs);
+  return { sameEvents, result: await evaluateSimulatedRun(run) };
 }
 
 /**
  * Reports an early end as a replay mismatch, since the recorded run reached every fork that its trace lists.
  */
 function asMismatch(error: unknown): never {
-  if (!(error instanceof EndedBeforeFork)) throw error;
-  throw new ReplayMismatch('The replay ends earlier than the trace.', { cause: error });
+  if (!(error instanceof EndedBeforeForkError)) throw error;
+  throw new ReplayMismatchError('The replay ends earlier than the trace.', { cause: error });
 }
 
 const forkForm = z.strictObject({
@@ -60,7 +60,7 @@ const forkForm = z.strictObject({
 });
 
 /** Returns the earlier forks recorded in the trace up to `atNs`. Throws if one cannot be parsed. */
-function forksBefore(traceFile: string, atNs: Nanoseconds): StagedFork[] {
+function forksBefore(traceFile: string, atNs: Nanoseconds): VirtualFork[] {
   const trace = new TraceConnection(traceFile, { anyVersion: true });
   try {
     const commands = trace
@@ -80,8 +80,8 @@ function forksBefore(traceFile: string, atNs: Nanoseconds): StagedFork[] {
  * Validates a recorded fork but returns the original object. The replay must record identical text, and the
  * schema would reorder the fields.
  */
-function asRecorded(text: string): StagedFork {
-  const fork = JSON.parse(text) as StagedFork;
+function asRecorded(text: string): VirtualFork {
+  const fork = JSON.parse(text) as VirtualFork;
   forkForm.parse(fork);
   return fork;
 }

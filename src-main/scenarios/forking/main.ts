@@ -1,17 +1,17 @@
 /** Entry point of the child process that runs and forks simulations for the lab. */
-import { answerOnce } from '../../runtime/forked.ts';
+import { handleSingleRequest } from '../../runtime/forked.ts';
 import { forkTrace } from '../../simulation/fork/fork-trace.ts';
-import { ReplayMismatch } from '../../simulation/fork/same-prefix.ts';
-import type { FromForker, ToForker } from './fork-messages.ts';
+import { ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
+import type { ForkerReply, ForkerRequest } from './fork-messages.ts';
 import { forkScenario } from './fork-scenario.ts';
-import { simulateAnew } from './simulate-anew.ts';
+import { simulateFromStart } from './simulate-anew.ts';
 
-answerOnce<ToForker, FromForker>(
+handleSingleRequest<ForkerRequest, ForkerReply>(
   async (request) => {
-    if (request.kind === 'simulate') return { kind: 'simulated', result: await simulateAnew(request) };
+    if (request.kind === 'simulate') return { kind: 'simulated', result: await simulateFromStart(request) };
     return request.kind === 'fork'
       ? { kind: 'forked', result: await forkTrace(request) }
       : { kind: 'scenario-forked', result: await forkScenario(request) };
   },
-  (error, thrown) => ({ kind: 'refused', error, isMismatch: thrown instanceof ReplayMismatch }),
+  (error, thrown) => ({ kind: 'refused', error, isMismatch: thrown instanceof ReplayMismatchError }),
 );

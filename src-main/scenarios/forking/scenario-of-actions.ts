@@ -1,10 +1,10 @@
 /** Converts the actions of a schedule into a scenario, for a fork that has to continue on real processes. */
 import type { NodeId } from '../../consensus/replica.ts';
-import { onNodes } from '../../simulation/engine/places.ts';
-import { AFTERWARDS_NS } from '../../simulation/fork/fork-schedule.ts';
-import type { Action, NodeRef } from '../../simulation/schedule/schedule.ts';
+import { resolveFaultTargets } from '../../simulation/engine/places.ts';
+import { FORK_TAIL_NS } from '../../simulation/fork/fork-schedule.ts';
+import type { ScheduleAction, NodeRef } from '../../simulation/schedule/schedule.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import { ForkRefused, type PreparedFork } from '../fork.ts';
+import { ForkRejectedError, type PreparedFork } from '../fork.ts';
 import { parseScenario, type Scenario } from '../scenario.ts';
 
 /**
@@ -15,8 +15,8 @@ import { parseScenario, type Scenario } from '../scenario.ts';
  * @param forNs The minimum duration of the fork.
  * @throws ForkRefused if an action is only available in the simulation.
  */
-export function scenarioOfActions(
-  actions: readonly Action[],
+export function actionsToScenario(
+  actions: readonly ScheduleAction[],
   { header, fork }: Pick<PreparedFork, 'header' | 'fork'>,
   forNs: Nanoseconds = 0,
 ): Scenario {
@@ -33,7 +33,7 @@ export function scenarioOfActions(
     ...stepOf(action, resolve),
     refused: 'allowed',
   }));
-  const endNs = Math.max(forNs, (sorted.at(-1)?.atNs ?? startNs) - startNs + AFTERWARDS_NS);
+  const endNs = Math.max(forNs, (sorted.at(-1)?.atNs ?? startNs) - startNs + FORK_TAIL_NS);
   const scenario = {
     format: 'quorum-lab/scenario',
     version: 1,
@@ -45,17 +45,17 @@ export function scenarioOfActions(
   return parseScenario('--scenario', JSON.stringify(scenario));
 }
 
-function stepOf(action: Action, resolve: (ref: NodeRef) => NodeId): object {
+function stepOf(action: ScheduleAction, resolve: (ref: NodeRef) => NodeId): object {
   if (action.kind === 'options') return { options: action.options };
   if (action.kind === 'fault') {
     const lasting = action.forNs === undefined ? {} : { for: durationText(action.forNs) };
-    return { fault: onNodes(action.fault, resolve), ...lasting };
+    return { fault: resolveFaultTargets(action.fault, resolve), ...lasting };
   }
   const command = action.kind === 'operator' ? action.command : undefined;
   if (command?.kind === 'transfer-leadership') return { transfer: resolve(command.to) };
   if (command !== undefined && 'node' in command)
     return { [command.kind === 'forget-leader' ? 'forgetLeader' : command.kind]: resolve(command.node) };
-  throw new ForkRefused(
+  throw new ForkRejectedError(
     `The action "${command?.kind ?? action.kind}" cannot be performed on real processes. Write it as a step of a scenario, and pass that file with --engine process --scenario.`,
   );
 }

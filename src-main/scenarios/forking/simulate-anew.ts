@@ -1,17 +1,17 @@
 /** Simulates a run from the start. This runs in a child process because it can take minutes. */
 import path from 'node:path';
-import { protocolNamed, type ProtocolOptions } from '../../consensus/protocols.ts';
+import { getProtocol, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS } from '../../node/planted-bugs.ts';
 import type { Schedule } from '../../simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { ScenarioResult } from '../judge.ts';
 import { runSimulated } from '../run-simulated.ts';
-import { readKeptScenario } from '../scenario.ts';
+import { readStoredScenario } from '../scenario.ts';
 import { withBug } from '../with-bug.ts';
 
 /** A request to run the schedule or, if there is none, the scenario in the header. */
-export interface SimulateAnew {
+export interface SimulateRequest {
   kind: 'simulate';
   schedule?: Schedule;
   /** The maximum duration. Applies only to scenarios. */
@@ -25,7 +25,7 @@ export interface SimulateAnew {
  * Simulates the run and returns the scenario's result, or null for a schedule, which has no expectations.
  * Rejects with a user-facing message on failure.
  */
-export async function simulateAnew(request: SimulateAnew): Promise<ScenarioResult | null> {
+export async function simulateFromStart(request: SimulateRequest): Promise<ScenarioResult | null> {
   const { schedule, forMs, header, file } = request;
   const folder = path.dirname(file);
   if (schedule !== undefined) {
@@ -35,8 +35,8 @@ export async function simulateAnew(request: SimulateAnew): Promise<ScenarioResul
   const { bug: planted, ...recorded } = header.options as ProtocolOptions & { readonly bug?: string };
   const bug = PLANTED_BUGS.find((known) => known === planted);
   return runSimulated({
-    scenario: withBug(readKeptScenario(header.title, header.scenario ?? ''), bug ?? 'none'),
-    options: protocolNamed(header.protocol).options.resolve(recorded),
+    scenario: withBug(readStoredScenario(header.title, header.scenario ?? ''), bug ?? 'none'),
+    options: getProtocol(header.protocol).options.resolve(recorded),
     ...{ header, folder, traceFile: file },
     ...(bug === undefined ? {} : { bug }),
     ...(forMs === undefined ? {} : { forMs }),

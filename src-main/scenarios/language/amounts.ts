@@ -3,9 +3,9 @@ import { z } from 'zod';
 import type { Distribution } from '../../trace/model/faults/fault.ts';
 import { REGIONS } from '../../trace/model/faults/regions.ts';
 import { parseDuration } from '../duration.ts';
-import { durationSchema, negativeWords } from './durations.ts';
+import { durationSchema, negativeDurationError } from './durations.ts';
 
-export const region = z.enum(REGIONS, `the region must be one of ${REGIONS.join(', ')}`);
+export const regionSchema = z.enum(REGIONS, `the region must be one of ${REGIONS.join(', ')}`);
 
 /** A duration that may be negative. Parses to milliseconds. */
 export const signedDuration = z
@@ -22,17 +22,17 @@ export const signedDuration = z
   });
 
 /** A duration greater than zero. */
-export const someTime = durationSchema.refine((ms) => ms > 0, {
+export const positiveDurationSchema = durationSchema.refine((ms) => ms > 0, {
   error: 'must be greater than 0',
   abort: true,
 });
 
-export const shareText = z.union([z.string(), z.number()], {
+export const fractionInput = z.union([z.string(), z.number()], {
   error: 'expected a fraction such as 10% or 0.1',
 });
 
 /** A fraction greater than 0 and at most 1, written as `10%` or `0.1`. */
-export const shareSchema = shareText.transform((value, context) => {
+export const fractionSchema = fractionInput.transform((value, context) => {
   const percent = typeof value === 'string' ? /^(\d+(?:\.\d+)?)\s*%$/.exec(value.trim())?.[1] : undefined;
   const share =
     typeof value === 'number' ? value : percent === undefined ? Number.NaN : Number(percent) / 100;
@@ -60,17 +60,17 @@ const forms = z.union(
           .max(100),
       }),
     }),
-    z.strictObject({ wan: z.strictObject({ from: region, to: region }) }),
+    z.strictObject({ wan: z.strictObject({ from: regionSchema, to: regionSchema }) }),
   ],
   {
     error: ({ input }) =>
-      negativeWords(input) ??
+      negativeDurationError(input) ??
       'expected a duration such as 20ms, or one of { uniform: { min, max } }, { normal: { mean, deviation } }, { pareto: { min, shape } }, { wan: { from, to } }',
   },
 );
 
 /** A distribution of durations, such as `20ms` or `{ normal: { mean: 20ms, deviation: 5ms } }`. */
-export const distributionForm = forms.transform((form, context): Distribution => {
+export const distributionSchema = forms.transform((form, context): Distribution => {
   if (typeof form === 'number') return { kind: 'fixed', ms: form };
   if ('uniform' in form) {
     const { min: minMs, max: maxMs } = form.uniform;
@@ -91,10 +91,11 @@ export const distributionForm = forms.transform((form, context): Distribution =>
 /**
  * A range to pick random durations from, in milliseconds. A single duration such as `1s` sets both bounds.
  */
-export const rangeForm = z
+export const durationRangeSchema = z
   .union([durationSchema, z.strictObject({ min: durationSchema, max: durationSchema })], {
     error: ({ input }) =>
-      negativeWords(input) ?? 'expected a duration such as 1s or a range such as { min: 500ms, max: 2s }',
+      negativeDurationError(input) ??
+      'expected a duration such as 1s or a range such as { min: 500ms, max: 2s }',
   })
   .transform((form, context) => {
     const range = typeof form === 'number' ? { min: form, max: form } : form;
@@ -102,26 +103,26 @@ export const rangeForm = z
       context.addIssue({ code: 'custom', path: ['min'], message: 'min must not be greater than max' });
     return range;
   });
-export type RangeMs = z.infer<typeof rangeForm>;
+export type RangeMs = z.infer<typeof durationRangeSchema>;
 
 /**
  * A random delay between `min` and `max`. The `heartbeats` unit uses the heartbeat interval in effect when
  * the step runs.
  */
-export interface Rest {
+export interface StepDelay {
   readonly min: number;
   readonly max: number;
   readonly unit: 'ms' | 'heartbeats';
 }
 
-export const restText = z.union([z.string(), z.number()], {
+export const stepDelayInput = z.union([z.string(), z.number()], {
   error: 'expected a duration such as 2s, or a range such as 1s to 2s or 2 to 3 heartbeats',
 });
 const HEARTBEATS = /^(\d+(?:\.\d+)?)(?:\s+to\s+(\d+(?:\.\d+)?))?\s+heartbeats?$/;
 const BETWEEN = /^(.+?)\s+to\s+(.+)$/;
 
 /** A step's delay: `2s`, `1s to 2s` or `2 to 3 heartbeats`. */
-export const restForm = restText.transform((given, context): Rest => {
+export const stepDelaySchema = stepDelayInput.transform((given, context): StepDelay => {
   const text = String(given).trim();
   const [, least, most = least] = HEARTBEATS.exec(text) ?? [];
   if (least !== undefined) return ordered(Number(least), Number(most), 'heartbeats', context);
@@ -135,7 +136,7 @@ export const restForm = restText.transform((given, context): Rest => {
   return ordered(min ?? Number.NaN, max ?? Number.NaN, 'ms', context);
 });
 
-function ordered(min: number, max: number, unit: Rest['unit'], context: z.RefinementCtx): Rest {
+function ordered(min: number, max: number, unit: StepDelay['unit'], context: z.RefinementCtx): StepDelay {
   if (min > max)
     context.addIssue({ code: 'custom', message: 'the lower bound must not be greater than the upper bound' });
   return { min, max, unit };

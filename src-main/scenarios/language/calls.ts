@@ -1,6 +1,6 @@
 /** Schemas for client calls in steps, including the expected reply. */
 import { z } from 'zod';
-import { oneTarget } from './names.ts';
+import { singleTargetSchema } from './names.ts';
 
 const key = z
   .union([z.string().min(1).max(200), z.number(), z.boolean()], { error: 'the key must be a string' })
@@ -17,7 +17,7 @@ const outcome = z.enum(['ok', 'fail', 'unknown'], 'the outcome must be ok, fail 
 
 const how = {
   /** The node to contact first. The client follows redirects to other nodes. */
-  node: oneTarget.optional(),
+  node: singleTargetSchema.optional(),
   /** If true, only `node` is contacted, and a rejected call is not retried elsewhere. */
   only: z.boolean('expected true or false').optional(),
   outcome,
@@ -29,10 +29,10 @@ const isNamed = ({ node, only }: { node?: unknown; only?: boolean | undefined })
   only !== true || node !== undefined;
 const UNNAMED = { path: ['only'], error: '"only" requires a node; add one, such as node: n2' };
 
-export const putForm = z.strictObject({ key, value, ...how }).refine(isNamed, UNNAMED);
-export const deleteForm = z.strictObject({ key, ...how }).refine(isNamed, UNNAMED);
-export const casForm = z.strictObject({ key, from: value, to: value, ...how }).refine(isNamed, UNNAMED);
-export const getForm = z
+export const putSchema = z.strictObject({ key, value, ...how }).refine(isNamed, UNNAMED);
+export const deleteSchema = z.strictObject({ key, ...how }).refine(isNamed, UNNAMED);
+export const casSchema = z.strictObject({ key, from: value, to: value, ...how }).refine(isNamed, UNNAMED);
+export const getSchema = z
   .strictObject({
     key,
     /** The read mode. Defaults to the cluster's option. `stale` returns whatever the contacted node has. */
@@ -49,9 +49,9 @@ export const getForm = z
   })
   .refine(isNamed, UNNAMED);
 
-export const CALL_FORMS = { put: putForm, get: getForm, cas: casForm, delete: deleteForm } as const;
-export type CallField = keyof typeof CALL_FORMS;
-export type CallForm<F extends CallField> = z.infer<(typeof CALL_FORMS)[F]>;
+export const CALL_SCHEMAS = { put: putSchema, get: getSchema, cas: casSchema, delete: deleteSchema } as const;
+export type CallField = keyof typeof CALL_SCHEMAS;
+export type CallSpec<F extends CallField> = z.infer<(typeof CALL_SCHEMAS)[F]>;
 
 const TEXTS: readonly unknown[] = ['key', 'value', 'from', 'to'];
 
@@ -60,6 +60,6 @@ const TEXTS: readonly unknown[] = ['key', 'value', 'from', 'to'];
  *
  * @param path The field's path in the scenario, or a suffix of it.
  */
-export function isTextOfCall(path: readonly unknown[]): boolean {
-  return TEXTS.includes(path.at(-1)) && Object.hasOwn(CALL_FORMS, String(path.at(-2)));
+export function isCallStringField(path: readonly unknown[]): boolean {
+  return TEXTS.includes(path.at(-1)) && Object.hasOwn(CALL_SCHEMAS, String(path.at(-2)));
 }

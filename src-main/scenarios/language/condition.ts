@@ -3,7 +3,7 @@
  * The Paxos names for terms and entries also work: `ballot 201 reached`, `slot 1 chosen`.
  */
 import { z } from 'zod';
-import type { Target } from './names.ts';
+import type { NodeTarget } from './names.ts';
 
 const ROLES = ['leader', 'candidate', 'pre-candidate', 'follower', 'learner', 'proposer'] as const;
 type RoleName = (typeof ROLES)[number];
@@ -24,10 +24,10 @@ const STAGES = {
 export type Condition =
   /** Event conditions, which look at what has happened since the previous step finished. */
   | { readonly kind: 'elected' }
-  | { readonly kind: 'campaigns'; readonly node?: Target }
-  | { readonly kind: 'truncates'; readonly node?: Target }
-  | { readonly kind: 'refuses'; readonly node?: Target }
-  | { readonly kind: 'snapshot'; readonly stage: 'installed' | 'saved'; readonly node?: Target }
+  | { readonly kind: 'campaigns'; readonly node?: NodeTarget }
+  | { readonly kind: 'truncates'; readonly node?: NodeTarget }
+  | { readonly kind: 'refuses'; readonly node?: NodeTarget }
+  | { readonly kind: 'snapshot'; readonly stage: 'installed' | 'saved'; readonly node?: NodeTarget }
   | { readonly kind: 'configuration'; readonly stage: 'committed' }
   | { readonly kind: 'operations'; readonly atLeast: number }
   /** A node won an election that was started by its own timeout, not by a command. */
@@ -40,20 +40,20 @@ export type Condition =
   /** Exactly `count` nodes have this status. */
   | { readonly kind: 'so-many'; readonly count: number; readonly status: 'up' | 'down' | 'paused' }
   /** The leader has compacted entries that this node still needs. */
-  | { readonly kind: 'needs-snapshot'; readonly node: Target }
-  | { readonly kind: 'role'; readonly node: Target; readonly role: RoleName }
-  | { readonly kind: 'status'; readonly node: Target; readonly status: 'up' | 'down' | 'paused' }
+  | { readonly kind: 'needs-snapshot'; readonly node: NodeTarget }
+  | { readonly kind: 'role'; readonly node: NodeTarget; readonly role: RoleName }
+  | { readonly kind: 'status'; readonly node: NodeTarget; readonly status: 'up' | 'down' | 'paused' }
   | {
       readonly kind: 'entry';
       readonly index: number;
       readonly stage: 'appended' | 'durable' | 'committed' | 'applied';
-      readonly where?: Target | 'everywhere';
+      readonly where?: NodeTarget | 'everywhere';
     }
   | { readonly kind: 'uncommitted'; readonly index: number }
-  | { readonly kind: 'term'; readonly term: number; readonly where?: Target }
-  | { readonly kind: 'held'; readonly atLeast: number; readonly node?: Target }
-  | { readonly kind: 'caught-up'; readonly node: Target | 'everybody' }
-  | { readonly kind: 'connected'; readonly node: Target | 'everybody' }
+  | { readonly kind: 'term'; readonly term: number; readonly where?: NodeTarget }
+  | { readonly kind: 'held'; readonly atLeast: number; readonly node?: NodeTarget }
+  | { readonly kind: 'caught-up'; readonly node: NodeTarget | 'everybody' }
+  | { readonly kind: 'connected'; readonly node: NodeTarget | 'everybody' }
   | { readonly kind: 'joint' }
   | { readonly kind: 'over'; readonly fault: string | 'all' }
   /** At least one of the conditions holds. */
@@ -62,7 +62,7 @@ export type Condition =
 const NODE = String.raw`(leader|follower|n[1-9]|\$[a-z][a-z0-9-]*)`;
 const SOME = `(?:(?:a|any) node|${NODE})`;
 
-type Reading = readonly [
+type PhraseRule = readonly [
   form: string,
   example: string,
   read: (parts: readonly (string | undefined)[]) => Condition,
@@ -70,10 +70,10 @@ type Reading = readonly [
   says?: string,
 ];
 
-const at = (node: string | undefined): { node?: Target } => (node === undefined ? {} : { node });
-const on = (where: string | undefined): { where?: Target } => (where === undefined ? {} : { where });
+const at = (node: string | undefined): { node?: NodeTarget } => (node === undefined ? {} : { node });
+const on = (where: string | undefined): { where?: NodeTarget } => (where === undefined ? {} : { where });
 
-const READINGS: readonly Reading[] = [
+const PHRASE_RULES: readonly PhraseRule[] = [
   ['(?:a |new )?leader elected', 'leader elected', () => ({ kind: 'elected' })],
   [
     '(?:a |new )?leader elected by timeout',
@@ -187,13 +187,13 @@ const READINGS: readonly Reading[] = [
   ],
 ];
 
-const PATTERNS = READINGS.map(([form, , read]) => [new RegExp(`^${form}$`), read] as const);
+const PATTERNS = PHRASE_RULES.map(([form, , read]) => [new RegExp(`^${form}$`), read] as const);
 
 /**
  * Conditions that count events since the last step that took an action. All other conditions test the current
  * state.
  */
-const HAPPENINGS: ReadonlySet<Condition['kind']> = new Set([
+const EVENT_CONDITION_KINDS: ReadonlySet<Condition['kind']> = new Set([
   'elected',
   'elected-by-timeout',
   'campaigns',
@@ -205,22 +205,22 @@ const HAPPENINGS: ReadonlySet<Condition['kind']> = new Set([
 ]);
 
 /** One example of each kind of condition, for the manual. */
-export const CONDITIONS = READINGS.map(([, example, , says = '']) => {
-  const condition = readCondition(example);
-  return { example, says, happens: condition !== undefined && HAPPENINGS.has(condition.kind) };
+export const CONDITIONS = PHRASE_RULES.map(([, example, , says = '']) => {
+  const condition = parseCondition(example);
+  return { example, says, happens: condition !== undefined && EVENT_CONDITION_KINDS.has(condition.kind) };
 });
 
 export const CONDITION_EXAMPLES: readonly string[] = [
-  ...READINGS.map(([, example]) => example),
+  ...PHRASE_RULES.map(([, example]) => example),
   'n2 is leader or n1 is down',
 ];
 
 /** Parses a condition phrase. Returns undefined if the phrase is not recognized. */
-export function readCondition(sentence: string): Condition | undefined {
+export function parseCondition(sentence: string): Condition | undefined {
   const text = sentence.trim().replace(/\s+/g, ' ');
   const parts = text.split(' or ');
   if (parts.length > 1) {
-    const of = parts.flatMap((part) => readCondition(part) ?? []);
+    const of = parts.flatMap((part) => parseCondition(part) ?? []);
     return of.length === parts.length ? { kind: 'either', of } : undefined;
   }
   for (const [pattern, read] of PATTERNS) {
@@ -231,12 +231,12 @@ export function readCondition(sentence: string): Condition | undefined {
 }
 
 /** A parsed condition together with its source phrase. */
-export type Awaited = Condition & { readonly sentence: string };
+export type ParsedCondition = Condition & { readonly sentence: string };
 
-export const conditionText = z.string(`expected a condition such as "n2 is leader"`);
+export const conditionInput = z.string(`expected a condition such as "n2 is leader"`);
 
-export const conditionForm = conditionText.transform((sentence, context): Awaited => {
-  const condition = readCondition(sentence);
+export const conditionSchema = conditionInput.transform((sentence, context): ParsedCondition => {
+  const condition = parseCondition(sentence);
   if (condition !== undefined) return { ...condition, sentence: sentence.trim() };
   context.addIssue({
     code: 'custom',
@@ -246,19 +246,19 @@ export const conditionForm = conditionText.transform((sentence, context): Awaite
 });
 
 /** Returns the names of the faults whose end the condition waits for. */
-export function faultsOfCondition(condition: Condition): readonly string[] {
-  if (condition.kind === 'either') return condition.of.flatMap(faultsOfCondition);
+export function faultsInCondition(condition: Condition): readonly string[] {
+  if (condition.kind === 'either') return condition.of.flatMap(faultsInCondition);
   return condition.kind === 'over' ? [condition.fault] : [];
 }
 
 /** Returns the nodes that the condition refers to. */
-export function targetsOfCondition(condition: Condition): readonly Target[] {
-  if (condition.kind === 'either') return condition.of.flatMap(targetsOfCondition);
+export function targetsInCondition(condition: Condition): readonly NodeTarget[] {
+  if (condition.kind === 'either') return condition.of.flatMap(targetsInCondition);
   const named = [
     'node' in condition ? condition.node : undefined,
     'where' in condition ? condition.where : undefined,
   ];
   return named.filter(
     (node) => node !== undefined && node !== 'everywhere' && node !== 'everybody',
-  ) as Target[];
+  ) as NodeTarget[];
 }

@@ -4,20 +4,26 @@
 import { isVoter } from '../../consensus/members.ts';
 import {
   changeConfiguration,
-  isRefused,
+  isChangeRejected,
   leaveJoint,
-  votersOnly,
-  type Changed,
+  createVoterConfiguration,
+  type ConfigurationChangeResult,
 } from '../../consensus/configuration.ts';
 import type { Configuration, MembershipChange, NodeId } from '../../consensus/replica.ts';
-import { faultsOfCondition, targetsOfCondition } from './condition.ts';
-import { isOfTheWhole, type Expectation } from './expectation.ts';
-import { targetsIn } from './faults.ts';
-import { isGivenName, type Target } from './names.ts';
-import { callIn, CHANGES, changesMembership, faultIn, type ScenarioStep } from './step.ts';
+import { faultsInCondition, targetsInCondition } from './condition.ts';
+import { isWholeRunExpectation, type Expectation } from './expectation.ts';
+import { targetsInFault } from './faults.ts';
+import { isIdOrAlias, type NodeTarget } from './names.ts';
+import {
+  getCallField,
+  MEMBERSHIP_FIELDS,
+  changesMembership,
+  getStepFault,
+  type ScenarioStep,
+} from './step.ts';
 
 /** A validation error and the path of its field under `steps` or `expect`. */
-export interface CourseFlaw {
+export interface StepValidationError {
   readonly path: readonly (string | number)[];
   readonly message: string;
 }
@@ -26,15 +32,15 @@ export interface CourseFlaw {
  * Returns an error for the first step that cannot run or expectation that refers to something undefined.
  * Returns undefined if all are valid.
  */
-export function flawOfCourse(
+export function validateSteps(
   nodes: number,
   steps: readonly ScenarioStep[],
   expect: readonly Expectation[],
-): CourseFlaw | undefined {
-  const course = new Course(nodes);
-  const flaw = course.walk(steps, ['steps']);
+): StepValidationError | undefined {
+  const validator = new StepValidator(nodes);
+  const flaw = validator.walk(steps, ['steps']);
   if (flaw !== undefined) return flaw;
-  return course.flawOfExpectations(expect, ['expect']);
+  return validator.flawOfExpectations(expect, ['expect']);
 }
 
 interface Flaw {
@@ -53,7 +59,7 @@ const NAMING = [
   'copyDisk',
 ] as const;
 
-class Course {
+class StepValidator {
   readonly #first: number;
   readonly #present: Set<NodeId>;
   readonly #removed = new Set<NodeId>();
@@ -71,10 +77,10 @@ class Course {
     this.#first = nodes;
     const first = Array.from({ length: nodes }, (_, position) => `n${position + 1}`);
     this.#present = new Set(first);
-    this.#configuration = votersOnly(first);
+    this.#configuration = createVoterConfiguration(first);
   }
 
-  walk(steps: readonly ScenarioStep[], path: CourseFlaw['path']): CourseFlaw | undefined {
+  walk(steps: readonly ScenarioStep[], path: StepValidationError['path']): StepValidationError | undefined {
     for (const [position, step] of steps.entries()) {
       const flaw = this.#take(step, [...path, position]);
       if (flaw !== undefined) return flaw;
@@ -82,7 +88,10 @@ class Course {
     return undefined;
   }
 
-  flawOfExpectations(expectations: readonly Expectation[], path: CourseFlaw['path']): CourseFlaw | undefined {
+  flawOfExpectations(
+    expectations: readonly Expectation[],
+    path: StepValidationError['path'],
+  ): StepValidationError | undefined {
     for (const [position, expectation] of expectations.entries()) {
       const flaw = this.#flawOfExpectation(expectation);
       if (flaw !== undefined) return { path: [...path, position, flaw.field], message: flaw.message };
@@ -90,27 +99,33 @@ class Course {
     return undefined;
   }
 
-  #take(step: ScenarioStep, path: CourseFlaw['path']): CourseFlaw | undefined {
+  #take(step: ScenarioStep, path: StepValidationError['path']): StepValidationError | undefined {
     const flaw = this.#flawOfNames(step) ?? this.#flawOfRoles(step) ?? this.#change(step);
     if (flaw !== undefined) return { path: [...path, flaw.field], message: flaw.message };
     for (const name of Object.keys(step.let ?? {})) this.#bound.add(name);
-    if (step.as !== undefined && faultIn(step) !== undefined) this.#faults.add(step.as);
+    if (step.as !== undefined && getStepFault(step) !== undefined) this.#faults.add(step.as);
     if (step.expect !== undefined) return this.#flawOfHere(step.expect, [...path, 'expect']);
     return this.#takeBlocks(step, path);
   }
 
-  #flawOfHere(expectations: readonly Expectation[], path: CourseFlaw['path']): CourseFlaw | undefined {
-    const at = expectations.findIndex(isOfTheWhole);
+  #flawOfHere(
+    expectations: readonly Expectation[],
+    path: StepValidationError['path'],
+  ): StepValidationError | undefined {
+    const at = expectations.findIndex(isWholeRunExpectation);
     const early = expectations[at];
     if (early === undefined) return this.flawOfExpectations(expectations, path);
-    const [name = ''] = Object.entries(early).find(([, said]) => said !== undefined) ?? [];
+    const [name = ''] = Object.entries(early).find(([, value]) => value !== undefined) ?? [];
     const message =
       this.flawOfExpectations([early], path)?.message ??
       `${name} applies to the whole run; move it to the top-level "expect" list`;
     return { path: [...path, at, name], message };
   }
 
-  #takeBlocks({ repeat, parallel }: ScenarioStep, path: CourseFlaw['path']): CourseFlaw | undefined {
+  #takeBlocks(
+    { repeat, parallel }: ScenarioStep,
+    path: StepValidationError['path'],
+  ): StepValidationError | undefined {
     if (repeat !== undefined) {
       const flaw = this.walk(repeat.steps, [...path, 'repeat', 'steps']);
       if (flaw !== undefined) return flaw;
@@ -134,7 +149,7 @@ class Course {
     }
     const faults: Named[] = (typeof heal === 'string' ? [heal] : (heal ?? [])).map((name) => ['heal', name]);
     if (step.when !== undefined)
-      faults.push(...faultsOfCondition(step.when).map((name): Named => ['when', name]));
+      faults.push(...faultsInCondition(step.when).map((name): Named => ['when', name]));
     for (const [field, name] of faults) {
       const message = this.#unknownFault(name);
       if (message !== undefined && step.refused === undefined) return { field, message };
@@ -148,9 +163,13 @@ class Course {
   }
 
   #flawOfExpectation(expectation: Expectation): Flaw | undefined {
-    for (const [field, said] of Object.entries(expectation)) {
-      if (typeof said !== 'object' || said === null) continue;
-      const { during, node, among = [] } = said as { during?: string; node?: Target; among?: Target[] };
+    for (const [field, value] of Object.entries(expectation)) {
+      if (typeof value !== 'object' || value === null) continue;
+      const {
+        during,
+        node,
+        among = [],
+      } = value as { during?: string; node?: NodeTarget; among?: NodeTarget[] };
       const message =
         this.#unknownFault(during) ?? [node, ...among].map((name) => this.#unknown(name)).find(Boolean);
       if (message !== undefined) return { field, message };
@@ -158,7 +177,7 @@ class Course {
     const { that } = expectation;
     const message =
       that &&
-      targetsOfCondition(that)
+      targetsInCondition(that)
         .map((name) => this.#unknown(name))
         .find(Boolean);
     return message === undefined ? undefined : { field: 'that', message };
@@ -170,8 +189,8 @@ class Course {
     return `no earlier step names a fault "${name}" (as: ${name}); named faults: ${known}`;
   }
 
-  #unknown(name: Target | undefined): string | undefined {
-    if (name === undefined || !isGivenName(name)) return undefined;
+  #unknown(name: NodeTarget | undefined): string | undefined {
+    if (name === undefined || !isIdOrAlias(name)) return undefined;
     if (!name.startsWith('$'))
       return this.#present.has(name) ? undefined : `there is no node ${name} in ${this.#described()}`;
     return this.#bound.has(name)
@@ -226,22 +245,22 @@ class Course {
     if (leave !== undefined) return this.#settle(leaveJoint(before), 'leave');
     if (replace !== undefined) {
       const gone = changeConfiguration(before, [{ kind: 'remove', node: replace }], 'auto');
-      if (isRefused(gone)) return { field: 'replace', message: gone.refusal };
+      if (isChangeRejected(gone)) return { field: 'replace', message: gone.refusal };
       const back: MembershipChange = { kind: 'add-learner', node: replace };
       return this.#settle(changeConfiguration(gone.configuration, [back], 'auto'), 'replace');
     }
     if (!changesMembership(step)) return undefined;
     const changed = changeConfiguration(before, changesOf(step), transition ?? 'auto');
-    const flaw = this.#settle(changed, fieldOf(step, isRefused(changed) ? changed.refusal : ''));
+    const flaw = this.#settle(changed, fieldOf(step, isChangeRejected(changed) ? changed.refusal : ''));
     if (flaw === undefined) this.#depart(remove, transition);
     return flaw;
   }
 
-  #settle(changed: Changed, field: string): Flaw | undefined {
-    if (isRefused(changed)) return { field, message: changed.refusal };
+  #settle(changed: ConfigurationChangeResult, field: string): Flaw | undefined {
+    if (isChangeRejected(changed)) return { field, message: changed.refusal };
     const { configuration } = changed;
     const left = configuration.autoLeave ? leaveJoint(configuration) : changed;
-    this.#configuration = isRefused(left) ? configuration : left.configuration;
+    this.#configuration = isChangeRejected(left) ? configuration : left.configuration;
     return undefined;
   }
 
@@ -260,7 +279,7 @@ class Course {
   }
 }
 
-type Named = readonly [field: string, name: Target | undefined];
+type Named = readonly [field: string, name: NodeTarget | undefined];
 
 /** Returns every node reference in a step, with the field it appears in. */
 export function nodesNamedIn(step: ScenarioStep): readonly Named[] {
@@ -268,7 +287,7 @@ export function nodesNamedIn(step: ScenarioStep): readonly Named[] {
   return [
     ...NAMING.map((field): Named => [field, step[field]]),
     ...waitedFor(wait).map((name): Named => ['wait', name]),
-    ...(when === undefined ? [] : targetsOfCondition(when)).map((name): Named => ['when', name]),
+    ...(when === undefined ? [] : targetsInCondition(when)).map((name): Named => ['when', name]),
     ...promote.map((name): Named => ['promote', name]),
     ...demote.map((name): Named => ['demote', name]),
     ...remove.map((name): Named => ['remove', name]),
@@ -277,16 +296,16 @@ export function nodesNamedIn(step: ScenarioStep): readonly Named[] {
   ];
 }
 
-function waitedFor(wait: ScenarioStep['wait']): readonly (Target | undefined)[] {
+function waitedFor(wait: ScenarioStep['wait']): readonly (NodeTarget | undefined)[] {
   if (wait === undefined) return [];
-  if ('kind' in wait) return targetsOfCondition(wait);
+  if ('kind' in wait) return targetsInCondition(wait);
   return [wait.caughtUp, wait.compacted, wait.leader];
 }
 
 function namedByAction(step: ScenarioStep): readonly Named[] {
-  const fault = faultIn(step);
-  if (fault !== undefined) return targetsIn(fault.draft).map((name) => [fault.field, name]);
-  const call = callIn(step);
+  const fault = getStepFault(step);
+  if (fault !== undefined) return targetsInFault(fault.draft).map((name) => [fault.field, name]);
+  const call = getCallField(step);
   if (call !== undefined) return [[call, step[call]?.node]];
   return [
     ['release', step.release?.on],
@@ -312,10 +331,10 @@ function changesOf({ add = [], promote = [], demote = [], remove = [] }: Scenari
  * message, or else the last one present.
  */
 function fieldOf(step: ScenarioStep, refusal: string): string {
-  const given = CHANGES.filter((change) => step[change] !== undefined);
-  const speaksOf = (name: string) => new RegExp(`\\b${name}\\b`).test(refusal);
+  const given = MEMBERSHIP_FIELDS.filter((change) => step[change] !== undefined);
+  const mentions = (name: string) => new RegExp(`\\b${name}\\b`).test(refusal);
   const blamed = given.find((change) =>
-    step[change]?.some((each) => speaksOf(typeof each === 'string' ? each : each.node)),
+    step[change]?.some((each) => mentions(typeof each === 'string' ? each : each.node)),
   );
   return blamed ?? given.at(-1) ?? 'transition';
 }

@@ -1,6 +1,6 @@
 /** Describes parsed conditions in plain English, so that users never see the phrases of the file format. */
-import { wordsOf } from '../../trace/model/protocols.ts';
-import type { Awaited, Condition } from './condition.ts';
+import { getVocabulary } from '../../trace/model/protocols.ts';
+import type { ParsedCondition, Condition } from './condition.ts';
 
 /** Maps a node alias such as `$old` to its node id, or returns undefined if it is not bound. */
 export type AliasLookup = (alias: string) => string | undefined;
@@ -9,12 +9,12 @@ export type AliasLookup = (alias: string) => string | undefined;
 const BALLOTS_PER_ROUND = 100;
 
 /** Describes a condition as a clause in the present tense: `n2 is the leader`, `a node reaches round 8`. */
-export function describeCondition(condition: Awaited, lookup?: AliasLookup): string {
+export function describeCondition(condition: ParsedCondition, lookup?: AliasLookup): string {
   return toClause(condition, usesPaxosTerms(condition), lookup);
 }
 
 /** Returns the words that follow "waiting": `for round 8`, `until n2 is the leader`. */
-export function describeWait(condition: Awaited, lookup?: AliasLookup): string {
+export function describeWait(condition: ParsedCondition, lookup?: AliasLookup): string {
   return condition.kind === 'term' && condition.where === undefined
     ? `for ${describeTerm(condition.term, usesPaxosTerms(condition))}`
     : `until ${describeCondition(condition, lookup)}`;
@@ -29,7 +29,7 @@ export function describeTarget(target: string, lookup?: AliasLookup): string {
 }
 
 /** Parsing maps ballots to terms and slots to entries, so only the source phrase shows which was meant. */
-function usesPaxosTerms({ sentence }: Awaited): boolean {
+function usesPaxosTerms({ sentence }: ParsedCondition): boolean {
   return /\b(ballot|slot)\s+\d/.test(sentence);
 }
 
@@ -37,7 +37,7 @@ function describeTerm(term: number, isPaxos: boolean): string {
   if (!isPaxos) return `term ${term}`;
   // The ballot of n1 is the lowest in its round, so reaching it means reaching the round.
   const startsRound = term % BALLOTS_PER_ROUND <= 1;
-  return startsRound ? `round ${Math.floor(term / BALLOTS_PER_ROUND)}` : wordsOf('paxos').named(term);
+  return startsRound ? `round ${Math.floor(term / BALLOTS_PER_ROUND)}` : getVocabulary('paxos').named(term);
 }
 
 function toClause(condition: Condition, isPaxos: boolean, lookup: AliasLookup | undefined): string {

@@ -1,8 +1,8 @@
 /** Reference text for the manual that says when each expectation is met. */
 import type { Expectation } from './expectation.ts';
-import type { Explained } from './step-words.ts';
+import type { FieldDoc } from './step-words.ts';
 
-export const EXPECTATION_WORDS: Readonly<Record<Exclude<keyof Expectation, 'under'>, Explained>> = {
+export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under'>, FieldDoc>> = {
   leader: {
     examples: ['leader: any', 'leader: n2'],
     says: 'there is a leader, or the named node is the leader',

@@ -1,20 +1,20 @@
 /** The schema for expectations, which apply either at a step or to the whole run. */
 import { z } from 'zod';
-import { withLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-words.ts';
 import { LINEARIZABILITY, RULE_IDS } from '../../checks/model/rule-book.ts';
 import { PROTOCOL_IDS } from '../../trace/model/protocols.ts';
 import { durationSchema } from './durations.ts';
 import { sizeSchema } from '../size.ts';
-import { conditionForm } from './condition.ts';
-import { givenName, nodeName, oneTarget } from './names.ts';
+import { conditionSchema } from './condition.ts';
+import { faultNameSchema, nodeName, singleTargetSchema } from './names.ts';
 
 const names = z.array(nodeName).max(9, 'at most 9 nodes');
-const count = z.int(withLimits('a number')).min(0, 'must not be negative').max(1_000_000_000);
-const during = givenName;
+const count = z.int(errorWithLimits('a number')).min(0, 'must not be negative').max(1_000_000_000);
+const during = faultNameSchema;
 const only = (literal: true) => z.literal(literal, 'the only valid value is true');
 
 /** An interval: either a duration that starts at the step, or the active period of a named fault. */
-const stretch = <S extends z.core.$ZodShape>(more: S) =>
+const intervalSchema = <S extends z.core.$ZodShape>(more: S) =>
   z
     .union(
       [
@@ -26,12 +26,12 @@ const stretch = <S extends z.core.$ZodShape>(more: S) =>
       },
     )
     .transform(
-      (form) => (typeof form === 'number' ? { for: form } : form) as Stretch & Record<string, unknown>,
+      (form) => (typeof form === 'number' ? { for: form } : form) as Interval & Record<string, unknown>,
     )
     .refine(({ for: forMs, during: named }) => (forMs === undefined) !== (named === undefined), {
       error: 'specify exactly one of "for" and "during"',
     });
-interface Stretch {
+interface Interval {
   readonly for?: number | undefined;
   readonly during?: string | undefined;
 }
@@ -53,7 +53,7 @@ const bounds = z
   .refine(({ atLeast, atMost }) => atLeast !== undefined || atMost !== undefined, {
     error: 'specify atLeast or atMost',
   });
-export type Bounds = z.infer<typeof bounds>;
+export type CountBounds = z.infer<typeof bounds>;
 
 const FINDINGS = [...RULE_IDS, LINEARIZABILITY] as const;
 const ruleId = z.enum(FINDINGS, `the rule must be one of ${FINDINGS.join(', ')}`);
@@ -74,7 +74,10 @@ const shape = {
   /** No node (or none of the listed nodes) is leader or is elected during this time. */
   noLeader: z
     .union(
-      [durationSchema, z.strictObject({ for: durationSchema, among: z.array(oneTarget).min(1).max(9) })],
+      [
+        durationSchema,
+        z.strictObject({ for: durationSchema, among: z.array(singleTargetSchema).min(1).max(9) }),
+      ],
       {
         error: 'expected a duration such as 2s, or a mapping such as { for: 2s, among: [n1, n2] }',
       },
@@ -82,12 +85,15 @@ const shape = {
     .transform((form) => (typeof form === 'number' ? { for: form, among: undefined } : form))
     .optional(),
   /** No write is acknowledged. Writes that are in flight get `after` to finish. */
-  writesStop: stretch({ after: durationSchema.optional() }).optional(),
-  writesGoOn: stretch({ atLeast: count.optional() }).optional(),
+  writesStop: intervalSchema({ after: durationSchema.optional() }).optional(),
+  writesGoOn: intervalSchema({ atLeast: count.optional() }).optional(),
   logsIdentical: only(true).optional(),
   /** The terms of a node's log entries, starting with the first entry that has not been compacted. */
   log: z
-    .strictObject({ node: oneTarget, terms: z.array(z.int(withLimits('a term')).min(0)).max(200) })
+    .strictObject({
+      node: singleTargetSchema,
+      terms: z.array(z.int(errorWithLimits('a term')).min(0)).max(200),
+    })
     .optional(),
   /** At least one of these rules is violated. Violations of the other listed rules are allowed. */
   finding: z
@@ -99,7 +105,7 @@ const shape = {
   noFinding: only(true).optional(),
   /** A write that starts after this step is committed within this time. */
   commitWithin: durationSchema.optional(),
-  noLeaderChange: stretch({}).optional(),
+  noLeaderChange: intervalSchema({}).optional(),
   leaderChanges: bounds.optional(),
   /** Bounds on the number of terms that had a candidate but no winner. */
   termsWithoutLeader: bounds.optional(),
@@ -109,12 +115,12 @@ const shape = {
   /** No process of the run ever used this much memory. */
   memoryUnder: sizeSchema.optional(),
   /** The node is down, and its last error message contains `saying`. */
-  nodeDown: z.strictObject({ node: oneTarget, saying: z.string().min(1).optional() }).optional(),
-  that: conditionForm.optional(),
+  nodeDown: z.strictObject({ node: singleTargetSchema, saying: z.string().min(1).optional() }).optional(),
+  that: conditionSchema.optional(),
 };
 export const EXPECTATIONS = Object.keys(shape) as readonly (keyof typeof shape)[];
 
-export const expectationForm = z
+export const expectationSchema = z
   .strictObject({
     ...shape,
     /**
@@ -129,17 +135,17 @@ export const expectationForm = z
       error: `an expectation must have exactly one of ${EXPECTATIONS.join(', ')}`,
     },
   );
-export type Expectation = z.infer<typeof expectationForm>;
+export type Expectation = z.infer<typeof expectationSchema>;
 
 /**
  * True if the expectation applies to a run with this protocol. An unknown protocol matches no `under` clause.
  */
-export function isExpectedUnder({ under }: Expectation, protocol: string): boolean {
+export function appliesToProtocol({ under }: Expectation, protocol: string): boolean {
   return under === undefined || under === protocol;
 }
 
 /** Expectations that are evaluated from the trace and the disks after the run has ended. */
-const OF_THE_WHOLE = [
+const WHOLE_RUN_EXPECTATIONS = [
   'newLeaderWithin',
   'acknowledgedWritesLost',
   'logCompacted',
@@ -152,8 +158,8 @@ const OF_THE_WHOLE = [
   'memoryUnder',
 ] as const;
 
-export function isOfTheWhole(expectation: Expectation): boolean {
-  if (OF_THE_WHOLE.some((name) => expectation[name] !== undefined)) return true;
+export function isWholeRunExpectation(expectation: Expectation): boolean {
+  if (WHOLE_RUN_EXPECTATIONS.some((name) => expectation[name] !== undefined)) return true;
   const { writesStop, writesGoOn, noLeaderChange } = expectation;
-  return [writesStop, writesGoOn, noLeaderChange].some((stretched) => stretched?.during !== undefined);
+  return [writesStop, writesGoOn, noLeaderChange].some((interval) => interval?.during !== undefined);
 }

@@ -4,35 +4,41 @@
  * scenarios generated from interactive runs.
  */
 import { z } from 'zod';
-import { withLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-words.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
-import { DEATH_POINTS } from '../../trace/model/faults/death-points.ts';
+import { FAILPOINT_NAMES } from '../../trace/model/faults/death-points.ts';
 import type { Fault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
 import { faultSchema } from '../../trace/model/faults/fault-schema.ts';
 import type { Region } from '../../trace/model/faults/regions.ts';
 import { durationSchema } from './durations.ts';
-import { distributionForm, region, shareSchema, signedDuration, someTime } from './amounts.ts';
-import { linkForm, type LinkChoice } from './links.ts';
-import { faultTarget, nodeName, oneTarget, type Target } from './names.ts';
+import {
+  distributionSchema,
+  regionSchema,
+  fractionSchema,
+  signedDuration,
+  positiveDurationSchema,
+} from './amounts.ts';
+import { linkSelectorSchema, type LinkSelector } from './links.ts';
+import { faultTarget, nodeName, singleTargetSchema, type NodeTarget } from './names.ts';
 
 type WithoutLinks<F> = F extends LinkFault ? Omit<F, 'links'> : never;
 type WithoutNode<F> = F extends NodeFault ? Omit<F, 'node'> : never;
-export type OnLinks = WithoutLinks<LinkFault>;
-export type OnNode = WithoutNode<NodeFault>;
+export type LinkFaultParameters = WithoutLinks<LinkFault>;
+export type NodeFaultParameters = WithoutNode<NodeFault>;
 
 export type PartitionShape =
-  | { readonly groups: readonly (readonly Target[])[] }
-  | { readonly isolate: Target }
+  | { readonly groups: readonly (readonly NodeTarget[])[] }
+  | { readonly isolate: NodeTarget }
   | { readonly halves: 'random' }
   | { readonly ring: 'majority' }
-  | { readonly oneWay: { readonly from: Target; readonly to: Target } }
-  | { readonly bridge: Target }
-  | { readonly links: readonly LinkChoice[] };
+  | { readonly oneWay: { readonly from: NodeTarget; readonly to: NodeTarget } }
+  | { readonly bridge: NodeTarget }
+  | { readonly links: readonly LinkSelector[] };
 
 /** A fault whose target nodes and links have not been resolved yet. */
-export type FaultDraft =
-  | { readonly kind: 'links'; readonly on: readonly LinkChoice[]; readonly fault: OnLinks }
-  | { readonly kind: 'node'; readonly node: Target; readonly fault: OnNode }
+export type UnresolvedFault =
+  | { readonly kind: 'links'; readonly on: readonly LinkSelector[]; readonly fault: LinkFaultParameters }
+  | { readonly kind: 'node'; readonly node: NodeTarget; readonly fault: NodeFaultParameters }
   | { readonly kind: 'partition'; readonly shape: PartitionShape }
   | { readonly kind: 'regions'; readonly regions: Readonly<Record<string, Region>> }
   | { readonly kind: 'whole'; readonly fault: Fault };
@@ -44,18 +50,18 @@ const messages = z
   })
   .transform((given) => (Array.isArray(given) ? given : [given]));
 
-const on = { on: linkForm };
+const on = { on: linkSelectorSchema };
 const some = { ...on, messages: messages.optional() };
 
 function onlyOf(types: readonly string[] | undefined): { messages?: string[] } {
   return types === undefined ? {} : { messages: [...types] };
 }
 
-function onLinks(choices: readonly LinkChoice[], fault: OnLinks): FaultDraft {
+function onLinks(choices: readonly LinkSelector[], fault: LinkFaultParameters): UnresolvedFault {
   return { kind: 'links', on: choices, fault };
 }
 
-function onNode(node: Target, fault: OnNode): FaultDraft {
+function onNode(node: NodeTarget, fault: NodeFaultParameters): UnresolvedFault {
   return { kind: 'node', node, fault };
 }
 
@@ -76,29 +82,29 @@ const partitionForm = z
       z.strictObject({ halves: z.literal('random') }),
       z.strictObject({ ring: z.literal('majority') }),
       z.strictObject({ oneWay: z.strictObject({ from: faultTarget, to: faultTarget }) }),
-      z.strictObject({ bridge: oneTarget }),
-      z.strictObject({ links: linkForm }),
+      z.strictObject({ bridge: singleTargetSchema }),
+      z.strictObject({ links: linkSelectorSchema }),
     ],
     {
       error:
         'a partition must be one of { groups: [[n1, n2], [n3]] }, { isolate: leader }, { halves: random }, { ring: majority }, { oneWay: { from: n1, to: n2 } }, { bridge: n3 }, { links: [n1>n2] }',
     },
   )
-  .transform((shape): FaultDraft => ({ kind: 'partition', shape }));
+  .transform((shape): UnresolvedFault => ({ kind: 'partition', shape }));
 
 const delayForm = z
   .union(
     [
-      z.strictObject({ ...some, by: distributionForm }),
+      z.strictObject({ ...some, by: distributionSchema }),
       z.strictObject({
-        wan: z.record(nodeName, region, 'expected a region for each node, such as { n1: virginia }'),
+        wan: z.record(nodeName, regionSchema, 'expected a region for each node, such as { n1: virginia }'),
       }),
     ],
     {
       error: 'expected a mapping such as { on: all, by: 20ms } or { wan: { n1: virginia, n2: ireland } }',
     },
   )
-  .transform((form): FaultDraft =>
+  .transform((form): UnresolvedFault =>
     'wan' in form
       ? { kind: 'regions', regions: form.wan }
       : onLinks(form.on, { type: 'delay', delay: form.by, ...onlyOf(form.messages) }),
@@ -106,13 +112,13 @@ const delayForm = z
 
 const nth = { nth: z.int().min(1, 'nth must be at least 1').max(1_000_000).optional() };
 
-const death = z
+const killSchema = z
   .union(
     [
       faultTarget,
       z.strictObject({
         node: faultTarget,
-        at: z.enum(DEATH_POINTS, `the crash point must be one of ${DEATH_POINTS.join(', ')}`),
+        at: z.enum(FAILPOINT_NAMES, `the crash point must be one of ${FAILPOINT_NAMES.join(', ')}`),
         ...nth,
       }),
     ],
@@ -121,7 +127,7 @@ const death = z
         'expected leader, follower, a node such as n2, or a mapping such as { node: leader, at: vote-before-write }',
     },
   )
-  .transform((form): FaultDraft => {
+  .transform((form): UnresolvedFault => {
     if (typeof form === 'string') return onNode(form, { type: 'kill' });
     const { node, at: point, nth: times } = form;
     return onNode(node, { type: 'kill', point, ...(times === undefined ? {} : { nth: times }) });
@@ -131,12 +137,12 @@ const death = z
 function plain(
   type: 'stop' | 'pause' | 'slow-apply' | 'clock-freeze' | 'lying-disk' | 'stale-disk' | 'wiped-disk',
 ) {
-  return faultTarget.transform((node): FaultDraft => onNode(node, { type }));
+  return faultTarget.transform((node): UnresolvedFault => onNode(node, { type }));
 }
 
 const failingSync = z
   .union([faultTarget, z.strictObject({ node: faultTarget, ...nth })])
-  .transform((form): FaultDraft => {
+  .transform((form): UnresolvedFault => {
     const { node, nth: times } = typeof form === 'string' ? { node: form, nth: undefined } : form;
     return onNode(node, { type: 'failing-sync', ...(times === undefined ? {} : { nth: times }) });
   });
@@ -146,7 +152,7 @@ const powerLoss = z
     faultTarget,
     z.strictObject({ node: faultTarget, kept: z.number().min(0).max(1).optional(), ...nth }),
   ])
-  .transform((form): FaultDraft => {
+  .transform((form): UnresolvedFault => {
     if (typeof form === 'string') return onNode(form, { type: 'power-loss' });
     const { node, kept, nth: times } = form;
     return onNode(node, {
@@ -167,7 +173,7 @@ const bitRot = z
       seed: z.int().min(0).max(0xffffffff).optional(),
     }),
   ])
-  .transform((form): FaultDraft => {
+  .transform((form): UnresolvedFault => {
     if (typeof form === 'string') return onNode(form, { type: 'bit-rot' });
     const { node, file, seed } = form;
     return onNode(node, {
@@ -178,19 +184,19 @@ const bitRot = z
   });
 
 /** The schema of each fault, keyed by its field name in a step. */
-export const FAULT_FORMS = {
+export const FAULT_SCHEMAS = {
   partition: partitionForm,
   delay: delayForm,
   loss: z
-    .strictObject({ ...some, share: shareSchema })
+    .strictObject({ ...some, share: fractionSchema })
     .transform(({ on, share, messages: types }) => onLinks(on, { type: 'loss', share, ...onlyOf(types) })),
   duplicate: z
-    .strictObject({ ...some, share: shareSchema })
+    .strictObject({ ...some, share: fractionSchema })
     .transform(({ on, share, messages: types }) =>
       onLinks(on, { type: 'duplicate', share, ...onlyOf(types) }),
     ),
   reorder: z
-    .strictObject({ ...some, share: shareSchema, by: someTime })
+    .strictObject({ ...some, share: fractionSchema, by: positiveDurationSchema })
     .transform(({ on, share, by, messages: types }) =>
       onLinks(on, { type: 'reorder', share, byMs: by, ...onlyOf(types) }),
     ),
@@ -198,7 +204,7 @@ export const FAULT_FORMS = {
     .strictObject({
       ...on,
       bytesPerSecond: z
-        .int(withLimits('bytes per second'))
+        .int(errorWithLimits('bytes per second'))
         .min(100, 'must be at least 100 bytes per second')
         .max(1e9),
     })
@@ -207,7 +213,7 @@ export const FAULT_FORMS = {
     .strictObject(some)
     .transform(({ on, messages: types }) => onLinks(on, { type: 'clog', ...onlyOf(types) })),
   replay: z
-    .strictObject({ ...some, share: shareSchema, after: someTime })
+    .strictObject({ ...some, share: fractionSchema, after: positiveDurationSchema })
     .transform(({ on, share, after, messages: types }) =>
       onLinks(on, { type: 'replay', share, afterMs: after, ...onlyOf(types) }),
     ),
@@ -215,7 +221,7 @@ export const FAULT_FORMS = {
     .strictObject(some)
     .transform(({ on, messages: types }) => onLinks(on, { type: 'hold', ...onlyOf(types) })),
   corrupt: z
-    .strictObject({ ...on, share: shareSchema })
+    .strictObject({ ...on, share: fractionSchema })
     .transform(({ on, share }) => onLinks(on, { type: 'corrupt', share })),
   reset: z
     .strictObject({
@@ -235,13 +241,13 @@ export const FAULT_FORMS = {
     })
     .transform(({ on, bytes, gap }) => onLinks(on, { type: 'slice', bytes, gapMs: gap })),
   slowClose: z
-    .strictObject({ ...on, by: someTime })
+    .strictObject({ ...on, by: positiveDurationSchema })
     .transform(({ on, by }) => onLinks(on, { type: 'slow-close', ms: by })),
-  kill: death,
+  kill: killSchema,
   stop: plain('stop'),
   pause: plain('pause'),
   cpuStall: z
-    .strictObject({ node: faultTarget, busy: someTime, every: someTime })
+    .strictObject({ node: faultTarget, busy: positiveDurationSchema, every: positiveDurationSchema })
     .refine(({ busy, every }) => busy < every, {
       path: ['busy'],
       error: '"busy" must be shorter than "every"',
@@ -256,17 +262,17 @@ export const FAULT_FORMS = {
     .strictObject({
       node: faultTarget,
       rate: z
-        .number(withLimits('a multiple of real time'))
+        .number(errorWithLimits('a multiple of real time'))
         .gt(0, 'the rate must be greater than 0; use clockFreeze to stop a clock')
         .max(100),
     })
     .transform(({ node, rate }) => onNode(node, { type: 'clock-drift', rate })),
   clockStrobe: z
-    .strictObject({ node: faultTarget, by: someTime, every: someTime })
+    .strictObject({ node: faultTarget, by: positiveDurationSchema, every: positiveDurationSchema })
     .transform(({ node, by, every }) => onNode(node, { type: 'clock-strobe', byMs: by, everyMs: every })),
   clockFreeze: plain('clock-freeze'),
   slowDisk: z
-    .strictObject({ node: faultTarget, write: distributionForm })
+    .strictObject({ node: faultTarget, write: distributionSchema })
     .transform(({ node, write }) => onNode(node, { type: 'slow-disk', write })),
   failingSync,
   fullDisk: z
@@ -281,15 +287,15 @@ export const FAULT_FORMS = {
   bitRot,
   staleDisk: plain('stale-disk'),
   wipedDisk: plain('wiped-disk'),
-  fault: faultSchema.transform((fault): FaultDraft => ({ kind: 'whole', fault })),
-} as const satisfies Record<string, z.ZodType<FaultDraft>>;
+  fault: faultSchema.transform((fault): UnresolvedFault => ({ kind: 'whole', fault })),
+} as const satisfies Record<string, z.ZodType<UnresolvedFault>>;
 
-export type FaultField = keyof typeof FAULT_FORMS;
-export const FAULT_FIELDS = Object.keys(FAULT_FORMS) as readonly FaultField[];
+export type FaultField = keyof typeof FAULT_SCHEMAS;
+export const FAULT_FIELDS = Object.keys(FAULT_SCHEMAS) as readonly FaultField[];
 
 /** Returns the nodes that a fault refers to, so that their existence can be validated. */
-export function targetsIn(draft: FaultDraft): readonly Target[] {
-  const ofLinks = (choices: readonly LinkChoice[]): Target[] =>
+export function targetsInFault(draft: UnresolvedFault): readonly NodeTarget[] {
+  const ofLinks = (choices: readonly LinkSelector[]): NodeTarget[] =>
     choices.flatMap(({ from, to }) => [from, to].filter((end) => end !== undefined));
   switch (draft.kind) {
     case 'links':

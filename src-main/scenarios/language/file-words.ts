@@ -5,7 +5,7 @@
 import type { Scenario } from '../scenario.ts';
 import type { NemesisPlan } from './nemesis.ts';
 
-export const CLUSTER_WORDS: Readonly<Record<keyof Scenario['cluster'], string>> = {
+export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], string>> = {
   nodes: '1 to 9',
   profile: 'the timers and options to start from; see [Profiles](#profiles)',
   protocol:
@@ -15,7 +15,7 @@ export const CLUSTER_WORDS: Readonly<Record<keyof Scenario['cluster'], string>> 
     'if `false`, the steps start as soon as all nodes are up and connected, so a `campaign` step can choose the first leader. With ten-minute timeouts, no other node starts an election; this is how Figures 7 and 8 of the Raft paper are reproduced',
 };
 
-export const WORKLOAD_WORDS: Readonly<Record<keyof Scenario['workload'], string>> = {
+export const WORKLOAD_FIELD_DOCS: Readonly<Record<keyof Scenario['workload'], string>> = {
   clients:
     'the number of clients; each sends its next request as soon as it gets a reply (after a pause of 2 to 12 ms in the simulation)',
   perSecond:
@@ -25,7 +25,7 @@ export const WORKLOAD_WORDS: Readonly<Record<keyof Scenario['workload'], string>
   readRatio: 'the fraction of operations that are reads, from 0 to 1',
 };
 
-export const FILE_WORDS: Readonly<
+export const SCENARIO_FIELD_DOCS: Readonly<
   Record<Exclude<keyof Scenario, 'format' | 'version' | 'cluster' | 'workload'>, string>
 > = {
   title: 'the name of the run',
@@ -39,7 +39,7 @@ export const FILE_WORDS: Readonly<
   expect: 'the expectations to check after the last step',
 };
 
-export const NEMESIS_WORDS: Readonly<Record<keyof NemesisPlan, string>> = {
+export const NEMESIS_FIELD_DOCS: Readonly<Record<keyof NemesisPlan, string>> = {
   for: 'how long the nemesis keeps injecting faults',
   every: 'the range of random intervals between faults',
   lasting: 'the range of random fault durations',

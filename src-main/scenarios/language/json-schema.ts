@@ -1,19 +1,19 @@
 /** Generates the JSON Schema for scenarios, which editors use for completion and validation. */
 import { z } from 'zod';
-import { DURATION_PATTERN, durationText } from './durations.ts';
+import { DURATION_PATTERN, durationInput } from './durations.ts';
 import { profileNames } from '../profile.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { SIZE_PATTERN, sizeInput } from '../size.ts';
-import { restText, shareText } from './amounts.ts';
-import { CONDITION_EXAMPLES, conditionText } from './condition.ts';
-import { linkText } from './links.ts';
+import { stepDelayInput, fractionInput } from './amounts.ts';
+import { CONDITION_EXAMPLES, conditionInput } from './condition.ts';
+import { linkSelectorInput } from './links.ts';
 
 /** Patterns and examples for string formats that cannot be derived from the zod types. */
 const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
-  [durationText, { type: 'string', pattern: DURATION_PATTERN, examples: ['250ms', '2s'] }],
+  [durationInput, { type: 'string', pattern: DURATION_PATTERN, examples: ['250ms', '2s'] }],
   [sizeInput, { type: 'string', pattern: SIZE_PATTERN, examples: ['750 MB', '2 GB'] }],
   [
-    restText,
+    stepDelayInput,
     {
       type: 'string',
       description: 'How long to wait: a duration, a range to pick from at random, or a number of heartbeats.',
@@ -21,15 +21,15 @@ const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
     },
   ],
   [
-    shareText,
+    fractionInput,
     {
       anyOf: [{ type: 'string', pattern: String.raw`^\d+(\.\d+)?\s*%$` }, { type: 'number' }],
       examples: ['10%', 0.1],
     },
   ],
-  [conditionText, { type: 'string', description: 'A condition phrase.', examples: CONDITION_EXAMPLES }],
+  [conditionInput, { type: 'string', description: 'A condition phrase.', examples: CONDITION_EXAMPLES }],
   [
-    linkText,
+    linkSelectorInput,
     {
       type: 'string',
       description: 'Directed links between nodes.',
@@ -39,16 +39,16 @@ const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
 ];
 
 /** Converts a zod schema to JSON Schema. Used for every file format that builds on the scenario language. */
-export function jsonSchemaOf(schema: z.ZodType): object {
+export function toJsonSchema(schema: z.ZodType): object {
   return z.toJSONSchema(schema, {
     io: 'input',
     unrepresentable: 'any',
     override: ({ zodSchema, jsonSchema, path }) => {
-      const said = TEXTS.find(([text]) => text === zodSchema)?.[1];
-      if (said !== undefined) {
+      const details = TEXTS.find(([text]) => text === zodSchema)?.[1];
+      if (details !== undefined) {
         delete jsonSchema.type;
         delete jsonSchema.anyOf;
-        Object.assign(jsonSchema, said);
+        Object.assign(jsonSchema, details);
       }
       if (path.at(-1) === 'profile') jsonSchema['enum'] = profileNames();
     },
@@ -61,7 +61,7 @@ export function jsonSchemaOf(schema: z.ZodType): object {
  */
 export function scenarioJsonSchema(): object {
   return {
-    ...jsonSchemaOf(scenarioSchema),
+    ...toJsonSchema(scenarioSchema),
     title: 'Quorum Lab scenario',
     description:
       'The steps of a run and its expected outcome. See resources/docs/scenarios.md for every field.',

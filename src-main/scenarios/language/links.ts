@@ -6,20 +6,20 @@ import { z } from 'zod';
 import type { NodeId } from '../../consensus/replica.ts';
 import { allLinks, linksBetween } from '../../trace/model/faults/links.ts';
 import type { LinkName } from '../../trace/model/faults/fault.ts';
-import type { Target } from './names.ts';
+import type { NodeTarget } from './names.ts';
 
 /**
  * Selects the directed links from `from` to `to`. An absent end matches every node, and `both` adds the
  * reverse direction.
  */
-export interface LinkChoice {
-  readonly from?: Target;
-  readonly to?: Target;
+export interface LinkSelector {
+  readonly from?: NodeTarget;
+  readonly to?: NodeTarget;
   readonly both: boolean;
 }
 
 const NODE = String.raw`(leader|followers?|n[1-9]|\$[a-z][a-z0-9-]*)`;
-const PHRASES: readonly [RegExp, (ends: readonly string[]) => LinkChoice][] = [
+const PHRASES: readonly [RegExp, (ends: readonly string[]) => LinkSelector][] = [
   [/^all$/, () => ({ both: false })],
   [new RegExp(`^from ${NODE}$`), ([from = '']) => ({ from, both: false })],
   [new RegExp(`^to ${NODE}$`), ([to = '']) => ({ to, both: false })],
@@ -28,13 +28,15 @@ const PHRASES: readonly [RegExp, (ends: readonly string[]) => LinkChoice][] = [
   [new RegExp(`^${NODE} ?> ?${NODE}$`), ([from = '', to = '']) => ({ from, to, both: false })],
 ];
 
-const WHAT = 'expected links such as all, from leader, to n2, of n3, between n1 and n2, or n1>n2';
+const EXPECTED_LINKS = 'expected links such as all, from leader, to n2, of n3, between n1 and n2, or n1>n2';
 
-export const linkText = z.string(WHAT);
+export const linkSelectorInput = z.string(EXPECTED_LINKS);
 
-export const linkForm = z
-  .union([linkText, z.array(linkText).min(1, 'at least one link is required').max(72)], { error: WHAT })
-  .transform((given, context): LinkChoice[] =>
+export const linkSelectorSchema = z
+  .union([linkSelectorInput, z.array(linkSelectorInput).min(1, 'at least one link is required').max(72)], {
+    error: EXPECTED_LINKS,
+  })
+  .transform((given, context): LinkSelector[] =>
     [given].flat().flatMap((text, at) => {
       const choice = readLinks(text);
       if (typeof choice !== 'string') return [choice];
@@ -44,7 +46,7 @@ export const linkForm = z
   );
 
 /** Parses a link selector. Returns an error message if it is invalid. */
-function readLinks(text: string): LinkChoice | string {
+function readLinks(text: string): LinkSelector | string {
   for (const [pattern, choice] of PHRASES) {
     const match = pattern.exec(text.trim());
     if (match === null) continue;
@@ -52,17 +54,17 @@ function readLinks(text: string): LinkChoice | string {
     const isLoop = chosen.from !== undefined && chosen.from === chosen.to;
     return isLoop ? 'a link must connect two different nodes' : chosen;
   }
-  return `"${text}" is not a valid link selector; ${WHAT}`;
+  return `"${text}" is not a valid link selector; ${EXPECTED_LINKS}`;
 }
 
 /**
  * Returns the selected links without duplicates. `resolve` maps a target to nodes; a target that matches no
  * node selects no links.
  */
-export function chosenLinks(
-  choices: readonly LinkChoice[],
+export function resolveLinks(
+  choices: readonly LinkSelector[],
   nodes: readonly NodeId[],
-  resolve: (target: Target) => readonly NodeId[],
+  resolve: (target: NodeTarget) => readonly NodeId[],
 ): LinkName[] {
   const found = new Set<LinkName>();
   for (const { from, to, both } of choices) {

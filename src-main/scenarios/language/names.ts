@@ -8,7 +8,7 @@ const NODE_NAMES = 'expected a node name from n1 to n9';
 export const nodeName = z.string(NODE_NAMES).regex(/^n[1-9]$/, { error: NODE_NAMES, abort: true });
 
 /** A node alias. The step `let: { $old: leader }` binds it to the node that is the leader at that time. */
-export const boundName = z
+export const nodeAliasSchema = z
   .string()
   .regex(/^\$[a-z][a-z0-9-]{0,30}$/, { error: 'a node alias must start with $, as in $old', abort: true });
 
@@ -28,25 +28,25 @@ export const faultTarget = z.union([z.enum(['leader', 'follower', 'followers', '
   error: 'the target must be leader, follower, followers, random, all or a node such as n2',
 });
 
-export const oneTarget = z.union([z.enum(['leader', 'follower', 'random']), oneNode], {
+export const singleTargetSchema = z.union([z.enum(['leader', 'follower', 'random']), oneNode], {
   error: 'the target must be leader, follower or a node such as n2',
 });
 
-export const manyTargets = z.union([z.enum(['leader', 'follower', 'followers', 'all']), oneNode], {
+export const multiTargetSchema = z.union([z.enum(['leader', 'follower', 'followers', 'all']), oneNode], {
   error: 'the target must be leader, follower, all or a node such as n2',
 });
 
-export const heir = z.union([z.literal('follower'), oneNode], {
+export const transferTargetSchema = z.union([z.literal('follower'), oneNode], {
   error: 'the new leader must be follower or a node such as n2',
 });
 
 /** A node reference in any of the forms above. */
-export type Target = string;
+export type NodeTarget = string;
 
 const WORDS = ['leader', 'follower', 'followers', 'random', 'all', 'killed', 'paused', 'any', 'rest'];
 
 /** True if the target is a node id or an alias, as opposed to a keyword such as `leader`. */
-export function isGivenName(target: Target): boolean {
+export function isIdOrAlias(target: NodeTarget): boolean {
   return !WORDS.includes(target);
 }
 
@@ -61,7 +61,7 @@ export function oneOrMore<T extends z.ZodType>(item: T) {
 }
 
 /** The name of a fault or operation, set with `as: cut` and used as in `heal: cut`. */
-export const givenName = z
+export const faultNameSchema = z
   .string()
   .regex(
     /^[a-z][a-z0-9-]{0,30}$/,

@@ -3,9 +3,9 @@
  * in.
  */
 import { z } from 'zod';
-import { withLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-words.ts';
 import { durationSchema } from './durations.ts';
-import { rangeForm } from './amounts.ts';
+import { durationRangeSchema } from './amounts.ts';
 
 /**
  * The actions that a nemesis can take and their default weights. The protocol is supposed to tolerate all of
@@ -53,7 +53,7 @@ export type NemesisKind = keyof typeof NEMESIS_WEIGHTS;
 export const NEMESIS_KINDS = Object.keys(NEMESIS_WEIGHTS) as readonly NemesisKind[];
 
 const weight = z
-  .number(withLimits('a numeric weight'))
+  .number(errorWithLimits('a numeric weight'))
   .min(0, 'a weight must not be negative')
   .max(1_000)
   .optional();
@@ -61,16 +61,16 @@ const weights = z.strictObject(
   Object.fromEntries(NEMESIS_KINDS.map((kind) => [kind, weight])) as Record<NemesisKind, typeof weight>,
 );
 
-export const nemesisForm = z
+export const nemesisSchema = z
   .strictObject({
     for: durationSchema,
     /** Defaults to the run's seed. */
-    seed: z.int(withLimits('an integer seed')).min(0).max(0xffffffff).optional(),
+    seed: z.int(errorWithLimits('an integer seed')).min(0).max(0xffffffff).optional(),
     /** The interval between the starts of two faults. */
-    every: rangeForm.default({ min: 300, max: 1_500 }),
-    lasting: rangeForm.default({ min: 300, max: 2_500 }),
+    every: durationRangeSchema.default({ min: 300, max: 1_500 }),
+    lasting: durationRangeSchema.default({ min: 300, max: 2_500 }),
     /** The maximum number of faults that are active at once. */
-    atOnce: z.int(withLimits('a number of faults')).min(1).max(20).default(4),
+    atOnce: z.int(errorWithLimits('a number of faults')).min(1).max(20).default(4),
     /** If set, only the listed kinds are used. */
     weights: weights.optional(),
     /**
@@ -85,4 +85,4 @@ export const nemesisForm = z
     path: ['weights'],
     error: 'at least one weight must be greater than 0',
   });
-export type NemesisPlan = z.infer<typeof nemesisForm>;
+export type NemesisPlan = z.infer<typeof nemesisSchema>;

@@ -2,7 +2,7 @@
 import type { FaultField } from './faults.ts';
 import type { ScenarioStep } from './step.ts';
 
-export interface Explained {
+export interface FieldDoc {
   /** Examples in YAML syntax, without the enclosing braces. */
   readonly examples: readonly string[];
   readonly says: string;
@@ -11,7 +11,7 @@ export interface Explained {
 /** Fields that modify a step's single action. */
 type Qualifier = 'at' | 'after' | 'when' | 'within' | 'for' | 'as' | 'transition' | 'awaited' | 'refused';
 
-export const QUALIFIER_WORDS: Readonly<Record<Qualifier, Explained>> = {
+export const QUALIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   at: {
     examples: ['at: 3s'],
     says: 'starts this long after the first step could start or, inside a block, after the block started',
@@ -51,8 +51,8 @@ const CALL =
  * The documentation of each action, keyed by field. Null means that the field is documented with the
  * preceding one.
  */
-export const STEP_WORDS: Readonly<
-  Record<Exclude<keyof ScenarioStep, FaultField | Qualifier>, Explained | null>
+export const STEP_DOCS: Readonly<
+  Record<Exclude<keyof ScenarioStep, FaultField | Qualifier>, FieldDoc | null>
 > = {
   heal: {
     examples: ['heal: all', 'heal: cut'],

@@ -1,29 +1,29 @@
 /** The schema for a scenario step: its timing, its action and its duration. */
 import { z } from 'zod';
-import { withLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-words.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
-import { workloadForm } from '../../trace/model/workload.ts';
+import { workloadRequestSchema } from '../../trace/model/workload.ts';
 import { durationSchema } from './durations.ts';
 import { optionsSchema } from '../options-schema.ts';
-import { rangeForm, restForm } from './amounts.ts';
-import { CALL_FORMS, type CallField } from './calls.ts';
-import { conditionForm } from './condition.ts';
-import { expectationForm } from './expectation.ts';
-import { FAULT_FIELDS, FAULT_FORMS } from './faults.ts';
+import { durationRangeSchema, stepDelaySchema } from './amounts.ts';
+import { CALL_SCHEMAS, type CallField } from './calls.ts';
+import { conditionSchema } from './condition.ts';
+import { expectationSchema } from './expectation.ts';
+import { FAULT_FIELDS, FAULT_SCHEMAS } from './faults.ts';
 import {
-  boundName,
+  nodeAliasSchema,
   faultTarget,
-  givenName,
-  heir,
-  manyTargets,
+  faultNameSchema,
+  transferTargetSchema,
+  multiTargetSchema,
   nodeName,
   oneOrMore,
-  oneTarget,
+  singleTargetSchema,
   processTarget,
 } from './names.ts';
-import { nemesisForm } from './nemesis.ts';
+import { nemesisSchema } from './nemesis.ts';
 
-const newcomer = z.strictObject(
+const newNodeSchema = z.strictObject(
   {
     node: nodeName,
     as: z.enum(['learner', 'voter'], 'a node must join as learner or voter').default('learner'),
@@ -39,11 +39,11 @@ const waitRecord = z
     /** Waits for any leader, or for this node to become the leader. */
     leader: z.union([z.literal('any'), nodeName], { error: 'expected any or a node such as n2' }).optional(),
     /** Waits until this many operations have been acknowledged since the step started. */
-    operations: z.int(withLimits('a number of operations')).min(1).max(100_000_000).optional(),
-    caughtUp: manyTargets.optional(),
-    compacted: manyTargets.optional(),
+    operations: z.int(errorWithLimits('a number of operations')).min(1).max(100_000_000).optional(),
+    caughtUp: multiTargetSchema.optional(),
+    compacted: multiTargetSchema.optional(),
   })
-  .refine((fields) => countOf(fields) === 1, {
+  .refine((fields) => countDefined(fields) === 1, {
     error: 'a step must wait for exactly one of leader, operations, caughtUp, compacted',
   });
 export type WaitFor = z.infer<typeof waitRecord>;
@@ -51,13 +51,13 @@ export type WaitFor = z.infer<typeof waitRecord>;
 const releaseForm = z
   .strictObject({
     /** The node for which the messages are held. */
-    on: oneTarget,
-    from: oneTarget.optional(),
+    on: singleTargetSchema,
+    from: singleTargetSchema.optional(),
     messages: z.array(z.enum(MESSAGE_TYPES)).min(1).optional(),
     /** How many messages to release, oldest first. Defaults to all. */
-    count: z.int(withLimits('a number of messages')).min(1).max(200).optional(),
+    count: z.int(errorWithLimits('a number of messages')).min(1).max(200).optional(),
     /** How many of the oldest messages to keep holding. */
-    skip: z.int(withLimits('a number of messages')).min(0).max(200).optional(),
+    skip: z.int(errorWithLimits('a number of messages')).min(0).max(200).optional(),
     /** Releases the newest messages instead, so that they overtake the others. */
     newest: z.literal(true, 'the only valid value is true').optional(),
     how: z.enum(['deliver', 'drop', 'twice'], 'expected deliver, drop or twice').default('deliver'),
@@ -70,31 +70,31 @@ const releaseForm = z
     path: ['skip'],
     error: '"newest" and "skip" cannot be combined',
   });
-export type ReleaseForm = z.infer<typeof releaseForm>;
+export type ReleaseSpec = z.infer<typeof releaseForm>;
 
 const stableForm = z.strictObject({
   /** The healthy nodes, which must be a connected majority of the voters. */
-  healthy: z.array(oneTarget).min(1).max(9),
+  healthy: z.array(singleTargetSchema).min(1).max(9),
   commitWithin: durationSchema,
   /** No new leader may be elected for this long after the commit. If absent, elections are allowed. */
   noLeaderChange: durationSchema.optional(),
 });
-export type StableForm = z.infer<typeof stableForm>;
+export type StablePhaseSpec = z.infer<typeof stableForm>;
 
 /** The membership fields that can be combined in one step and are applied as a single change. */
-export const CHANGES = ['add', 'promote', 'demote', 'remove'] as const;
+export const MEMBERSHIP_FIELDS = ['add', 'promote', 'demote', 'remove'] as const;
 
 const nameOfExercise = z
   .string()
   .regex(/^[a-z0-9-]{1,64}$/, 'expected a name made of lowercase letters, digits and hyphens');
 
 const actions = {
-  ...optional(FAULT_FORMS),
+  ...optional(FAULT_SCHEMAS),
   resume: processTarget.optional(),
   restart: processTarget.optional(),
   /** The names of the faults to heal, or `all`. */
   heal: z
-    .union([z.literal('all'), givenName, z.array(givenName).min(1).max(50)], {
+    .union([z.literal('all'), faultNameSchema, z.array(faultNameSchema).min(1).max(50)], {
       error: 'expected all, or the names that earlier steps gave to faults (as: cut)',
     })
     .optional(),
@@ -102,28 +102,30 @@ const actions = {
   /** While on, all clocks are frozen and messages are held until a `step` delivers them. */
   stepping: z.enum(['on', 'off'], 'expected on or off').optional(),
   /** Delivers this many held messages, starting with the oldest in the cluster. */
-  step: z.int(withLimits('a number of messages')).min(1).max(1_000).optional(),
+  step: z.int(errorWithLimits('a number of messages')).min(1).max(1_000).optional(),
   copyDisk: faultTarget.optional(),
-  workload: workloadForm.optional(),
+  workload: workloadRequestSchema.optional(),
   /** Changes these options on every node. Omitted options keep their values. */
   options: optionsSchema.optional(),
-  ...optional(CALL_FORMS),
-  add: oneOrMore(newcomer).optional(),
+  ...optional(CALL_SCHEMAS),
+  add: oneOrMore(newNodeSchema).optional(),
   promote: oneOrMore(nodeName).optional(),
-  demote: oneOrMore(oneTarget).optional(),
-  remove: oneOrMore(oneTarget).optional(),
+  demote: oneOrMore(singleTargetSchema).optional(),
+  remove: oneOrMore(singleTargetSchema).optional(),
   leave: z.literal('joint').optional(),
   replace: nodeName.optional(),
-  transfer: heir.optional(),
-  snapshot: manyTargets.optional(),
-  campaign: oneTarget.optional(),
-  forgetLeader: oneTarget.optional(),
-  let: z.record(boundName, oneTarget, 'expected node aliases such as { $old: leader }').optional(),
-  wait: z.union([conditionForm, waitRecord]).optional(),
-  nemesis: nemesisForm.optional(),
+  transfer: transferTargetSchema.optional(),
+  snapshot: multiTargetSchema.optional(),
+  campaign: singleTargetSchema.optional(),
+  forgetLeader: singleTargetSchema.optional(),
+  let: z
+    .record(nodeAliasSchema, singleTargetSchema, 'expected node aliases such as { $old: leader }')
+    .optional(),
+  wait: z.union([conditionSchema, waitRecord]).optional(),
+  nemesis: nemesisSchema.optional(),
   /** Declares a set of nodes healthy, so that the cluster must make progress and keep its leader. */
   stable: stableForm.optional(),
-  expect: z.array(expectationForm).min(1).max(20).optional(),
+  expect: z.array(expectationSchema).min(1).max(20).optional(),
   /** A caption to show in the recording. */
   say: z.string().trim().min(1).max(400).optional(),
   /** Marks the end of an exercise's setup. The student is in control from here. */
@@ -150,16 +152,16 @@ export const stepTiming = {
   /** The start time, relative to the start of the steps or of the enclosing block. */
   at: durationSchema.optional(),
   /** The delay after the previous step has finished. */
-  after: restForm.optional(),
-  when: conditionForm.optional(),
+  after: stepDelaySchema.optional(),
+  when: conditionSchema.optional(),
   /** The timeout for the step's action and for its condition. */
   within: durationSchema.optional(),
 };
-const circumstances = {
+const modifiers = {
   /** The time after which the fault heals automatically. */
   for: durationSchema.optional(),
   /** A name for the fault or the operation. */
-  as: givenName.optional(),
+  as: faultNameSchema.optional(),
   transition: z
     .enum(['auto', 'simple', 'joint', 'joint-explicit'], 'expected auto, simple, joint or joint-explicit')
     .optional(),
@@ -174,7 +176,7 @@ const circumstances = {
   refused: z.union([z.enum(['expected', 'allowed']), z.string().min(1)]).optional(),
 };
 
-const plainStep = z.strictObject({ ...stepTiming, ...circumstances, ...actions });
+const plainStep = z.strictObject({ ...stepTiming, ...modifiers, ...actions });
 type PlainStep = z.infer<typeof plainStep>;
 
 export interface RepeatBlock {
@@ -198,10 +200,10 @@ const block: z.ZodType<ScenarioStep[]> = z.lazy(() =>
 const blocks = {
   repeat: z
     .strictObject({
-      times: z.int(withLimits('a number of times')).min(1).max(10_000).optional(),
+      times: z.int(errorWithLimits('a number of times')).min(1).max(10_000).optional(),
       for: durationSchema.optional(),
       /** The interval between the starts of two rounds. A round that takes longer delays the next one. */
-      every: rangeForm.optional(),
+      every: durationRangeSchema.optional(),
       /**
        * Runs once or, if the run has a duration (`quorum-lab run --for 10m`), until that has elapsed. The
        * nemesis of the last round is shortened to fit.
@@ -223,7 +225,7 @@ const blocks = {
   parallel: z.array(block).min(1).max(9).optional(),
 };
 
-const QUALIFIERS = [...Object.keys(stepTiming), ...Object.keys(circumstances)];
+const QUALIFIERS = [...Object.keys(stepTiming), ...Object.keys(modifiers)];
 const ACTIONS = [
   'kill',
   'pause',
@@ -238,7 +240,7 @@ const ACTIONS = [
   'copyDisk',
   'workload',
   'options',
-  ...Object.keys(CALL_FORMS),
+  ...Object.keys(CALL_SCHEMAS),
   'a membership change (add, promote, demote, remove)',
   'leave',
   'replace',
@@ -259,7 +261,7 @@ const ACTIONS = [
   'answer',
   'end',
 ];
-const FAULTS_AND_CALLS: readonly string[] = [...FAULT_FIELDS, ...Object.keys(CALL_FORMS)];
+const FAULTS_AND_CALLS: readonly string[] = [...FAULT_FIELDS, ...Object.keys(CALL_SCHEMAS)];
 
 export const stepSchema: z.ZodType<ScenarioStep> = z
   .strictObject({ ...plainStep.shape, ...blocks })
@@ -273,7 +275,7 @@ export const stepSchema: z.ZodType<ScenarioStep> = z
     error:
       '"awaited" applies here only to a membership change that adds no node; for a client operation, put it inside the operation',
   })
-  .refine((fields) => fields.for === undefined || faultIn(fields) !== undefined, {
+  .refine((fields) => fields.for === undefined || getStepFault(fields) !== undefined, {
     path: ['for'],
     error: '"for" applies only to faults',
   })
@@ -287,11 +289,11 @@ export const stepSchema: z.ZodType<ScenarioStep> = z
   });
 
 export function changesMembership(fields: { readonly [field: string]: unknown } | ScenarioStep): boolean {
-  return CHANGES.some((change) => hasField(fields, change));
+  return MEMBERSHIP_FIELDS.some((change) => hasField(fields, change));
 }
 
 /** Returns the fault that the step injects and the name of its field, or undefined if it injects none. */
-export function faultIn(step: Partial<PlainStep>) {
+export function getStepFault(step: Partial<PlainStep>) {
   for (const field of FAULT_FIELDS) {
     const draft = step[field];
     if (draft !== undefined) return { field, draft };
@@ -299,14 +301,16 @@ export function faultIn(step: Partial<PlainStep>) {
   return undefined;
 }
 
-export function callIn(step: ScenarioStep): CallField | undefined {
-  return (Object.keys(CALL_FORMS) as CallField[]).find((field) => step[field] !== undefined);
+export function getCallField(step: ScenarioStep): CallField | undefined {
+  return (Object.keys(CALL_SCHEMAS) as CallField[]).find((field) => step[field] !== undefined);
 }
 
 function doesOneThing(step: object): boolean {
   const others = Object.entries(step).filter(
     ([name, value]) =>
-      value !== undefined && !QUALIFIERS.includes(name) && !CHANGES.some((change) => change === name),
+      value !== undefined &&
+      !QUALIFIERS.includes(name) &&
+      !MEMBERSHIP_FIELDS.some((change) => change === name),
   );
   return others.length + (changesMembership(step as ScenarioStep) ? 1 : 0) === 1;
 }
@@ -315,7 +319,7 @@ function hasField(fields: object, field: string): boolean {
   return (fields as Record<string, unknown>)[field] !== undefined;
 }
 
-function countOf(fields: object): number {
+function countDefined(fields: object): number {
   return Object.values(fields).filter((value) => value !== undefined).length;
 }
 
@@ -326,20 +330,20 @@ function optional<S extends Record<string, z.ZodType>>(forms: S): { [K in keyof 
 }
 
 /** True if the steps have no final `end` step, so the cluster keeps running afterwards. */
-export function areLeftOpen(steps: readonly ScenarioStep[]): boolean {
+export function isOpenEnded(steps: readonly ScenarioStep[]): boolean {
   return steps.at(-1)?.end === undefined;
 }
 
 /** True if the steps contain a scripted attempt at an exercise. */
-export function doAnExercise(steps: readonly ScenarioStep[]): boolean {
+export function hasScriptedAttempt(steps: readonly ScenarioStep[]): boolean {
   return steps.some(({ handOver }) => handOver?.played !== undefined);
 }
 
 /** Returns all steps, including those inside blocks. */
-export function everyStep(steps: readonly ScenarioStep[]): ScenarioStep[] {
+export function flattenSteps(steps: readonly ScenarioStep[]): ScenarioStep[] {
   return steps.flatMap((step) => [
     step,
-    ...everyStep(step.repeat?.steps ?? []),
-    ...(step.parallel ?? []).flatMap((block) => everyStep(block)),
+    ...flattenSteps(step.repeat?.steps ?? []),
+    ...(step.parallel ?? []).flatMap((block) => flattenSteps(block)),
   ]);
 }

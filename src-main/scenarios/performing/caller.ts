@@ -2,23 +2,23 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ClientCall } from '../../node/node-messages.ts';
 import type { Command, CommandResult } from '../../trace/model/commands.ts';
-import type { CallField, CallForm } from '../language/calls.ts';
+import type { CallField, CallSpec } from '../language/calls.ts';
 import type { ScenarioStep } from '../language/step.ts';
-import type { MetExpectation } from './met.ts';
-import type { Cast } from './cast.ts';
-import type { Ask } from '../../control/performer.ts';
+import type { ExpectationResult } from './met.ts';
+import type { TargetResolver } from './cast.ts';
+import type { ExecuteCommand } from '../../control/performer.ts';
 
 type Answered = NonNullable<CommandResult['operation']>;
 
-export class Caller {
-  readonly #cast: Cast;
-  readonly #ask: Ask;
-  readonly #met: (expectation: MetExpectation) => void;
+export class ClientCallRunner {
+  readonly #cast: TargetResolver;
+  readonly #ask: ExecuteCommand;
+  readonly #met: (expectation: ExpectationResult) => void;
   /** The value of each key after the scenario's last acknowledged write to it. */
   readonly #written = new Map<string, string | null>();
-  readonly #underWay = new Set<Promise<void>>();
+  readonly #inFlight = new Set<Promise<void>>();
 
-  constructor(cast: Cast, ask: Ask, met: (expectation: MetExpectation) => void) {
+  constructor(cast: TargetResolver, ask: ExecuteCommand, met: (expectation: ExpectationResult) => void) {
     this.#cast = cast;
     this.#ask = ask;
     this.#met = met;
@@ -33,19 +33,19 @@ export class Caller {
     const answered = this.#ask(commandOf(call, node)).then(({ operation }) => {
       if (operation === undefined) return;
       this.#note(call, operation);
-      this.#judge(field, step, operation, written);
+      this.#check(field, step, operation, written);
     });
     if (form.awaited !== false) {
       await answered;
       return;
     }
-    const ended = answered.catch(() => undefined).finally(() => this.#underWay.delete(ended));
-    this.#underWay.add(ended);
+    const ended = answered.catch(() => undefined).finally(() => this.#inFlight.delete(ended));
+    this.#inFlight.add(ended);
   }
 
   /** Resolves when all calls with `awaited: false` have finished. */
   async settled(): Promise<void> {
-    await Promise.all(this.#underWay);
+    await Promise.all(this.#inFlight);
   }
 
   #note(call: ClientCall, { outcome }: Answered): void {
@@ -53,33 +53,33 @@ export class Caller {
     this.#written.set(call.key, call.call === 'delete' ? null : call.value);
   }
 
-  #judge(
+  #check(
     field: CallField,
     step: ScenarioStep,
     { outcome, value, error, node }: Answered,
     written: string | null | undefined,
   ): void {
-    const form: Partial<CallForm<'get'>> = { ...step[field] };
-    const said = `${outcome}${outcome === 'ok' && field === 'get' ? `, ${shown(value)}` : ''}${error === null ? '' : ` (${error})`}${node === null ? '' : ` from ${node}`}`;
+    const form: Partial<CallSpec<'get'>> = { ...step[field] };
+    const actual = `${outcome}${outcome === 'ok' && field === 'get' ? `, ${shown(value)}` : ''}${error === null ? '' : ` (${error})`}${node === null ? '' : ` from ${node}`}`;
     const what = `${field} ${form.key}${step.as === undefined ? '' : ` (${step.as})`}`;
     if (form.outcome !== undefined)
       this.#met({
         text: `${what} has the outcome ${form.outcome}`,
         met: outcome === form.outcome,
-        measured: said,
+        measured: actual,
       });
     if (field === 'get' && form.value !== undefined)
       this.#met({
         text: `${what} returns ${shown(form.value)}`,
         met: outcome === 'ok' && value === form.value,
-        measured: said,
+        measured: actual,
       });
     if (form.answer !== undefined) {
       const isCurrent = value === (written ?? null);
       this.#met({
         text: `${what} is ${form.answer}`,
         met: outcome === 'ok' && isCurrent === (form.answer === 'current'),
-        measured: `${said}; the last acknowledged write left ${shown(written ?? null)}`,
+        measured: `${actual}; the last acknowledged write left ${shown(written ?? null)}`,
       });
     }
   }

@@ -1,27 +1,27 @@
 /** Resolves a scenario's node references, such as `leader` or `$old`, while it runs. */
-import { Refused } from '../../trace/model/refused.ts';
+import { RejectedError } from '../../trace/model/refused.ts';
 import type { NodeId } from '../../consensus/replica.ts';
-import type { Target } from '../language/names.ts';
-import { leaderOf, type Watched } from '../../control/live-state.ts';
-import type { Operator } from '../../control/operator.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
+import type { NodeTarget } from '../language/names.ts';
+import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
+import type { ClusterOperator } from '../../control/operator.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
 /** How long a step that refers to the leader waits for one to be elected. */
 const LEADER_MS_MAX = 60_000;
 
-export class Cast {
-  readonly #cluster: StagedCluster;
-  readonly #live: Watched;
-  readonly #operator: Operator;
+export class TargetResolver {
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
+  readonly #operator: ClusterOperator;
   readonly #random: () => number;
   readonly #signal: AbortSignal | undefined;
   /** The aliases defined by `let` steps. */
   readonly #bound = new Map<string, NodeId>();
 
   constructor(
-    cluster: StagedCluster,
-    live: Watched,
-    operator: Operator,
+    cluster: ControllableCluster,
+    live: ClusterObserver,
+    operator: ClusterOperator,
     random: () => number,
     signal: AbortSignal | undefined,
   ) {
@@ -43,27 +43,27 @@ export class Cast {
 
   /**
    * Resolves a target to at least one node, waiting for a leader if the target depends on one. Rejects with
-   * {@link Refused} if no node matches.
+   * {@link RejectedError} if no node matches.
    */
-  async resolve(target: Target): Promise<NodeId[]> {
+  async resolve(target: NodeTarget): Promise<NodeId[]> {
     const found = await this.#find(target);
-    if (found.length === 0) throw new Refused(`No node currently matches "${target}".`);
+    if (found.length === 0) throw new RejectedError(`No node currently matches "${target}".`);
     return found;
   }
 
-  async resolveAll(targets: readonly Target[]): Promise<NodeId[]> {
+  async resolveAll(targets: readonly NodeTarget[]): Promise<NodeId[]> {
     const found: NodeId[] = [];
     for (const target of targets) found.push(...(await this.resolve(target)));
     return found;
   }
 
-  async one(target: Target): Promise<NodeId> {
+  async one(target: NodeTarget): Promise<NodeId> {
     const [first = ''] = await this.resolve(target);
     return first;
   }
 
   /** Returns the nodes that match the target right now, without waiting for a leader. */
-  now(target: Target): NodeId[] {
+  now(target: NodeTarget): NodeId[] {
     const { nodes } = this.#cluster;
     if (target === 'all') return nodes.filter(({ alive }) => alive).map(({ id }) => id);
     if (target === 'killed') return nodes.filter(({ alive }) => !alive).map(({ id }) => id);
@@ -74,13 +74,13 @@ export class Cast {
     }
     if (target.startsWith('$')) return [this.#bound.get(target)].filter((node) => node !== undefined);
     if (target !== 'leader' && target !== 'follower' && target !== 'followers') return [target];
-    const leader = leaderOf(this.#live.latest);
+    const leader = findLeader(this.#live.latest);
     if (target === 'leader') return leader === undefined ? [] : [leader];
     const followers = this.up.filter((id) => id !== leader && this.#live.node(id)?.role !== 'learner');
     return target === 'follower' ? followers.slice(0, 1) : followers;
   }
 
-  async #find(target: Target): Promise<NodeId[]> {
+  async #find(target: NodeTarget): Promise<NodeId[]> {
     if (target !== 'leader' && target !== 'follower' && target !== 'followers') return this.now(target);
     const ending = this.#signal === undefined ? {} : { signal: this.#signal };
     const leader = await this.#operator.leader({ cause: '', msMax: LEADER_MS_MAX, ...ending });

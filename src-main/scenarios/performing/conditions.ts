@@ -1,24 +1,29 @@
 /** Evaluates conditions against the recorded state of a run. */
-import { Refused } from '../../trace/model/refused.ts';
+import { RejectedError } from '../../trace/model/refused.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { EventId, SourceId, TraceEvent } from '../../trace/model/events.ts';
-import { countHeld } from '../../trace/model/held.ts';
+import { countHeldMessages } from '../../trace/model/held.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import type { Condition } from '../language/condition.ts';
-import type { Cast } from './cast.ts';
+import type { TargetResolver } from './cast.ts';
 import { isConnected } from './connected.ts';
-import { committedTo, leaderOf, type Watched, type Seen } from '../../control/live-state.ts';
+import {
+  findCommitIndex,
+  findLeader,
+  type ClusterObserver,
+  type ObservedSnapshot,
+} from '../../control/live-state.ts';
 import type { FaultNames } from './fault-names.ts';
-import { Happenings } from './happenings.ts';
+import { EventFoldCache } from './happenings.ts';
 
 /** The baseline from which event conditions are counted. */
-export interface Since {
+export interface ConditionBaseline {
   /** A position in the live state's event list. */
   readonly position: number;
   readonly acknowledged: number;
 }
 
-export function sinceNow(live: Watched): Since {
+export function currentBaseline(live: ClusterObserver): ConditionBaseline {
   return { position: live.position, acknowledged: live.latest?.state.operations.acknowledged ?? 0 };
 }
 
@@ -26,7 +31,11 @@ export function sinceNow(live: Watched): Since {
  * Adjusts the baseline to the `wait` event, if the recording has its operation count. The snapshot available
  * when the wait started is older than the wait.
  */
-export function sinceWait(since: Since, wait: EventId, { waits = [], state }: Seen): Since {
+export function baselineAtWait(
+  since: ConditionBaseline,
+  wait: EventId,
+  { waits = [], state }: ObservedSnapshot,
+): ConditionBaseline {
   const acknowledged = waits.find(({ event }) => event === wait)?.acknowledged;
   return acknowledged === undefined
     ? since
@@ -34,10 +43,10 @@ export function sinceWait(since: Since, wait: EventId, { waits = [], state }: Se
 }
 
 /** The source that conditions are evaluated against: a live run or a replayed trace. */
-export type Recording = Pick<Watched, 'latest' | 'position' | 'eventsSince'>;
+export type ConditionSource = Pick<ClusterObserver, 'latest' | 'position' | 'eventsSince'>;
 
 /** A condition that a single event makes true. */
-type Happening = Extract<
+type EventCondition = Extract<
   Condition,
   { kind: 'elected' | 'configuration' | 'campaigns' | 'truncates' | 'refuses' | 'snapshot' }
 >;
@@ -50,20 +59,20 @@ interface Candidacies {
   wonByTimeout: boolean;
 }
 
-export class Conditions {
-  readonly #live: Recording;
-  readonly #cast: Pick<Cast, 'now'>;
+export class ConditionEvaluator {
+  readonly #live: ConditionSource;
+  readonly #cast: Pick<TargetResolver, 'now'>;
   readonly #names: Pick<FaultNames, 'areOver'>;
-  readonly #happenings: Happenings;
+  readonly #happenings: EventFoldCache;
 
-  constructor(live: Recording, cast: Pick<Cast, 'now'>, names: Pick<FaultNames, 'areOver'>) {
+  constructor(live: ConditionSource, cast: Pick<TargetResolver, 'now'>, names: Pick<FaultNames, 'areOver'>) {
     this.#live = live;
-    this.#happenings = new Happenings(live);
+    this.#happenings = new EventFoldCache(live);
     this.#cast = cast;
     this.#names = names;
   }
 
-  holds(condition: Condition, since: Since, seen: Seen): boolean {
+  holds(condition: Condition, since: ConditionBaseline, seen: ObservedSnapshot): boolean {
     const { nodes, operations } = seen.state;
     switch (condition.kind) {
       case 'elected':
@@ -87,16 +96,16 @@ export class Conditions {
           nodes.filter(({ status }) => STATUS[condition.status].includes(status)).length === condition.count
         );
       case 'needs-snapshot': {
-        const leader = nodes.find(({ id }) => id === leaderOf(seen));
+        const leader = nodes.find(({ id }) => id === findLeader(seen));
         return (
           leader !== undefined &&
           this.#all(nodes, condition.node, ({ lastIndex }) => lastIndex < leader.compacted)
         );
       }
       case 'no-leader':
-        return leaderOf(seen) === undefined;
+        return findLeader(seen) === undefined;
       case 'any-leader':
-        return leaderOf(seen) !== undefined;
+        return findLeader(seen) !== undefined;
       case 'role':
         return this.#all(
           nodes,
@@ -112,7 +121,10 @@ export class Conditions {
       case 'term':
         return this.#some(nodes, condition.where, ({ term }) => term >= condition.term);
       case 'held': {
-        const held = this.#chosen(nodes, condition.node).reduce((sum, node) => sum + countHeld(node), 0);
+        const held = this.#chosen(nodes, condition.node).reduce(
+          (sum, node) => sum + countHeldMessages(node),
+          0,
+        );
         return held >= condition.atLeast;
       }
       case 'caught-up':
@@ -133,7 +145,7 @@ export class Conditions {
   }
 
   /** `node` is resolved on every call, because a target such as `leader` can change. */
-  #happened(condition: Happening, { position }: Since, node: string | undefined): boolean {
+  #happened(condition: EventCondition, { position }: ConditionBaseline, node: string | undefined): boolean {
     const sources = this.#happenings.nodes(condition, position, (event) =>
       shows(event, condition) ? event.source : undefined,
     );
@@ -164,16 +176,16 @@ export class Conditions {
   }
 
   #isCaughtUp(nodes: readonly NodeState[], who: string): boolean {
-    const upTo = committedTo({ state: this.#state });
+    const upTo = findCommitIndex({ state: this.#state });
     if (upTo === undefined) return false;
     if (who === 'everybody')
       return nodes.filter(({ status }) => status === 'running').every(({ applied }) => applied >= upTo);
     return this.#all(nodes, who, ({ applied }) => applied >= upTo);
   }
 
-  get #state(): Seen['state'] {
+  get #state(): ObservedSnapshot['state'] {
     const { latest } = this.#live;
-    if (latest === undefined) throw new Refused('Nothing has been recorded yet.');
+    if (latest === undefined) throw new RejectedError('Nothing has been recorded yet.');
     return latest.state;
   }
 }
@@ -191,7 +203,7 @@ function noteRole(candidacies: Candidacies, event: TraceEvent): void {
   else timedOut.delete(event.source);
 }
 
-function shows(event: TraceEvent, happening: Happening): boolean {
+function shows(event: TraceEvent, happening: EventCondition): boolean {
   switch (happening.kind) {
     case 'elected':
       return event.kind === 'role' && event.to === 'leader';

@@ -1,11 +1,11 @@
 /** Formats a step for messages, in nearly the same syntax as the file. */
 import { describeFault } from '../../trace/model/faults/describe-fault.ts';
-import { faultIn, type ScenarioStep } from '../language/step.ts';
+import { getStepFault, type ScenarioStep } from '../language/step.ts';
 
 const SILENT = ['at', 'after', 'when', 'within', 'refused', 'awaited', 'for', 'as'];
 
 export function describeStep(step: ScenarioStep): string {
-  const fault = faultIn(step);
+  const fault = getStepFault(step);
   if (fault !== undefined) {
     const { draft, field } = fault;
     if (draft.kind === 'node') return `${field}: ${draft.node}`;
@@ -13,27 +13,27 @@ export function describeStep(step: ScenarioStep): string {
   }
   return Object.entries(step)
     .filter(([name, value]) => value !== undefined && !SILENT.includes(name))
-    .map(([name, value]) => (BLOCKS.includes(name) ? name : fieldInWords(name, value)))
+    .map(([name, value]) => (BLOCKS.includes(name) ? name : formatStepField(name, value)))
     .join(', ');
 }
 
 const BLOCKS = ['nemesis', 'repeat', 'parallel', 'expect'];
 
 /** Formats one field, for example `leaderWithin: 2000 ms`. */
-export function fieldInWords(name: string, value: unknown): string {
+export function formatStepField(name: string, value: unknown): string {
   const isTime = typeof value === 'number' && TIMES.test(name);
-  return `${name}: ${isTime ? `${value} ms` : inWords(value)}`;
+  return `${name}: ${isTime ? `${value} ms` : formatValue(value)}`;
 }
 
 const TIMES = /^(for|after|noLeader)$|within$/i;
 
-function inWords(value: unknown): string {
+function formatValue(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
   if ('sentence' in value) return String(value.sentence);
   if (Array.isArray(value)) {
-    const items = value.map(inWords);
+    const items = value.map(formatValue);
     return items.length === 1 ? (items[0] ?? '') : `[${items.join(', ')}]`;
   }
   const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-  return `{ ${fields.map(([name, field]) => fieldInWords(name, field)).join(', ')} }`;
+  return `{ ${fields.map(([name, field]) => formatStepField(name, field)).join(', ')} }`;
 }

@@ -5,41 +5,41 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import { describeMembers } from '../../trace/model/members.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import { formatMilliseconds } from '../../trace/model/time-format.ts';
-import { expectedWrites, IN_FLIGHT_MS, type ExpectedWrites } from '../expected-writes.ts';
+import { parseWriteExpectation, IN_FLIGHT_MS, type WriteExpectation } from '../expected-writes.ts';
 import { describeCondition } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
-import type { Cast } from './cast.ts';
+import type { TargetResolver } from './cast.ts';
 import { committedConfiguration } from '../../control/committed.ts';
-import { sinceNow, type Conditions } from './conditions.ts';
-import { leaderOf, type Watched, type Seen } from '../../control/live-state.ts';
-import type { MetExpectation } from './met.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
+import { currentBaseline, type ConditionEvaluator } from './conditions.ts';
+import { findLeader, type ClusterObserver, type ObservedSnapshot } from '../../control/live-state.ts';
+import type { ExpectationResult } from './met.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/stage.ts';
 
 /** The default timeout for expectations that have no time limit of their own. */
-const SOON_MS = 10_000;
+const DEFAULT_TIMEOUT_MS = 10_000;
 /** The longest time to wait for a recording that lags behind the run. */
 const BEHIND_MS_MAX = 60_000;
 
 /** What was recorded during an interval. */
-interface Stretch {
+interface ObservedInterval {
   readonly untilNs: Nanoseconds;
   /** The number of acknowledged writes. */
   readonly writes: number;
 }
 
-export class ExpectNow {
-  readonly #live: Watched;
-  readonly #cluster: StagedCluster;
-  readonly #cast: Cast;
-  readonly #conditions: Conditions;
+export class StepExpectationChecker {
+  readonly #live: ClusterObserver;
+  readonly #cluster: ControllableCluster;
+  readonly #cast: TargetResolver;
+  readonly #conditions: ConditionEvaluator;
   readonly #signal: AbortSignal | undefined;
 
   constructor(
-    live: Watched,
-    cluster: StagedCluster,
-    cast: Cast,
-    conditions: Conditions,
+    live: ClusterObserver,
+    cluster: ControllableCluster,
+    cast: TargetResolver,
+    conditions: ConditionEvaluator,
     signal: AbortSignal | undefined,
   ) {
     this.#live = live;
@@ -49,23 +49,28 @@ export class ExpectNow {
     this.#signal = signal;
   }
 
-  async meet(expectation: Expectation, withinMs: number | undefined): Promise<MetExpectation> {
+  async meet(expectation: Expectation, withinMs: number | undefined): Promise<ExpectationResult> {
     const { leader, leaderWithin, noLeader, logsIdentical, log } = expectation;
     const { commitWithin, noLeaderChange, nodeDown, that, configuration } = expectation;
-    if (leader !== undefined) return this.#leader(leader, withinMs ?? SOON_MS);
+    if (leader !== undefined) return this.#leader(leader, withinMs ?? DEFAULT_TIMEOUT_MS);
     if (leaderWithin !== undefined) return this.#leaderWithin(leaderWithin);
     if (noLeader !== undefined) return this.#noLeader(noLeader.for, noLeader.among);
-    const writes = expectedWrites(expectation);
+    const writes = parseWriteExpectation(expectation);
     if (writes?.forMs !== undefined) return this.#writes(writes, writes.forMs);
-    if (logsIdentical !== undefined) return this.#logsIdentical(withinMs ?? SOON_MS);
-    if (log !== undefined) return this.#log(log.node, log.terms, withinMs ?? SOON_MS);
+    if (logsIdentical !== undefined) return this.#logsIdentical(withinMs ?? DEFAULT_TIMEOUT_MS);
+    if (log !== undefined) return this.#log(log.node, log.terms, withinMs ?? DEFAULT_TIMEOUT_MS);
     if (commitWithin !== undefined) return this.#commitWithin(commitWithin);
     if (noLeaderChange?.for !== undefined) return this.#noLeaderChange(noLeaderChange.for);
-    if (nodeDown !== undefined) return this.#nodeDown(nodeDown.node, nodeDown.saying, withinMs ?? SOON_MS);
-    if (configuration !== undefined) return this.#configuration(configuration, withinMs ?? SOON_MS);
+    if (nodeDown !== undefined)
+      return this.#nodeDown(nodeDown.node, nodeDown.saying, withinMs ?? DEFAULT_TIMEOUT_MS);
+    if (configuration !== undefined)
+      return this.#configuration(configuration, withinMs ?? DEFAULT_TIMEOUT_MS);
     if (that !== undefined) {
-      const since = sinceNow(this.#live);
-      const met = await this.#comes((seen) => this.#conditions.holds(that, since, seen), withinMs ?? SOON_MS);
+      const since = currentBaseline(this.#live);
+      const met = await this.#becomesTrue(
+        (seen) => this.#conditions.holds(that, since, seen),
+        withinMs ?? DEFAULT_TIMEOUT_MS,
+      );
       return {
         text: describeCondition(that, (alias) => this.#cast.now(alias)[0]),
         met,
@@ -75,32 +80,32 @@ export class ExpectNow {
     throw new Error('This expectation can only be evaluated after the run.');
   }
 
-  async #leader(expected: string, withinMs: number): Promise<MetExpectation> {
+  async #leader(expected: string, withinMs: number): Promise<ExpectationResult> {
     const is = (found: NodeId | undefined): boolean =>
       found !== undefined && (expected === 'any' || found === expected);
-    const met = await this.#comes((seen) => is(leaderOf(seen)), withinMs);
-    const found = leaderOf(this.#live.latest);
+    const met = await this.#becomesTrue((seen) => is(findLeader(seen)), withinMs);
+    const found = findLeader(this.#live.latest);
     const text = expected === 'any' ? 'there is a leader' : `${expected} is the leader`;
     return { text, met, measured: found === undefined ? 'no leader' : `${found} is the leader` };
   }
 
-  async #leaderWithin(withinMs: number): Promise<MetExpectation> {
+  async #leaderWithin(withinMs: number): Promise<ExpectationResult> {
     const text = `a leader within ${withinMs} ms`;
-    const seen = await this.#shown(withinMs, text, (shown, elected) => leaderOf(shown) ?? elected[0]);
+    const seen = await this.#findWithin(withinMs, text, (shown, elected) => findLeader(shown) ?? elected[0]);
     if (seen === undefined) return notRecorded(text);
     const { found, afterMs } = seen;
     const measured = found === undefined ? 'no leader' : `${found} after ${formatMilliseconds(afterMs)}`;
     return { text, met: found !== undefined, measured };
   }
 
-  async #noLeader(forMs: number, among: readonly string[] | undefined): Promise<MetExpectation> {
+  async #noLeader(forMs: number, among: readonly string[] | undefined): Promise<ExpectationResult> {
     const nodes = among === undefined ? undefined : await this.#cast.resolveAll(among);
     const whom = nodes === undefined ? 'no node' : `none of ${nodes.join(', ')}`;
     const text = `${whom} is leader for ${forMs} ms`;
     const isMeant = (id: NodeId): boolean => nodes === undefined || nodes.includes(id);
     const leads = ({ id, role, status }: NodeState): boolean =>
       role === 'leader' && status === 'running' && isMeant(id);
-    const seen = await this.#shown(
+    const seen = await this.#findWithin(
       forMs,
       text,
       ({ state }, elected) => elected.find(isMeant) ?? state.nodes.find(leads)?.id,
@@ -110,15 +115,15 @@ export class ExpectNow {
     return { text, met: found === undefined, measured: found === undefined ? whom : `${found} was leader` };
   }
 
-  async #writes(writes: ExpectedWrites, forMs: number): Promise<MetExpectation> {
+  async #writes(writes: WriteExpectation, forMs: number): Promise<ExpectationResult> {
     if (writes.mustStop) await this.#pause(writes.graceMs);
-    const seen = await this.#stretch(forMs, writes.text);
+    const seen = await this.#observeInterval(forMs, writes.text);
     return seen === undefined ? notRecorded(writes.text) : writes.meet(seen.writes);
   }
 
   /** Compares the logs of all running members. */
-  async #logsIdentical(withinMs: number): Promise<MetExpectation> {
-    const met = await this.#comes(({ state }) => {
+  async #logsIdentical(withinMs: number): Promise<ExpectationResult> {
+    const met = await this.#becomesTrue(({ state }) => {
       const members = this.#members(state.nodes);
       const [first] = members;
       return first !== undefined && members.every((node) => isSameLog(first, node));
@@ -137,14 +142,14 @@ export class ExpectNow {
     );
   }
 
-  async #log(target: string, terms: readonly number[], withinMs: number): Promise<MetExpectation> {
+  async #log(target: string, terms: readonly number[], withinMs: number): Promise<ExpectationResult> {
     const id = await this.#cast.one(target);
     const termsOf = (node: NodeState | undefined): string =>
       (node?.log ?? [])
         .flatMap(({ first, last, term }) => Array.from({ length: last - first + 1 }, () => term))
         .join(' ');
     const wanted = terms.join(' ');
-    const met = await this.#comes(
+    const met = await this.#becomesTrue(
       ({ state }) => termsOf(state.nodes.find((node) => node.id === id)) === wanted,
       withinMs,
     );
@@ -153,13 +158,13 @@ export class ExpectNow {
   }
 
   /** Waits for a new commit and acknowledgement, ignoring operations that were already in flight. */
-  async #commitWithin(withinMs: number): Promise<MetExpectation> {
+  async #commitWithin(withinMs: number): Promise<ExpectationResult> {
     const text = `a commit within ${withinMs} ms`;
     const begunNs = this.#cluster.nowNs;
     const fromNs = begunNs + IN_FLIGHT_MS * 1e6;
     const endNs = begunNs + withinMs * 1e6;
     let before: { readonly acknowledged: number; readonly commit: number } | undefined;
-    const seen = await this.#shown(withinMs, text, ({ atNs, state }) => {
+    const seen = await this.#findWithin(withinMs, text, ({ atNs, state }) => {
       const commit = Math.max(0, ...state.nodes.map((node) => node.commit));
       const { acknowledged } = state.operations;
       if (atNs > endNs) return undefined;
@@ -172,11 +177,11 @@ export class ExpectNow {
     return { text, met, measured: met ? `after ${formatMilliseconds(seen.afterMs)}` : 'none' };
   }
 
-  async #noLeaderChange(forMs: number): Promise<MetExpectation> {
+  async #noLeaderChange(forMs: number): Promise<ExpectationResult> {
     const text = `no leader change for ${forMs} ms`;
-    const { position } = sinceNow(this.#live);
+    const { position } = currentBaseline(this.#live);
     const begunNs = this.#cluster.nowNs;
-    const seen = await this.#stretch(forMs, text);
+    const seen = await this.#observeInterval(forMs, text);
     if (seen === undefined) return notRecorded(text);
     const elected = this.#electedSince(position, begunNs, seen.untilNs);
     return {
@@ -186,13 +191,16 @@ export class ExpectNow {
     };
   }
 
-  async #nodeDown(target: string, saying: string | undefined, withinMs: number): Promise<MetExpectation> {
+  async #nodeDown(target: string, saying: string | undefined, withinMs: number): Promise<ExpectationResult> {
     const id = await this.#cast.one(target);
-    const isSo = (node: NodeState | undefined): boolean =>
+    const matches = (node: NodeState | undefined): boolean =>
       node !== undefined &&
       ['failed', 'killed', 'stopped'].includes(node.status) &&
       (saying === undefined || (node.error ?? '').toLowerCase().includes(saying.toLowerCase()));
-    const met = await this.#comes(({ state }) => isSo(state.nodes.find((node) => node.id === id)), withinMs);
+    const met = await this.#becomesTrue(
+      ({ state }) => matches(state.nodes.find((node) => node.id === id)),
+      withinMs,
+    );
     const node = this.#live.node(id);
     const text = `${id} is down${saying === undefined ? '' : ` with the error "${saying}"`}`;
     return { text, met, measured: `${node?.status ?? 'unknown'}: ${node?.error ?? 'no error message'}` };
@@ -201,7 +209,7 @@ export class ExpectNow {
   async #configuration(
     { voters, learners }: { readonly voters: readonly NodeId[]; readonly learners: readonly NodeId[] },
     withinMs: number,
-  ): Promise<MetExpectation> {
+  ): Promise<ExpectationResult> {
     const described = (some: readonly NodeId[], others: readonly NodeId[]): string =>
       describeMembers({
         voters: [...some].sort(),
@@ -212,12 +220,12 @@ export class ExpectNow {
         storage: {},
       });
     const wanted = described(voters, learners);
-    const found = (seen: Pick<Seen, 'state'> | undefined): string => {
+    const found = (seen: Pick<ObservedSnapshot, 'state'> | undefined): string => {
       const known = committedConfiguration(seen);
       if (known === undefined) return 'unknown';
       return known.outgoing.length > 0 ? describeMembers(known) : described(known.voters, known.learners);
     };
-    const met = await this.#comes((seen) => found(seen) === wanted, withinMs);
+    const met = await this.#becomesTrue((seen) => found(seen) === wanted, withinMs);
     return { text: `the voters are ${wanted}`, met, measured: found(this.#live.latest) };
   }
 
@@ -234,7 +242,7 @@ export class ExpectNow {
    * Waits for `forMs` and resolves once that interval has been recorded. The recording lags behind the run,
    * so both ends must be awaited. Resolves to undefined if the recording does not catch up.
    */
-  async #stretch(forMs: number, text: string): Promise<Stretch | undefined> {
+  async #observeInterval(forMs: number, text: string): Promise<ObservedInterval | undefined> {
     const begun = await this.#recorded(this.#cluster.nowNs, text);
     if (begun === undefined) return undefined;
     const endNs = begun.atNs + forMs * 1e6;
@@ -250,15 +258,15 @@ export class ExpectNow {
    * recording delivers it late. `look` also receives the nodes elected so far. Resolves to undefined if the
    * recording does not catch up.
    */
-  async #shown<T>(
+  async #findWithin<T>(
     forMs: number,
     text: string,
-    look: (seen: Seen, elected: readonly NodeId[]) => T | undefined,
+    look: (seen: ObservedSnapshot, elected: readonly NodeId[]) => T | undefined,
   ): Promise<{ readonly found: T | undefined; readonly afterMs: number } | undefined> {
-    const { position } = sinceNow(this.#live);
+    const { position } = currentBaseline(this.#live);
     const begunNs = this.#cluster.nowNs;
     const endNs = begunNs + forMs * 1e6;
-    const find = (seen: Seen) => {
+    const find = (seen: ObservedSnapshot) => {
       if (seen.atNs < begunNs) return undefined;
       const elected = this.#electedSince(position, begunNs, endNs);
       // Ignore nodes that were elected after the interval ended.
@@ -272,7 +280,10 @@ export class ExpectNow {
     if (soon !== undefined || this.#isEnding()) return soon ?? none;
     // Timers may fire a little early.
     const untilNs = Math.min(endNs, this.#cluster.nowNs);
-    const late = await this.#later(text, (seen) => find(seen) ?? (seen.atNs >= untilNs ? none : undefined));
+    const late = await this.#awaitRecording(
+      text,
+      (seen) => find(seen) ?? (seen.atNs >= untilNs ? none : undefined),
+    );
     return late ?? (this.#isEnding() ? none : undefined);
   }
 
@@ -284,23 +295,25 @@ export class ExpectNow {
     fromNs: Nanoseconds,
     text: string,
   ): Promise<{ readonly atNs: Nanoseconds; readonly writes: number } | undefined> {
-    const figures = ({ atNs, state }: Seen) => ({
+    const counts = ({ atNs, state }: ObservedSnapshot) => ({
       atNs,
       writes: state.operations.acknowledged - (state.acknowledgedReads ?? 0),
     });
-    const seen = await this.#later(text, (shown) => (shown.atNs >= fromNs ? figures(shown) : undefined));
+    const seen = await this.#awaitRecording(text, (shown) =>
+      shown.atNs >= fromNs ? counts(shown) : undefined,
+    );
     const { latest } = this.#live;
-    return seen ?? (this.#isEnding() && latest !== undefined ? figures(latest) : undefined);
+    return seen ?? (this.#isEnding() && latest !== undefined ? counts(latest) : undefined);
   }
 
   /** Returns the first result of `look` while the recording catches up with the run. */
-  #later<T>(text: string, look: (seen: Seen) => T | undefined): Promise<T | undefined> {
+  #awaitRecording<T>(text: string, look: (seen: ObservedSnapshot) => T | undefined): Promise<T | undefined> {
     // Record an event so that the recording advances even if the cluster is idle.
     this.#cluster.recordOperator({ kind: 'wait', until: text }, 'scenario');
     return this.#live.until(look, BEHIND_MS_MAX, this.#signal);
   }
 
-  async #comes(is: (seen: Seen) => boolean, withinMs: number): Promise<boolean> {
+  async #becomesTrue(is: (seen: ObservedSnapshot) => boolean, withinMs: number): Promise<boolean> {
     const seen = await this.#live.until((latest) => (is(latest) ? true : undefined), withinMs, this.#signal);
     return seen === true;
   }
@@ -316,7 +329,7 @@ export class ExpectNow {
 }
 
 /** Fails an expectation that could not be observed. An unknown result never counts as a pass. */
-function notRecorded(text: string): MetExpectation {
+function notRecorded(text: string): ExpectationResult {
   const measured = `unknown: the recording is more than ${BEHIND_MS_MAX / 1000} s behind the run`;
   return { text, met: false, measured };
 }

@@ -4,37 +4,37 @@ import type { Command } from '../../trace/model/commands.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
 import {
-  cutsAroundBridge,
-  cutsBetweenGroups,
-  cutsOfMajorityRing,
+  bridgePartitionLinks,
+  linksBetweenGroups,
+  majorityRingPartitionLinks,
   linkName,
   linksBetween,
 } from '../../trace/model/faults/links.ts';
-import { Refused } from '../../trace/model/refused.ts';
-import type { FaultDraft, PartitionShape } from '../language/faults.ts';
-import { chosenLinks } from '../language/links.ts';
-import type { ReleaseForm } from '../language/step.ts';
-import type { Cast } from './cast.ts';
+import { RejectedError } from '../../trace/model/refused.ts';
+import type { UnresolvedFault, PartitionShape } from '../language/faults.ts';
+import { resolveLinks } from '../language/links.ts';
+import type { ReleaseSpec } from '../language/step.ts';
+import type { TargetResolver } from './cast.ts';
 import type { FaultNames } from './fault-names.ts';
-import type { Watched } from '../../control/live-state.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
-import type { Ask } from '../../control/performer.ts';
+import type { ClusterObserver } from '../../control/live-state.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
+import type { ExecuteCommand } from '../../control/performer.ts';
 
-export class FaultActor {
-  readonly #cluster: StagedCluster;
-  readonly #live: Watched;
-  readonly #cast: Cast;
+export class FaultStepRunner {
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
+  readonly #cast: TargetResolver;
   readonly #names: FaultNames;
   readonly #random: () => number;
-  readonly #ask: Ask;
+  readonly #ask: ExecuteCommand;
 
   constructor(
-    cluster: StagedCluster,
-    live: Watched,
-    cast: Cast,
+    cluster: ControllableCluster,
+    live: ClusterObserver,
+    cast: TargetResolver,
     names: FaultNames,
     random: () => number,
-    ask: Ask,
+    ask: ExecuteCommand,
   ) {
     this.#cluster = cluster;
     this.#live = live;
@@ -44,7 +44,7 @@ export class FaultActor {
     this.#ask = ask;
   }
 
-  async begin(draft: FaultDraft, forMs: number | undefined, name: string | undefined): Promise<void> {
+  async begin(draft: UnresolvedFault, forMs: number | undefined, name: string | undefined): Promise<void> {
     const ids: FaultId[] = [];
     for (const fault of await this.faultsOf(draft)) {
       // A paused process can still be killed, and killing a node that is already down has no effect.
@@ -57,7 +57,7 @@ export class FaultActor {
   /** Heals the named faults, or all faults if `names` includes `all`. */
   async heal(names: readonly string[]): Promise<void> {
     if (names.includes('all')) {
-      await this.#ask({ kind: 'heal' }, { allMendedBut: 'nobody' });
+      await this.#ask({ kind: 'heal' }, { requireHealedExcept: 'nobody' });
       return;
     }
     for (const name of names)
@@ -65,10 +65,10 @@ export class FaultActor {
   }
 
   /**
-   * Delivers, drops or duplicates held messages. Throws {@link Refused} if too few matching messages are
+   * Delivers, drops or duplicates held messages. Throws {@link RejectedError} if too few matching messages are
    * held.
    */
-  async release({ on, from, messages, count, skip = 0, newest, how }: ReleaseForm): Promise<void> {
+  async release({ on, from, messages, count, skip = 0, newest, how }: ReleaseSpec): Promise<void> {
     const node = await this.#cast.one(on);
     const sender = from === undefined ? undefined : await this.#cast.one(from);
     if (sender === undefined && messages === undefined && count === undefined && skip === 0) {
@@ -86,7 +86,7 @@ export class FaultActor {
         : held.slice(skip, skip + (count ?? held.length));
     const which = chosen.map(({ id }) => id);
     if (which.length < (count ?? 1))
-      throw new Refused(
+      throw new RejectedError(
         `Too few matching messages are held for ${node}: found ${which.length}${skip === 0 ? '' : ` after skipping ${skip}`}, need ${count ?? 'at least 1'}.`,
       );
     await this.#ask({ kind: 'release', node, which, how });
@@ -110,7 +110,7 @@ export class FaultActor {
   }
 
   /** Resolves a step's fault into concrete faults for the current state of the cluster. */
-  async faultsOf(draft: FaultDraft): Promise<Fault[]> {
+  async faultsOf(draft: UnresolvedFault): Promise<Fault[]> {
     switch (draft.kind) {
       case 'whole':
         return [draft.fault];
@@ -120,8 +120,8 @@ export class FaultActor {
       }
       case 'links': {
         await this.#settle(draft.on.flatMap(({ from, to }) => [from, to]));
-        const links = chosenLinks(draft.on, this.#present, (target) => this.#cast.now(target));
-        if (links.length === 0) throw new Refused('No links currently match this selector.');
+        const links = resolveLinks(draft.on, this.#present, (target) => this.#cast.now(target));
+        if (links.length === 0) throw new RejectedError('No links currently match this selector.');
         return [{ ...draft.fault, links } as Fault];
       }
       case 'partition':
@@ -133,9 +133,9 @@ export class FaultActor {
 
   async #partition(shape: PartitionShape): Promise<Fault> {
     const nodes = this.#present;
-    const [said, links] = await this.#cuts(shape, nodes);
-    if (links.length === 0) throw new Refused('This partition does not separate any nodes.');
-    return { type: 'partition', links, shape: said };
+    const [label, links] = await this.#cuts(shape, nodes);
+    if (links.length === 0) throw new RejectedError('This partition does not separate any nodes.');
+    return { type: 'partition', links, shape: label };
   }
 
   async #cuts(shape: PartitionShape, nodes: readonly NodeId[]): Promise<[shape: string, links: string[]]> {
@@ -147,7 +147,7 @@ export class FaultActor {
       for (const [at, group] of shape.groups.entries()) if (group.includes('rest')) groups[at]?.push(...rest);
       return [
         `groups ${groups.map((group) => group.join(' ')).join(' | ')}`,
-        cutsBetweenGroups(groups, nodes),
+        linksBetweenGroups(groups, nodes),
       ];
     }
     if ('isolate' in shape) {
@@ -155,15 +155,15 @@ export class FaultActor {
       const rest = nodes.filter((node) => !alone.includes(node));
       return [
         `${alone.join(' ')} isolated`,
-        cutsBetweenGroups([...alone.map((node) => [node]), rest], nodes),
+        linksBetweenGroups([...alone.map((node) => [node]), rest], nodes),
       ];
     }
     if ('halves' in shape) {
       const drawn = shuffled(nodes, this.#random);
       const some = drawn.slice(0, Math.floor(nodes.length / 2));
-      return ['halves', cutsBetweenGroups([some, nodes.filter((node) => !some.includes(node))], nodes)];
+      return ['halves', linksBetweenGroups([some, nodes.filter((node) => !some.includes(node))], nodes)];
     }
-    if ('ring' in shape) return ['majority ring', cutsOfMajorityRing(nodes)];
+    if ('ring' in shape) return ['majority ring', majorityRingPartitionLinks(nodes)];
     if ('oneWay' in shape) {
       const from = await this.#cast.resolve(shape.oneWay.from);
       const to = await this.#cast.resolve(shape.oneWay.to);
@@ -171,10 +171,10 @@ export class FaultActor {
     }
     if ('bridge' in shape) {
       const bridge = await this.#cast.one(shape.bridge);
-      return [`bridge ${bridge}`, cutsAroundBridge(bridge, nodes)];
+      return [`bridge ${bridge}`, bridgePartitionLinks(bridge, nodes)];
     }
     await this.#settle(shape.links.flatMap(({ from, to }) => [from, to]));
-    return ['links', chosenLinks(shape.links, nodes, (target) => this.#cast.now(target))];
+    return ['links', resolveLinks(shape.links, nodes, (target) => this.#cast.now(target))];
   }
 
   /** Returns one delay fault for each ordered pair of regions that contain nodes. */

@@ -1,16 +1,16 @@
 /** Maps the names that steps give to faults (`as: cut`) to fault ids. */
-import { Refused } from '../../trace/model/refused.ts';
+import { RejectedError } from '../../trace/model/refused.ts';
 import type { FaultId } from '../../trace/model/events.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
 export class FaultNames {
-  readonly #cluster: StagedCluster;
+  readonly #cluster: ControllableCluster;
   /** The faults that were most recently given each name. */
   readonly #ids = new Map<string, readonly FaultId[]>();
   /** All faults that have ever had each name. */
   readonly #ever = new Map<string, FaultId[]>();
 
-  constructor(cluster: StagedCluster) {
+  constructor(cluster: ControllableCluster) {
     this.#cluster = cluster;
   }
 
@@ -19,10 +19,10 @@ export class FaultNames {
     this.#ever.set(name, [...(this.#ever.get(name) ?? []), ...ids]);
   }
 
-  /** Returns the active faults with this name. Throws {@link Refused} if the name was never assigned. */
+  /** Returns the active faults with this name. Throws {@link RejectedError} if the name was never assigned. */
   acting(name: string): readonly FaultId[] {
     const ids = this.#ids.get(name);
-    if (ids === undefined) throw new Refused(`No fault is named "${name}".`);
+    if (ids === undefined) throw new RejectedError(`No fault is named "${name}".`);
     return ids.filter((id) => this.#cluster.faults.some((fault) => fault.id === id));
   }
 

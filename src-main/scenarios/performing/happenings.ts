@@ -3,7 +3,7 @@
  * grader evaluates conditions after every event.
  */
 import type { NodeId } from '../../consensus/replica.ts';
-import type { Watched } from '../../control/live-state.ts';
+import type { ClusterObserver } from '../../control/live-state.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 
 /** The cached result of folding the events between two positions. */
@@ -13,11 +13,11 @@ interface Folded {
   readonly value: unknown;
 }
 
-export class Happenings {
-  readonly #recording: Pick<Watched, 'position' | 'eventsSince'>;
+export class EventFoldCache {
+  readonly #recording: Pick<ClusterObserver, 'position' | 'eventsSince'>;
   readonly #folded = new WeakMap<object, Folded>();
 
-  constructor(recording: Pick<Watched, 'position' | 'eventsSince'>) {
+  constructor(recording: Pick<ClusterObserver, 'position' | 'eventsSince'>) {
     this.#recording = recording;
   }
 

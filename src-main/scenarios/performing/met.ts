@@ -1,5 +1,5 @@
 /** The result of evaluating an expectation. */
-export interface MetExpectation {
+export interface ExpectationResult {
   text: string;
   met: boolean;
   measured: string;

@@ -1,19 +1,19 @@
 /** Generates random nemesis actions, limited to what the protocol is supposed to tolerate. */
-import { underLeader } from '../../consensus/log-options.ts';
+import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
-import { deathPointsOf } from '../../node/faults/death-places.ts';
-import type { DeathPoint } from '../../trace/model/faults/death-points.ts';
+import { listCrashPoints } from '../../node/faults/death-places.ts';
+import type { FailpointName } from '../../trace/model/faults/death-points.ts';
 import type { Distribution, Fault } from '../../trace/model/faults/fault.ts';
 import {
   allLinks,
-  cutsAroundBridge,
-  cutsBetweenGroups,
-  cutsOfMajorityRing,
+  bridgePartitionLinks,
+  linksBetweenGroups,
+  majorityRingPartitionLinks,
   linksBetween,
 } from '../../trace/model/faults/links.ts';
 import { NEMESIS_WEIGHTS, type NemesisKind, type NemesisPlan } from '../language/nemesis.ts';
-import { nemesisLacks } from '../language/protocol-flaws.ts';
+import { unsupportedNemesisReason } from '../language/protocol-flaws.ts';
 import { shuffled } from './fault-actor.ts';
 
 /** The cluster state that the choice of an action depends on. */
@@ -30,7 +30,7 @@ export interface NemesisView {
 }
 
 /** A generated action: a fault or an operator command. */
-export type Drawn =
+export type NemesisAction =
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'transfer' | 'snapshot' | 'campaign'; readonly node: NodeId }
   /** A voter's disk is corrupted or wiped, and must be replaced. */
@@ -38,19 +38,21 @@ export type Drawn =
   /** Replaces a voter with `successor`. Without a successor, the voter is demoted and promoted again. */
   | { readonly kind: 'membership'; readonly node: NodeId; readonly successor?: NodeId };
 
-export class NemesisDice {
+export class NemesisActionGenerator {
   readonly #random: () => number;
   readonly #weights: readonly (readonly [NemesisKind, number])[];
   readonly #sum: number;
-  readonly #points: readonly DeathPoint[];
+  readonly #points: readonly FailpointName[];
 
   constructor(random: () => number, weights: NemesisPlan['weights'], protocol: ProtocolId) {
     this.#random = random;
-    this.#points = deathPointsOf(protocol);
+    this.#points = listCrashPoints(protocol);
     const given = weights === undefined ? NEMESIS_WEIGHTS : weights;
     this.#weights = (Object.entries(given) as [NemesisKind, number | undefined][]).flatMap(
       ([kind, weight = 0]) =>
-        weight === 0 || nemesisLacks(protocol, kind) !== undefined ? [] : [[kind, weight] as const],
+        weight === 0 || unsupportedNemesisReason(protocol, kind) !== undefined
+          ? []
+          : [[kind, weight] as const],
     );
     this.#sum = this.#weights.reduce((sum, [, weight]) => sum + weight, 0);
   }
@@ -81,7 +83,7 @@ export class NemesisDice {
   }
 
   /** Generates an action of this kind, or returns undefined if none is currently possible. */
-  draw(kind: NemesisKind, view: NemesisView): Drawn | undefined {
+  draw(kind: NemesisKind, view: NemesisView): NemesisAction | undefined {
     const fault = this.#onNode(kind, view) ?? this.#onLinks(kind, view);
     if (fault !== undefined) return { kind: 'fault', fault };
     if (kind === 'membership') return this.#exchange(view);
@@ -92,14 +94,14 @@ export class NemesisDice {
     return node === undefined ? undefined : { kind, node };
   }
 
-  #exchange({ exchangeable, free }: NemesisView): Drawn | undefined {
+  #exchange({ exchangeable, free }: NemesisView): NemesisAction | undefined {
     const node = this.pick(exchangeable);
     if (node === undefined) return undefined;
     const successor = this.chance(0.5) ? this.pick(free) : undefined;
     return { kind: 'membership', node, ...(successor === undefined ? {} : { successor }) };
   }
 
-  #lostDisk({ exchangeable, expendable }: NemesisView): Drawn | undefined {
+  #lostDisk({ exchangeable, expendable }: NemesisView): NemesisAction | undefined {
     const node = this.pick(exchangeable.filter((id) => expendable.includes(id)));
     if (node === undefined) return undefined;
     const fault: Fault = this.chance(0.5)
@@ -116,10 +118,10 @@ export class NemesisDice {
     const node = this.pick(nodes);
     if (node === undefined) return undefined;
     if (kind === 'clock-drift') {
-      const share = underLeader(options).clockDriftBound * (2 * this.#random() - 1) * 0.9;
+      const share = withLeaderDefaults(options).clockDriftBound * (2 * this.#random() - 1) * 0.9;
       return { type: 'clock-drift', node, rate: 1 + share };
     }
-    if (underLeader(options).reads === 'lease') return undefined;
+    if (withLeaderDefaults(options).reads === 'lease') return undefined;
     const { max } = options.electionTimeoutMs;
     switch (kind) {
       case 'clock-step': {
@@ -208,7 +210,7 @@ export class NemesisDice {
         if (leader === undefined) return undefined;
         return {
           type: 'partition',
-          links: cutsBetweenGroups([[leader]], [leader, ...nodes.filter((id) => id !== leader)]),
+          links: linksBetweenGroups([[leader]], [leader, ...nodes.filter((id) => id !== leader)]),
           shape: `${leader} isolated`,
         };
       case 'one-way': {
@@ -218,7 +220,7 @@ export class NemesisDice {
       }
       case 'bridge': {
         const drawn = this.sample(nodes, nodes.length);
-        const links = cutsAroundBridge(drawn[0] ?? '', drawn);
+        const links = bridgePartitionLinks(drawn[0] ?? '', drawn);
         return links.length === 0
           ? undefined
           : { type: 'partition', links, shape: `bridge ${drawn[0] ?? ''}` };
@@ -254,10 +256,10 @@ export class NemesisDice {
   #partition(nodes: readonly NodeId[]): Fault {
     const drawn = this.sample(nodes, nodes.length);
     if (nodes.length > 3 && this.chance(0.2))
-      return { type: 'partition', links: cutsOfMajorityRing(drawn), shape: 'majority ring' };
+      return { type: 'partition', links: majorityRingPartitionLinks(drawn), shape: 'majority ring' };
     const size = this.between({ min: 1, max: nodes.length - 1 });
     const groups = [drawn.slice(0, size), drawn.slice(size)];
-    return { type: 'partition', links: cutsBetweenGroups(groups, nodes), shape: 'halves' };
+    return { type: 'partition', links: linksBetweenGroups(groups, nodes), shape: 'halves' };
   }
 
   #shortTime(): Distribution {

@@ -4,29 +4,29 @@
  */
 import { isJoint } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
-import type { WantedChange } from '../../trace/model/commands.ts';
+import type { RequestedMembershipChange } from '../../trace/model/commands.ts';
 import { committedConfiguration } from '../../control/committed.ts';
-import type { Watched } from '../../control/live-state.ts';
-import type { Ask } from '../../control/performer.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
+import type { ClusterObserver } from '../../control/live-state.ts';
+import type { ExecuteCommand } from '../../control/performer.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
 /** How long a membership change may take after all faults have been healed. */
-export const UNDISTURBED_MS_MAX = 30_000;
+export const MEMBERSHIP_SETTLE_MS_MAX = 30_000;
 
 const NAMES: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'];
 
-interface Disturbed {
+interface ChangeTimeout {
   readonly msMax: number;
 }
 
-export class MemberExchange {
-  readonly #cluster: StagedCluster;
-  readonly #live: Watched;
-  readonly #ask: Ask;
-  #underWay: Promise<void> | undefined;
+export class MembershipChurn {
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
+  readonly #ask: ExecuteCommand;
+  #inProgress: Promise<void> | undefined;
   #replaced: NodeId | undefined;
 
-  constructor(cluster: StagedCluster, live: Watched, ask: Ask) {
+  constructor(cluster: ControllableCluster, live: ClusterObserver, ask: ExecuteCommand) {
     this.#cluster = cluster;
     this.#live = live;
     this.#ask = ask;
@@ -35,7 +35,7 @@ export class MemberExchange {
   /** The voters that can be changed now. Empty while another change is in progress. */
   get exchangeable(): readonly NodeId[] {
     const configuration = committedConfiguration(this.#live.latest);
-    if (this.#underWay !== undefined || configuration === undefined || isJoint(configuration)) return [];
+    if (this.#inProgress !== undefined || configuration === undefined || isJoint(configuration)) return [];
     return configuration.voters.length < 3 ? [] : configuration.voters;
   }
 
@@ -55,11 +55,13 @@ export class MemberExchange {
    * Starts demoting and re-promoting the voter, or replacing it with `successor`. Use {@link settled} to wait
    * for the result.
    */
-  begin(voter: NodeId, successor: NodeId | undefined, disturbed: Disturbed): void {
-    const ask = this.#asking(disturbed);
+  begin(voter: NodeId, successor: NodeId | undefined, timeout: ChangeTimeout): void {
+    const ask = this.#asking(timeout);
     this.#replaced = undefined;
-    this.#see(
-      successor === undefined ? this.#pausesVoting(voter, ask) : this.#succeeds(voter, successor, ask),
+    this.#track(
+      successor === undefined
+        ? this.#demoteAndPromote(voter, ask)
+        : this.#replaceVoter(voter, successor, ask),
     );
   }
 
@@ -67,21 +69,21 @@ export class MemberExchange {
    * Starts giving the voter an empty disk and promoting it once it has caught up. Use {@link settled} to wait
    * for the result.
    */
-  replaceDisk(voter: NodeId, disturbed: Disturbed): void {
+  replaceDisk(voter: NodeId, timeout: ChangeTimeout): void {
     this.#replaced = voter;
-    this.#see(this.#getsNewDisk(voter, this.#asking(disturbed)));
+    this.#track(this.#getsNewDisk(voter, this.#asking(timeout)));
   }
 
-  #asking({ msMax }: Disturbed): Ask {
-    return (command, unsaid) => this.#ask(command, unsaid, msMax);
+  #asking({ msMax }: ChangeTimeout): ExecuteCommand {
+    return (command, options) => this.#ask(command, options, msMax);
   }
 
-  #see(exchange: Promise<void>): void {
-    this.#underWay = exchange;
+  #track(exchange: Promise<void>): void {
+    this.#inProgress = exchange;
     // A failure is reported by `settled`.
-    this.#underWay.then(
+    this.#inProgress.then(
       () => {
-        this.#underWay = undefined;
+        this.#inProgress = undefined;
         this.#replaced = undefined;
       },
       () => undefined,
@@ -90,22 +92,22 @@ export class MemberExchange {
 
   /** Resolves when no change is in progress. Rejects if a change failed. */
   async settled(): Promise<void> {
-    await this.#underWay;
+    await this.#inProgress;
   }
 
-  async #pausesVoting(node: NodeId, ask: Ask): Promise<void> {
+  async #demoteAndPromote(node: NodeId, ask: ExecuteCommand): Promise<void> {
     await ask({ kind: 'demote', node });
     await ask({ kind: 'promote', node });
   }
 
-  async #getsNewDisk(node: NodeId, ask: Ask): Promise<void> {
+  async #getsNewDisk(node: NodeId, ask: ExecuteCommand): Promise<void> {
     await ask({ kind: 'replace-node', node });
     await ask({ kind: 'promote', node });
   }
 
-  async #succeeds(voter: NodeId, node: NodeId, ask: Ask): Promise<void> {
+  async #replaceVoter(voter: NodeId, node: NodeId, ask: ExecuteCommand): Promise<void> {
     await ask({ kind: 'add-node', node, as: 'learner' });
-    const changes: WantedChange[] = [
+    const changes: RequestedMembershipChange[] = [
       { kind: 'add-voter', node },
       { kind: 'remove', node: voter },
     ];

@@ -3,24 +3,24 @@
  * checked.
  */
 import { isQuorum, votersOf } from '../../consensus/members.ts';
-import { Refused } from '../../trace/model/refused.ts';
+import { RejectedError } from '../../trace/model/refused.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { FaultId } from '../../trace/model/events.ts';
-import { faultsOn } from '../../trace/model/faults/acting.ts';
-import { conflictOf, isStoppedAlready } from '../../trace/model/faults/conflicts.ts';
-import { isDown, isLinkFault, type Fault } from '../../trace/model/faults/fault.ts';
+import { faultsOnNode } from '../../trace/model/faults/acting.ts';
+import { findFaultConflict, isAlreadyBlocked } from '../../trace/model/faults/conflicts.ts';
+import { takesNodeDown, isLinkFault, type Fault } from '../../trace/model/faults/fault.ts';
 import { linksBetween } from '../../trace/model/faults/links.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
 import { committedConfiguration } from '../../control/committed.ts';
-import { leaderOf, type Watched } from '../../control/live-state.ts';
-import { NemesisDice, type Drawn, type NemesisView } from './nemesis-draw.ts';
-import { MemberExchange, UNDISTURBED_MS_MAX } from './nemesis-members.ts';
-import type { Ask } from '../../control/performer.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
+import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
+import { NemesisActionGenerator, type NemesisAction, type NemesisView } from './nemesis-draw.ts';
+import { MembershipChurn, MEMBERSHIP_SETTLE_MS_MAX } from './nemesis-members.ts';
+import type { ExecuteCommand } from '../../control/performer.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/stage.ts';
 
-interface Performed {
+interface InjectedFault {
   readonly id: FaultId;
   readonly fault: Fault;
   readonly endsMs: number;
@@ -32,20 +32,20 @@ const DRAWS_MAX = 12;
 const TICK_MS = 50;
 
 export class Nemesis {
-  readonly #cluster: StagedCluster;
-  readonly #live: Watched;
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
   readonly #options: ProtocolOptions;
-  readonly #ask: Ask;
+  readonly #ask: ExecuteCommand;
   readonly #signal: AbortSignal | undefined;
-  readonly #exchange: MemberExchange;
+  readonly #exchange: MembershipChurn;
   /** Until this time, a clock that was set back may still be stalled. */
-  #standsUntilMs = 0;
+  #stalledUntilMs = 0;
 
   constructor(
-    cluster: StagedCluster,
-    live: Watched,
+    cluster: ControllableCluster,
+    live: ClusterObserver,
     options: ProtocolOptions,
-    ask: Ask,
+    ask: ExecuteCommand,
     signal: AbortSignal | undefined,
   ) {
     this.#cluster = cluster;
@@ -53,41 +53,41 @@ export class Nemesis {
     this.#options = options;
     this.#ask = ask;
     this.#signal = signal;
-    this.#exchange = new MemberExchange(cluster, live, ask);
+    this.#exchange = new MembershipChurn(cluster, live, ask);
   }
 
   async perform(plan: NemesisPlan, random: () => number): Promise<void> {
-    const dice = new NemesisDice(random, plan.weights, this.#cluster.protocol);
+    const generator = new NemesisActionGenerator(random, plan.weights, this.#cluster.protocol);
     const { clock } = this.#live;
     const endsMs = clock.nowMs() + plan.for;
-    let acting: readonly Performed[] = [];
+    let active: readonly InjectedFault[] = [];
     let nextMs = clock.nowMs();
     while (clock.nowMs() < endsMs && !this.#ended) {
-      acting = await this.#endOverdue(acting);
+      active = await this.#endOverdue(active);
       if (clock.nowMs() >= nextMs) {
-        nextMs = clock.nowMs() + dice.between(plan.every);
-        if (acting.length < plan.atOnce) {
-          const begun = await this.#begin(dice, plan, acting);
-          if (begun !== undefined) acting = [...acting, begun];
+        nextMs = clock.nowMs() + generator.between(plan.every);
+        if (active.length < plan.atOnce) {
+          const begun = await this.#begin(generator, plan, active);
+          if (begun !== undefined) active = [...active, begun];
         }
       }
       await pause(clock, TICK_MS, this.#signal);
     }
     if (this.#ended) return;
-    await this.#ask({ kind: 'heal' }, { allMendedBut: this.#exchange.replaced ?? 'nobody' });
+    await this.#ask({ kind: 'heal' }, { requireHealedExcept: this.#exchange.replaced ?? 'nobody' });
     await this.#exchange.settled();
-    await pause(clock, this.#standsUntilMs - clock.nowMs(), this.#signal);
+    await pause(clock, this.#stalledUntilMs - clock.nowMs(), this.#signal);
     if (this.#ended) return;
-    if (plan.stable !== 'healed') await this.#stablePhase(dice, plan.stable);
+    if (plan.stable !== 'healed') await this.#stablePhase(generator, plan.stable);
   }
 
   get #ended(): boolean {
     return this.#signal?.aborted === true;
   }
 
-  async #endOverdue(acting: readonly Performed[]): Promise<readonly Performed[]> {
-    const left: Performed[] = [];
-    for (const one of acting) {
+  async #endOverdue(active: readonly InjectedFault[]): Promise<readonly InjectedFault[]> {
+    const left: InjectedFault[] = [];
+    for (const one of active) {
       if (one.endsMs > this.#live.clock.nowMs()) {
         left.push(one);
         continue;
@@ -98,7 +98,7 @@ export class Nemesis {
     return left;
   }
 
-  async #end({ id, fault }: Performed): Promise<void> {
+  async #end({ id, fault }: InjectedFault): Promise<void> {
     try {
       await this.#ask({ kind: 'end-fault', fault: id });
     } catch (error) {
@@ -109,23 +109,23 @@ export class Nemesis {
   }
 
   async #begin(
-    dice: NemesisDice,
+    generator: NemesisActionGenerator,
     plan: NemesisPlan,
-    acting: readonly Performed[],
-  ): Promise<Performed | undefined> {
+    active: readonly InjectedFault[],
+  ): Promise<InjectedFault | undefined> {
     for (let draw = 1; draw <= DRAWS_MAX; draw++) {
-      const drawn = dice.draw(dice.kind(), this.#view(acting));
+      const drawn = generator.draw(generator.kind(), this.#view(active));
       if (drawn === undefined || !this.#canBegin(drawn)) continue;
-      const lastsMs = dice.between(plan.lasting);
+      const lastsMs = generator.between(plan.lasting);
       try {
-        const disturbed = { msMax: plan.for + UNDISTURBED_MS_MAX };
+        const timeout = { msMax: plan.for + MEMBERSHIP_SETTLE_MS_MAX };
         if (drawn.kind === 'membership') {
-          this.#exchange.begin(drawn.node, drawn.successor, disturbed);
+          this.#exchange.begin(drawn.node, drawn.successor, timeout);
           return undefined;
         }
         if (drawn.kind === 'lost-disk') {
           const lost = await this.#inject(drawn.fault);
-          if (lost !== undefined) this.#exchange.replaceDisk(drawn.node, disturbed);
+          if (lost !== undefined) this.#exchange.replaceDisk(drawn.node, timeout);
           return undefined;
         }
         if (drawn.kind !== 'fault') {
@@ -141,7 +141,7 @@ export class Nemesis {
         if (id !== undefined) return { id, fault, endsMs: this.#live.clock.nowMs() + lastsMs };
       } catch (error) {
         // A node went down just as the action was issued. Try another action.
-        if (!(error instanceof Refused)) throw error;
+        if (!(error instanceof RejectedError)) throw error;
       }
     }
     return undefined;
@@ -155,31 +155,31 @@ export class Nemesis {
     try {
       return (await this.#ask({ kind: 'inject', fault })).fault;
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
+      if (!(error instanceof RejectedError)) throw error;
       return undefined;
     }
   }
 
   /** Extends the stall deadline, conservatively assuming that every backward step hits the same clock. */
   #noteStep(byMs: number): void {
-    if (byMs < 0) this.#standsUntilMs = Math.max(this.#standsUntilMs, this.#live.clock.nowMs()) - byMs;
+    if (byMs < 0) this.#stalledUntilMs = Math.max(this.#stalledUntilMs, this.#live.clock.nowMs()) - byMs;
   }
 
-  #canBegin(drawn: Drawn): boolean {
+  #canBegin(drawn: NemesisAction): boolean {
     if (drawn.kind === 'membership') return true;
     // Healing another fault on this node would restart it, which is impossible without its disk.
-    if (drawn.kind === 'lost-disk' && faultsOn(this.#cluster.faults, drawn.node).length > 0) return false;
+    if (drawn.kind === 'lost-disk' && faultsOnNode(this.#cluster.faults, drawn.node).length > 0) return false;
     if (drawn.kind !== 'fault') return this.#isUp(drawn.node);
     const { fault } = drawn;
     const { faults } = this.#cluster;
     // Blocking a link that is already blocked would have no effect.
-    if (conflictOf(fault, faults) !== undefined || isStoppedAlready(fault, faults)) return false;
+    if (findFaultConflict(fault, faults) !== undefined || isAlreadyBlocked(fault, faults)) return false;
     return isLinkFault(fault) || this.#isUp(fault.node);
   }
 
-  #suggest(drawn: Exclude<Drawn, { kind: 'fault' | 'membership' | 'lost-disk' }>): void {
+  #suggest(drawn: Exclude<NemesisAction, { kind: 'fault' | 'membership' | 'lost-disk' }>): void {
     const { kind, node } = drawn;
-    const target = kind === 'transfer' ? leaderOf(this.#live.latest) : node;
+    const target = kind === 'transfer' ? findLeader(this.#live.latest) : node;
     if (target === undefined || !this.#isUp(target)) return;
     const cause = this.#cluster.recordOperator({ kind, node }, 'scenario');
     this.#cluster.operate(
@@ -193,11 +193,11 @@ export class Nemesis {
    * Returns the state for generating the next action. A node is expendable only if a quorum keeps running
    * without it.
    */
-  #view(acting: readonly Performed[]): NemesisView {
+  #view(active: readonly InjectedFault[]): NemesisView {
     const nodes = this.#cluster.nodes.map(({ id }) => id);
     const out = new Set([
       ...nodes.filter((id) => !this.#isUp(id)),
-      ...acting.flatMap(({ fault }) => (isLinkFault(fault) || !takesOut(fault) ? [] : [fault.node])),
+      ...active.flatMap(({ fault }) => (isLinkFault(fault) || !takesOut(fault) ? [] : [fault.node])),
     ]);
     const configuration = committedConfiguration(this.#live.latest);
     const expendable = nodes.filter(
@@ -207,7 +207,7 @@ export class Nemesis {
         isQuorum(configuration, (voter) => voter !== id && !out.has(voter)),
     );
     const { exchangeable, free } = this.#exchange;
-    const leader = leaderOf(this.#live.latest);
+    const leader = findLeader(this.#live.latest);
     return { nodes, leader, expendable, exchangeable, free, options: this.#options };
   }
 
@@ -220,11 +220,14 @@ export class Nemesis {
    * Keeps a random majority healthy and connected. The other nodes are crashed, isolated, or connected to
    * only part of the majority.
    */
-  async #stablePhase(dice: NemesisDice, rest: 'random' | 'crash' | 'cut' | 'bridge'): Promise<void> {
+  async #stablePhase(
+    generator: NemesisActionGenerator,
+    rest: 'random' | 'crash' | 'cut' | 'bridge',
+  ): Promise<void> {
     const configuration = committedConfiguration(this.#live.latest);
     const voters = configuration === undefined ? [] : votersOf(configuration);
     const healthy = new Set(voters);
-    for (const id of dice.sample(voters, voters.length)) {
+    for (const id of generator.sample(voters, voters.length)) {
       healthy.delete(id);
       if (configuration === undefined || !isQuorum(configuration, (voter) => healthy.has(voter)))
         healthy.add(id);
@@ -232,9 +235,11 @@ export class Nemesis {
     const others = this.#cluster.nodes.map(({ id }) => id).filter((id) => !healthy.has(id));
     this.#cluster.recordOperator({ kind: 'stable-phase', healthy: [...healthy], rest: others }, 'scenario');
     for (const id of others) {
-      const how = rest === 'random' ? (dice.pick(['crash', 'cut', 'bridge'] as const) ?? 'cut') : rest;
+      const how = rest === 'random' ? (generator.pick(['crash', 'cut', 'bridge'] as const) ?? 'cut') : rest;
       const reached =
-        how === 'bridge' ? dice.sample([...healthy], dice.between({ min: 1, max: healthy.size - 1 })) : [];
+        how === 'bridge'
+          ? generator.sample([...healthy], generator.between({ min: 1, max: healthy.size - 1 }))
+          : [];
       const fault = how === 'crash' ? ({ type: 'kill', node: id } as const) : this.#cutOff(id, reached);
       await this.#ask({ kind: 'inject', fault });
     }
@@ -251,5 +256,5 @@ export class Nemesis {
 
 /** True if the fault may keep its node down or unresponsive while it is active. */
 function takesOut(fault: Fault): boolean {
-  return isDown(fault) || fault.type === 'pause' || fault.type === 'clock-freeze';
+  return takesNodeDown(fault) || fault.type === 'pause' || fault.type === 'clock-freeze';
 }

@@ -1,26 +1,32 @@
 /** Runs a scenario's steps in order on a real or simulated cluster. */
-import { reasonOf } from '../../runtime/reason.ts';
-import { Refused } from '../../trace/model/refused.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
+import { RejectedError } from '../../trace/model/refused.ts';
 import type { RecordedCommand } from '../../trace/model/commands.ts';
 import type { EventId, FaultId } from '../../trace/model/events.ts';
-import { nobodyLeads } from '../../trace/model/protocols.ts';
-import type { Rest } from '../language/amounts.ts';
-import { isExpectedUnder, isOfTheWhole, type Expectation } from '../language/expectation.ts';
-import { areLeftOpen, callIn, doAnExercise, type RepeatBlock, type ScenarioStep } from '../language/step.ts';
-import { sinceNow, type Since } from './conditions.ts';
+import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
+import type { StepDelay } from '../language/amounts.ts';
+import { appliesToProtocol, isWholeRunExpectation, type Expectation } from '../language/expectation.ts';
+import {
+  isOpenEnded,
+  getCallField,
+  hasScriptedAttempt,
+  type RepeatBlock,
+  type ScenarioStep,
+} from '../language/step.ts';
+import { currentBaseline, type ConditionBaseline } from './conditions.ts';
 import { areAllConnected, canAllPropose } from './connected.ts';
 import { describeStep } from './describe-step.ts';
-import { leaderOf, type Watched } from '../../control/live-state.ts';
-import type { MetExpectation } from './met.ts';
+import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
+import type { ExpectationResult } from './met.ts';
 import { SoakRounds } from './soak.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/stage.ts';
-import { streamOf, TAKEN_OVER, type Play } from './play.ts';
-import { StepActor, STEP_MS_MAX } from './step-actor.ts';
-import { leftUnjudged } from './unjudged.ts';
+import { randomStreamFor, REPLACED_BY_FORK, type StepRunConfig } from './play.ts';
+import { StepExecutor, STEP_MS_MAX } from './step-actor.ts';
+import { listUnevaluated } from './unjudged.ts';
 
 /** Thrown when a scenario cannot continue. The message names the step and the reason. */
-export class ScenarioFailed extends Error {}
+export class ScenarioFailedError extends Error {}
 
 /** How long to wait for the nodes to start and elect the first leader. */
 const FIRST_LEADER_MS_MAX = 60_000;
@@ -28,13 +34,13 @@ const FIRST_LEADER_MS_MAX = 60_000;
 const ROUND_MS_MIN = 1;
 
 /** The outcome of running a scenario's steps. */
-export interface Performed {
+export interface StepsOutcome {
   /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
   /** True if the run was stopped before its last step, or before all live expectations were evaluated. */
   readonly interrupted: boolean;
   /** Results of the expectations that were evaluated while the cluster was running. */
-  readonly met: readonly MetExpectation[];
+  readonly met: readonly ExpectationResult[];
   /**
    * The time at which the steps finished, since the start of the run. Absent if the caller did not wait for
    * them.
@@ -48,55 +54,59 @@ export interface Performed {
  * Runs the steps up to `end: run`, then evaluates the final expectations that need a running cluster.
  * `signal` aborts any wait.
  */
-export async function perform(play: Play, cluster: StagedCluster, live: Watched): Promise<Performed> {
-  const performance = new Performance(play, cluster, live);
-  return performance.perform();
+export async function runSteps(
+  play: StepRunConfig,
+  cluster: ControllableCluster,
+  live: ClusterObserver,
+): Promise<StepsOutcome> {
+  const sequencer = new StepSequencer(play, cluster, live);
+  return sequencer.perform();
 }
 
-class Performance {
-  readonly #play: Play;
-  readonly #cluster: StagedCluster;
-  readonly #live: Watched;
-  readonly #actor: StepActor;
+class StepSequencer {
+  readonly #play: StepRunConfig;
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
+  readonly #actor: StepExecutor;
   readonly #random: () => number;
-  readonly #met: MetExpectation[] = [];
+  readonly #met: ExpectationResult[] = [];
   /** The steps and expectations that have been fully evaluated. */
-  readonly #judged = new Set<object>();
+  readonly #evaluated = new Set<object>();
   #hasEnded = false;
   /** The time at which the first step could start. */
   #begunMs = 0;
 
-  constructor(play: Play, cluster: StagedCluster, live: Watched) {
+  constructor(play: StepRunConfig, cluster: ControllableCluster, live: ClusterObserver) {
     this.#play = play;
     this.#cluster = cluster;
     this.#live = live;
-    this.#random = streamOf(play, 'scenario', 0);
-    this.#actor = new StepActor(play, cluster, live, this.#random, (met) => this.#take(met));
+    this.#random = randomStreamFor(play, 'scenario', 0);
+    this.#actor = new StepExecutor(play, cluster, live, this.#random, (met) => this.#take(met));
   }
 
-  async perform(): Promise<Performed> {
+  async perform(): Promise<StepsOutcome> {
     const { scenario } = this.#play;
     let failure: string | null = null;
     try {
-      if (this.#play.isUnderWay !== true) await this.#awaitStart();
+      if (this.#play.isAlreadyRunning !== true) await this.#awaitStart();
       if (!this.#isOver && scenario.workload.clients > 0) {
         this.#actor.setWorkload(scenario.workload);
       }
       this.#begunMs = this.#nowMs;
       await this.#steps(scenario.steps, '');
       // A scripted attempt at an exercise ends with its last step, even if calls are still in flight.
-      if (!doAnExercise(scenario.steps)) await this.#actor.settled();
+      if (!hasScriptedAttempt(scenario.steps)) await this.#actor.settled();
     } catch (error) {
-      if (!(error instanceof ScenarioFailed)) throw error;
+      if (!(error instanceof ScenarioFailedError)) throw error;
       failure = error.message;
     }
-    const isLeft = failure === null && areLeftOpen(scenario.steps);
+    const isLeft = failure === null && isOpenEnded(scenario.steps);
     // Mark the end of the steps, so that shutdown is excluded from all metrics.
-    if (!isLeft && this.#play.signal?.reason !== TAKEN_OVER) this.#record({ kind: 'end' });
+    if (!isLeft && this.#play.signal?.reason !== REPLACED_BY_FORK) this.#record({ kind: 'end' });
     const overMs = this.#recordedMs;
     // Evaluate the final expectations even if a step failed, since they still describe the cluster.
     if (!this.#isOver) await this.#expectAtEnd();
-    const left = this.#isOver ? leftUnjudged(scenario, this.#judged, this.#cluster.protocol) : [];
+    const left = this.#isOver ? listUnevaluated(scenario, this.#evaluated, this.#cluster.protocol) : [];
     const interrupted = this.#isOver && (!this.#hasEnded || left.length > 0);
     return { failure, interrupted, met: [...this.#met, ...left], overMs, faults: this.#actor.faults };
   }
@@ -106,21 +116,21 @@ class Performance {
     const ready = await this.#live.until(
       (seen) =>
         awaitLeader
-          ? (leaderOf(seen) ?? (canAllPropose(seen.state.nodes) || undefined))
+          ? (findLeader(seen) ?? (canAllPropose(seen.state.nodes) || undefined))
           : areAllConnected(seen.state.nodes) || undefined,
       FIRST_LEADER_MS_MAX,
       this.#play.signal,
     );
     if (ready !== undefined || this.#isOver) return;
-    const isLed = !nobodyLeads(this.#cluster.protocol);
+    const isLed = !isLeaderlessProtocol(this.#cluster.protocol);
     const missing = awaitLeader && isLed ? 'No leader was elected' : 'Not all nodes started';
-    throw new ScenarioFailed(`${missing} within ${FIRST_LEADER_MS_MAX / 1000} s of the start.`);
+    throw new ScenarioFailedError(`${missing} within ${FIRST_LEADER_MS_MAX / 1000} s of the start.`);
   }
 
   /** Runs a list of steps and returns true if the run should end. */
   async #steps(steps: readonly ScenarioStep[], within: string): Promise<boolean> {
     const begunMs = this.#nowMs;
-    let since = sinceNow(this.#live);
+    let since = currentBaseline(this.#live);
     for (const [at, step] of steps.entries()) {
       const place = `${within}${at + 1}`;
       try {
@@ -132,33 +142,36 @@ class Performance {
         }
         // A step that only observes, or starts a call without waiting, keeps the baseline, because the
         // previous action may still be taking effect.
-        if (!onlyLooks(step) && !callsInPassing(step)) since = sinceNow(this.#live);
+        if (!onlyObserves(step) && !isUnawaitedCall(step)) since = currentBaseline(this.#live);
         if (await this.#step(step, place, since)) return true;
       } catch (error) {
         if (this.#isOver) return true;
-        if (error instanceof ScenarioFailed) throw error;
-        const why = reasonOf(error);
-        throw new ScenarioFailed(`Step ${place} (${describeStep(step)}) failed: ${why}`, { cause: error });
+        if (error instanceof ScenarioFailedError) throw error;
+        const why = getErrorMessage(error);
+        throw new ScenarioFailedError(`Step ${place} (${describeStep(step)}) failed: ${why}`, {
+          cause: error,
+        });
       }
     }
     return false;
   }
 
   /** Waits until the step is due. */
-  async #begin(step: ScenarioStep, begunMs: number, since: Since): Promise<void> {
+  async #begin(step: ScenarioStep, begunMs: number, since: ConditionBaseline): Promise<void> {
     const { signal } = this.#play;
     if (step.at !== undefined) await pause(this.#live.clock, begunMs + step.at - this.#nowMs, signal);
-    if (step.when !== undefined) await this.#actor.comesAbout(step.when, since, step.within ?? STEP_MS_MAX);
-    if (step.after !== undefined) await pause(this.#live.clock, this.#drawn(step.after), signal);
+    if (step.when !== undefined)
+      await this.#actor.waitForCondition(step.when, since, step.within ?? STEP_MS_MAX);
+    if (step.after !== undefined) await pause(this.#live.clock, this.#pickDelay(step.after), signal);
   }
 
   /** Picks a delay in milliseconds. A fixed delay consumes no random number. */
-  #drawn({ min, max, unit }: Rest): number {
+  #pickDelay({ min, max, unit }: StepDelay): number {
     const drawn = min === max ? min : min + this.#random() * (max - min);
     return unit === 'ms' ? drawn : drawn * this.#actor.options.heartbeatMs;
   }
 
-  async #step(step: ScenarioStep, place: string, since: Since): Promise<boolean> {
+  async #step(step: ScenarioStep, place: string, since: ConditionBaseline): Promise<boolean> {
     if (step.repeat?.soak === true) return this.#soak(step.repeat.steps, place);
     if (step.repeat !== undefined) return this.#repeat(step.repeat, place);
     if (step.parallel !== undefined) {
@@ -173,7 +186,7 @@ class Performance {
       return false;
     }
     await this.#attempt(step, since);
-    this.#judged.add(step);
+    this.#evaluated.add(step);
     return false;
   }
 
@@ -181,14 +194,14 @@ class Performance {
    * Evaluates an expectation. If the run stops first, the expectation is left unevaluated instead of failing.
    */
   async #expect(expectation: Expectation, withinMs: number | undefined, step?: number): Promise<void> {
-    if (this.#isOver || !isExpectedUnder(expectation, this.#cluster.protocol)) return;
+    if (this.#isOver || !appliesToProtocol(expectation, this.#cluster.protocol)) return;
     const met = await this.#actor.expect(expectation, withinMs);
     if (this.#isOver) return;
-    this.#judged.add(expectation);
+    this.#evaluated.add(expectation);
     this.#take(step === undefined ? met : { ...met, step });
   }
 
-  #take(met: MetExpectation): void {
+  #take(met: ExpectationResult): void {
     this.#met.push(met.met ? met : { ...met, atMs: this.#recordedMs });
   }
 
@@ -196,12 +209,12 @@ class Performance {
    * Runs a step and records any rejection. A rejection fails the step unless the step's `refused` field
    * permits it.
    */
-  async #attempt(step: ScenarioStep, since: Since): Promise<void> {
+  async #attempt(step: ScenarioStep, since: ConditionBaseline): Promise<void> {
     let refusal: string | undefined;
     try {
       await this.#actor.act(step, since);
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
+      if (!(error instanceof RejectedError)) throw error;
       if (!this.#actor.hasRecorded(error))
         this.#cluster.recordOperator(
           { kind: 'scenario-step', step: describeStep(step) },
@@ -249,7 +262,7 @@ class Performance {
   }
 
   async #expectAtEnd(): Promise<void> {
-    const here = this.#play.scenario.expect.filter((expectation) => !isOfTheWhole(expectation));
+    const here = this.#play.scenario.expect.filter((expectation) => !isWholeRunExpectation(expectation));
     if (here.some(({ logsIdentical }) => logsIdentical !== undefined)) {
       this.#actor.setWorkload({ clients: 0 });
     }
@@ -274,12 +287,12 @@ class Performance {
   }
 }
 
-function onlyLooks({ wait, expect, let: names }: ScenarioStep): boolean {
+function onlyObserves({ wait, expect, let: names }: ScenarioStep): boolean {
   return wait !== undefined || expect !== undefined || names !== undefined;
 }
 
 /** True if the step makes a client call with no `when` condition and does not wait for the reply. */
-function callsInPassing(step: ScenarioStep): boolean {
-  const call = callIn(step);
+function isUnawaitedCall(step: ScenarioStep): boolean {
+  const call = getCallField(step);
   return call !== undefined && step[call]?.awaited === false && step.when === undefined;
 }

@@ -1,10 +1,10 @@
 /** The inputs that determine how a scenario's steps run. */
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import { randomStream } from '../../node/random.ts';
-import { streamSeed } from '../../node/stream-seed.ts';
+import { deriveStreamSeed } from '../../node/stream-seed.ts';
 import type { Scenario } from '../scenario.ts';
 
-export interface Play {
+export interface StepRunConfig {
   readonly scenario: Scenario;
   readonly options: ProtocolOptions;
   /** The seed for all random choices. */
@@ -15,7 +15,7 @@ export interface Play {
    */
   readonly stream?: (purpose: string, number: number) => () => number;
   /** Set if the cluster is already running, so the first step starts immediately. */
-  readonly isUnderWay?: true;
+  readonly isAlreadyRunning?: true;
   /** The duration of a soak test, from the first step. If absent, the soak steps run once. */
   readonly forMs?: number;
   readonly signal?: AbortSignal;
@@ -25,9 +25,13 @@ export interface Play {
  * The abort reason used when a fork replaces the scenario. The cluster keeps running, so no `end` event is
  * recorded.
  */
-export const TAKEN_OVER = 'taken over';
+export const REPLACED_BY_FORK = 'taken over';
 
 /** Returns the scenario's random stream for the given purpose. */
-export function streamOf({ seed, stream }: Play, purpose: string, number: number): () => number {
-  return stream?.(purpose, number) ?? randomStream(streamSeed(seed, purpose, number));
+export function randomStreamFor(
+  { seed, stream }: StepRunConfig,
+  purpose: string,
+  number: number,
+): () => number {
+  return stream?.(purpose, number) ?? randomStream(deriveStreamSeed(seed, purpose, number));
 }

@@ -1,19 +1,19 @@
 /** Records a stable phase, which the `liveness` rule uses to check the run. */
-import type { StableForm } from '../language/step.ts';
-import type { Cast } from './cast.ts';
-import type { Watched } from '../../control/live-state.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
+import type { StablePhaseSpec } from '../language/step.ts';
+import type { TargetResolver } from './cast.ts';
+import type { ClusterObserver } from '../../control/live-state.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/stage.ts';
 
 /**
  * Resolves when the phase's guarantees have been observed or are overdue. Injects no faults: any unhealthy
  * nodes are the result of earlier steps.
  */
-export async function passStablePhase(
-  { healthy, commitWithin: boundMs, noLeaderChange: calmMs }: StableForm,
-  cluster: StagedCluster,
-  live: Watched,
-  cast: Cast,
+export async function runStablePhase(
+  { healthy, commitWithin: boundMs, noLeaderChange: calmMs }: StablePhaseSpec,
+  cluster: ControllableCluster,
+  live: ClusterObserver,
+  cast: TargetResolver,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const nodes = await cast.resolveAll(healthy);
@@ -21,15 +21,15 @@ export async function passStablePhase(
     { kind: 'stable-phase', healthy: nodes, boundMs, ...(calmMs === undefined ? {} : { calmMs }) },
     'scenario',
   );
-  if (calmMs === undefined) await somethingNewIsCommitted(nodes, boundMs, cluster, live, signal);
+  if (calmMs === undefined) await waitForNewCommit(nodes, boundMs, cluster, live, signal);
   else await pause(live.clock, boundMs + calmMs, signal);
 }
 
-async function somethingNewIsCommitted(
+async function waitForNewCommit(
   healthy: readonly string[],
   msMax: number,
-  { nowNs }: StagedCluster,
-  live: Watched,
+  { nowNs }: ControllableCluster,
+  live: ClusterObserver,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   // The recording lags behind the run, so the commit index at the start of the phase is only known a little

@@ -1,34 +1,40 @@
 /** Executes the action of a single step. */
-import { changedOptions } from '../../consensus/protocol-record.ts';
+import { mergeOptionChanges } from '../../consensus/protocol-record.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { randomStream } from '../../node/random.ts';
-import { streamSeed } from '../../node/stream-seed.ts';
-import type { Command, RecordedCommand, WantedChange } from '../../trace/model/commands.ts';
+import { deriveStreamSeed } from '../../node/stream-seed.ts';
+import type { Command, RecordedCommand, RequestedMembershipChange } from '../../trace/model/commands.ts';
 import type { FaultId } from '../../trace/model/events.ts';
-import type { Refused } from '../../trace/model/refused.ts';
-import type { Awaited } from '../language/condition.ts';
+import type { RejectedError } from '../../trace/model/refused.ts';
+import type { ParsedCondition } from '../language/condition.ts';
 import { describeCondition, describeWait } from '../language/describe-condition.ts';
 import type { Expectation } from '../language/expectation.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
-import { callIn, changesMembership, faultIn, type ScenarioStep, type WaitFor } from '../language/step.ts';
-import { changesOf } from '../options.ts';
+import {
+  getCallField,
+  changesMembership,
+  getStepFault,
+  type ScenarioStep,
+  type WaitFor,
+} from '../language/step.ts';
+import { toOptionChanges } from '../options.ts';
 import type { OptionOverrides } from '../options-schema.ts';
-import { NotDone } from '../../control/bound.ts';
-import { Caller } from './caller.ts';
-import { Cast } from './cast.ts';
-import { Conditions, sinceNow, sinceWait, type Since } from './conditions.ts';
-import { ExpectNow } from './expect-now.ts';
-import { FaultActor } from './fault-actor.ts';
+import { CommandTimeoutError } from '../../control/bound.ts';
+import { ClientCallRunner } from './caller.ts';
+import { TargetResolver } from './cast.ts';
+import { ConditionEvaluator, currentBaseline, baselineAtWait, type ConditionBaseline } from './conditions.ts';
+import { StepExpectationChecker } from './expect-now.ts';
+import { FaultStepRunner } from './fault-actor.ts';
 import { FaultNames } from './fault-names.ts';
-import { leaderOf, type Watched } from '../../control/live-state.ts';
-import type { MetExpectation } from './met.ts';
+import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
+import type { ExpectationResult } from './met.ts';
 import { Nemesis } from './nemesis.ts';
-import { Operator } from '../../control/operator.ts';
-import { Performer, type Ask, type Unsaid } from '../../control/performer.ts';
-import { passStablePhase } from './stable-phase.ts';
-import { streamOf, type Play } from './play.ts';
-import type { StagedCluster } from '../../cluster/running-cluster.ts';
+import { ClusterOperator } from '../../control/operator.ts';
+import { CommandExecutor, type ExecuteCommand, type UnrecordedParameters } from '../../control/performer.ts';
+import { runStablePhase } from './stable-phase.ts';
+import { randomStreamFor, type StepRunConfig } from './play.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
 /** The default timeout of a step. */
 export const STEP_MS_MAX = 60_000;
@@ -43,42 +49,42 @@ const ON_ONE_NODE = [
   ['copyDisk', 'copy-disk'],
 ] as const;
 
-export class StepActor {
-  readonly conditions: Conditions;
-  readonly #play: Play;
-  readonly #cluster: StagedCluster;
-  readonly #live: Watched;
-  readonly #performer: Performer;
-  readonly #operator: Operator;
-  readonly #cast: Cast;
+export class StepExecutor {
+  readonly conditions: ConditionEvaluator;
+  readonly #play: StepRunConfig;
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
+  readonly #performer: CommandExecutor;
+  readonly #operator: ClusterOperator;
+  readonly #targets: TargetResolver;
   readonly #names: FaultNames;
-  readonly #faults: FaultActor;
-  readonly #caller: Caller;
-  readonly #expectNow: ExpectNow;
+  readonly #faults: FaultStepRunner;
+  readonly #caller: ClientCallRunner;
+  readonly #expectNow: StepExpectationChecker;
   #nemeses = 0;
   /** The options currently in effect on the nodes. */
   options: ProtocolOptions;
 
   constructor(
-    play: Play,
-    cluster: StagedCluster,
-    live: Watched,
+    play: StepRunConfig,
+    cluster: ControllableCluster,
+    live: ClusterObserver,
     random: () => number,
-    met: (expectation: MetExpectation) => void,
+    met: (expectation: ExpectationResult) => void,
   ) {
     this.#play = play;
     this.options = play.options;
     this.#cluster = cluster;
     this.#live = live;
     const { signal } = play;
-    this.#performer = new Performer(cluster, live);
-    this.#operator = new Operator(cluster, live);
-    this.#cast = new Cast(cluster, live, this.#operator, random, signal);
+    this.#performer = new CommandExecutor(cluster, live);
+    this.#operator = new ClusterOperator(cluster, live);
+    this.#targets = new TargetResolver(cluster, live, this.#operator, random, signal);
     this.#names = new FaultNames(cluster);
-    this.#faults = new FaultActor(cluster, live, this.#cast, this.#names, random, this.#ask);
-    this.#caller = new Caller(this.#cast, this.#ask, met);
-    this.conditions = new Conditions(live, this.#cast, this.#names);
-    this.#expectNow = new ExpectNow(live, cluster, this.#cast, this.conditions, signal);
+    this.#faults = new FaultStepRunner(cluster, live, this.#targets, this.#names, random, this.#ask);
+    this.#caller = new ClientCallRunner(this.#targets, this.#ask, met);
+    this.conditions = new ConditionEvaluator(live, this.#targets, this.#names);
+    this.#expectNow = new StepExpectationChecker(live, cluster, this.#targets, this.conditions, signal);
   }
 
   /** The ids of all named faults, keyed by name. */
@@ -91,39 +97,45 @@ export class StepActor {
     return this.#caller.settled();
   }
 
-  expect(expectation: Expectation, withinMs: number | undefined): Promise<MetExpectation> {
+  expect(expectation: Expectation, withinMs: number | undefined): Promise<ExpectationResult> {
     return this.#expectNow.meet(expectation, withinMs);
   }
 
   /**
-   * Waits for a condition, and rejects with `NotDone` on timeout. Events count from `position`, and
+   * Waits for a condition, and rejects with `CommandTimeoutError` on timeout. Events count from `position`, and
    * operations from the start of the wait. Because the recording lags behind the run, the wait itself is
    * recorded and only later snapshots are tested.
    */
-  async comesAbout(condition: Awaited, { position }: Since, msMax: number): Promise<void> {
-    const since = { ...sinceNow(this.#live), position };
+  async waitForCondition(
+    condition: ParsedCondition,
+    { position }: ConditionBaseline,
+    msMax: number,
+  ): Promise<void> {
+    const since = { ...currentBaseline(this.#live), position };
     const { signal } = this.#play;
     const { nowNs } = this.#cluster;
-    const lookup = (alias: string): NodeId | undefined => this.#cast.now(alias)[0];
+    const lookup = (alias: string): NodeId | undefined => this.#targets.now(alias)[0];
     const until = describeCondition(condition, lookup);
     const wait = this.#cluster.recordOperator({ kind: 'wait', until }, 'scenario');
     const come = await this.#live.until(
       (seen) =>
-        seen.atNs >= nowNs && this.conditions.holds(condition, sinceWait(since, wait, seen), seen)
+        seen.atNs >= nowNs && this.conditions.holds(condition, baselineAtWait(since, wait, seen), seen)
           ? true
           : undefined,
       msMax,
       signal,
     );
     if (come === undefined && signal?.aborted !== true)
-      throw new NotDone(`Timed out after ${msMax / 1000} s waiting ${describeWait(condition, lookup)}.`);
+      throw new CommandTimeoutError(
+        `Timed out after ${msMax / 1000} s waiting ${describeWait(condition, lookup)}.`,
+      );
   }
 
-  /** Executes a step. Rejects with `Refused` or `NotDone` and a user-facing message. */
-  async act(step: ScenarioStep, since: Since): Promise<void> {
-    const fault = faultIn(step);
+  /** Executes a step. Rejects with `RejectedError` or `CommandTimeoutError` and a user-facing message. */
+  async act(step: ScenarioStep, since: ConditionBaseline): Promise<void> {
+    const fault = getStepFault(step);
     if (fault !== undefined) return this.#faults.begin(fault.draft, step.for, step.as);
-    const call = callIn(step);
+    const call = getCallField(step);
     if (call !== undefined) return this.#caller.call(call, step);
     if (step.heal !== undefined)
       return this.#faults.heal(typeof step.heal === 'string' ? [step.heal] : step.heal);
@@ -133,14 +145,14 @@ export class StepActor {
       return this.#faults.step(step.step, step.within ?? STEP_MS_MAX, this.#play.signal);
     if (step.nemesis !== undefined) return this.#nemesis(step.nemesis);
     if (step.stable !== undefined)
-      return passStablePhase(step.stable, this.#cluster, this.#live, this.#cast, this.#play.signal);
+      return runStablePhase(step.stable, this.#cluster, this.#live, this.#targets, this.#play.signal);
     if (step.wait !== undefined) {
       const msMax = step.within ?? STEP_MS_MAX;
-      if ('kind' in step.wait) return this.comesAbout(step.wait, since, msMax);
+      if ('kind' in step.wait) return this.waitForCondition(step.wait, since, msMax);
       const { operations: atLeast } = step.wait;
       if (atLeast === undefined) return this.#waitFor(step.wait, msMax);
       const sentence = `${atLeast} operations acknowledged`;
-      return this.comesAbout({ kind: 'operations', atLeast, sentence }, since, msMax);
+      return this.waitForCondition({ kind: 'operations', atLeast, sentence }, since, msMax);
     }
     if (step.workload !== undefined) return this.setWorkload(step.workload);
     if (step.options !== undefined) return this.#setOptions(step.options, step);
@@ -164,12 +176,13 @@ export class StepActor {
     for (const [field, kind] of ON_ONE_NODE) {
       const target = step[field];
       if (target === undefined) continue;
-      for (const node of await this.#cast.resolve(target)) await this.#do({ kind, node }, step);
+      for (const node of await this.#targets.resolve(target)) await this.#do({ kind, node }, step);
     }
   }
 
   async #bind(names: Readonly<Record<string, string>>): Promise<void> {
-    for (const [name, target] of Object.entries(names)) this.#cast.bind(name, await this.#cast.one(target));
+    for (const [name, target] of Object.entries(names))
+      this.#targets.bind(name, await this.#targets.one(target));
   }
 
   /** Changes the workload. Omitted fields default to the scenario's top-level workload. */
@@ -183,9 +196,9 @@ export class StepActor {
   }
 
   async #setOptions(overrides: OptionOverrides, step: ScenarioStep): Promise<void> {
-    const options = changesOf(overrides);
+    const options = toOptionChanges(overrides);
     await this.#do({ kind: 'set-options', options }, step);
-    this.options = changedOptions(this.options, options);
+    this.options = mergeOptionChanges(this.options, options);
   }
 
   async #nemesis(plan: NemesisPlan): Promise<void> {
@@ -193,8 +206,8 @@ export class StepActor {
     const number = ++this.#nemeses;
     const random =
       plan.seed === undefined
-        ? streamOf(this.#play, 'nemesis', number)
-        : randomStream(streamSeed(plan.seed, 'nemesis', number));
+        ? randomStreamFor(this.#play, 'nemesis', number)
+        : randomStream(deriveStreamSeed(plan.seed, 'nemesis', number));
     const nemesis = new Nemesis(this.#cluster, this.#live, this.options, this.#ask, signal);
     await nemesis.perform(plan, random);
   }
@@ -205,9 +218,9 @@ export class StepActor {
    */
   async #changeMembership(step: ScenarioStep): Promise<void> {
     const { add = [], promote = [], transition = 'auto' } = step;
-    const demote = await this.#cast.resolveAll(step.demote ?? []);
-    const remove = await this.#cast.resolveAll(step.remove ?? []);
-    const changes: WantedChange[] = [
+    const demote = await this.#targets.resolveAll(step.demote ?? []);
+    const remove = await this.#targets.resolveAll(step.remove ?? []);
+    const changes: RequestedMembershipChange[] = [
       ...add.map(({ node, as }) => ({ kind: as === 'voter' ? 'add-voter' : 'add-learner', node }) as const),
       ...promote.map((node) => ({ kind: 'add-voter', node }) as const),
       ...demote.map((node) => ({ kind: 'add-learner', node }) as const),
@@ -219,22 +232,22 @@ export class StepActor {
   }
 
   async #transfer(target: string, step: ScenarioStep): Promise<void> {
-    const to = await this.#cast.one(target);
-    if (to === leaderOf(this.#live.latest)) return;
+    const to = await this.#targets.one(target);
+    if (to === findLeader(this.#live.latest)) return;
     await this.#do({ kind: 'transfer', node: to }, step);
   }
 
   async #waitFor({ leader, caughtUp, compacted }: WaitFor, msMax: number): Promise<void> {
     if (caughtUp !== undefined) {
       const order = { cause: '', msMax, ...this.#ending };
-      for (const node of await this.#cast.resolve(caughtUp)) await this.#operator.caughtUp(node, order);
+      for (const node of await this.#targets.resolve(caughtUp)) await this.#operator.caughtUp(node, order);
       return;
     }
-    const waited: readonly NodeId[] = compacted === undefined ? [] : await this.#cast.resolve(compacted);
+    const waited: readonly NodeId[] = compacted === undefined ? [] : await this.#targets.resolve(compacted);
     const seen = await this.#live.until(
       (snapshot) => {
         if (leader !== undefined) {
-          const found = leaderOf(snapshot);
+          const found = findLeader(snapshot);
           return found !== undefined && (leader === 'any' || leader === found) ? true : undefined;
         }
         const { nodes } = snapshot.state;
@@ -243,7 +256,7 @@ export class StepActor {
       msMax,
       this.#play.signal,
     );
-    if (seen === undefined) throw new NotDone(`Timed out after ${msMax / 1000} s.`);
+    if (seen === undefined) throw new CommandTimeoutError(`Timed out after ${msMax / 1000} s.`);
   }
 
   get #ending(): { signal?: AbortSignal } {
@@ -252,14 +265,14 @@ export class StepActor {
   }
 
   /** True if this rejection has already been recorded in the trace. */
-  hasRecorded(refusal: Refused): boolean {
+  hasRecorded(refusal: RejectedError): boolean {
     return this.#performer.hasRecorded(refusal);
   }
 
-  async #do(command: Command, step: ScenarioStep, unsaid?: Unsaid): Promise<void> {
-    await this.#ask(command, unsaid, step.within);
+  async #do(command: Command, step: ScenarioStep, unrecorded?: UnrecordedParameters): Promise<void> {
+    await this.#ask(command, unrecorded, step.within);
   }
 
-  readonly #ask: Ask = (command, unsaid = {}, msMax = STEP_MS_MAX) =>
-    this.#performer.ask(command, { origin: 'scenario', unsaid, msMax, ...this.#ending });
+  readonly #ask: ExecuteCommand = (command, unrecorded = {}, msMax = STEP_MS_MAX) =>
+    this.#performer.execute(command, { origin: 'scenario', unrecorded, msMax, ...this.#ending });
 }

@@ -1,15 +1,15 @@
 /** Runs many schedules on worker threads. The result does not depend on the number of workers. */
 import { createHash } from 'node:crypto';
 import { Worker } from 'node:worker_threads';
-import type { DrawRequest } from '../schedule/draw.ts';
+import type { ScheduleRequest } from '../schedule/draw.ts';
 import { workerEntry } from './children.ts';
-import type { Delivery, Order, SeedResult, WorkerStart } from './seed-messages.ts';
+import type { SeedBatchResult, SeedBatch, SeedResult, WorkerStart } from './seed-messages.ts';
 
 export interface CampaignPlan {
   readonly firstSeed: number;
   readonly schedules: number;
   readonly workers: number;
-  readonly request: DrawRequest;
+  readonly request: ScheduleRequest;
   /** The campaign stops once this many violations have been found. */
   readonly violationsMax: number;
 }
@@ -41,7 +41,7 @@ export interface CampaignResult {
   readonly wallSeconds: number;
 }
 
-const ORDER_SEEDS_MAX = 20;
+const BATCH_SEEDS_MAX = 20;
 
 /**
  * Runs a campaign.
@@ -57,7 +57,7 @@ export async function runCampaign(
   const queue = new SeedQueue(plan);
   const tally = new Tally(plan, startedMs, listener);
   const ended = (): boolean => tally.isOver || signal?.aborted === true;
-  const count = Math.max(1, Math.min(plan.workers, Math.ceil(plan.schedules / ORDER_SEEDS_MAX)));
+  const count = Math.max(1, Math.min(plan.workers, Math.ceil(plan.schedules / BATCH_SEEDS_MAX)));
   await Promise.all(
     Array.from({ length: count }, () =>
       runWorker(plan.request, () => (ended() ? undefined : queue.next()), tally),
@@ -81,17 +81,17 @@ class SeedQueue {
     this.#workers = workers;
   }
 
-  next(): Order | undefined {
+  next(): SeedBatch | undefined {
     const left = this.#end - this.#next;
     if (left === 0) return undefined;
-    const count = Math.max(1, Math.min(ORDER_SEEDS_MAX, Math.floor(left / (2 * this.#workers))));
+    const count = Math.max(1, Math.min(BATCH_SEEDS_MAX, Math.floor(left / (2 * this.#workers))));
     const order = { first: this.#next, count };
     this.#next += count;
     return order;
   }
 }
 
-function runWorker(request: DrawRequest, next: () => Order | undefined, tally: Tally): Promise<void> {
+function runWorker(request: ScheduleRequest, next: () => SeedBatch | undefined, tally: Tally): Promise<void> {
   const start: WorkerStart = { request };
   const worker = new Worker(workerEntry(), { workerData: start });
   return new Promise((resolve, reject) => {
@@ -101,7 +101,7 @@ function runWorker(request: DrawRequest, next: () => Order | undefined, tally: T
       else worker.postMessage(order);
     };
     worker.on('error', reject);
-    worker.on('message', ({ results }: Delivery) => {
+    worker.on('message', ({ results }: SeedBatchResult) => {
       tally.add(results);
       proceed();
     });
@@ -118,7 +118,7 @@ class Tally {
   readonly #listener: CampaignListener;
   readonly #results: (SeedResult | undefined)[] = [];
   #done = 0;
-  #toldMs: number;
+  #reportedMs: number;
   /** The number of consecutive results from the first seed. `#violations` lists the violations among them. */
   #contiguous = 0;
   readonly #violations: SeedResult[] = [];
@@ -126,7 +126,7 @@ class Tally {
   constructor(plan: CampaignPlan, startedMs: number, listener: CampaignListener) {
     this.#plan = plan;
     this.#startedMs = startedMs;
-    this.#toldMs = startedMs;
+    this.#reportedMs = startedMs;
     this.#listener = listener;
   }
 
@@ -145,7 +145,7 @@ class Tally {
       this.#violations.push(result);
       this.#listener.violation?.(result);
     }
-    this.#tell();
+    this.#reportProgress();
   }
 
   result(): CampaignResult {
@@ -165,11 +165,11 @@ class Tally {
     };
   }
 
-  #tell(): void {
+  #reportProgress(): void {
     const nowMs = performance.now();
     const isLast = this.#done === this.#plan.schedules;
-    if (nowMs - this.#toldMs < PROGRESS_MS && !isLast) return;
-    this.#toldMs = nowMs;
+    if (nowMs - this.#reportedMs < PROGRESS_MS && !isLast) return;
+    this.#reportedMs = nowMs;
     const schedulesPerSecond = this.#done / ((nowMs - this.#startedMs) / 1_000);
     this.#listener.progress?.({
       done: this.#done,

@@ -1,6 +1,6 @@
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { RunFinding } from '../engine/finding.ts';
-import type { DrawRequest } from '../schedule/draw.ts';
+import type { ScheduleRequest } from '../schedule/draw.ts';
 
 /** The result of one schedule. */
 export interface SeedResult {
@@ -13,16 +13,16 @@ export interface SeedResult {
 
 /** The startup data of a worker. */
 export interface WorkerStart {
-  readonly request: DrawRequest;
+  readonly request: ScheduleRequest;
 }
 
 /** Asks a worker to run the seeds `first` to `first + count - 1`. */
-export interface Order {
+export interface SeedBatch {
   readonly first: number;
   readonly count: number;
 }
 
 /** A worker's results for one batch, in seed order. */
-export interface Delivery {
+export interface SeedBatchResult {
   readonly results: readonly SeedResult[];
 }

@@ -4,13 +4,13 @@
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import { runSeed } from './run-seed.ts';
-import type { Delivery, Order, SeedResult, WorkerStart } from './seed-messages.ts';
+import type { SeedBatchResult, SeedBatch, SeedResult, WorkerStart } from './seed-messages.ts';
 
 const { request } = workerData as WorkerStart;
 
-parentPort?.on('message', ({ first, count }: Order) => {
+parentPort?.on('message', ({ first, count }: SeedBatch) => {
   const results: SeedResult[] = [];
   for (let seed = first; seed < first + count; seed++) results.push(runSeed(seed, request));
-  const delivery: Delivery = { results };
+  const delivery: SeedBatchResult = { results };
   parentPort?.postMessage(delivery);
 });

@@ -1,12 +1,12 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { ClientClock } from '../../node/client/ports.ts';
-import type { Timeline } from './timeline.ts';
+import type { VirtualTimeline } from './timeline.ts';
 
 /** The clients' view of virtual time. Faults on the nodes' clocks do not affect it. */
 export class VirtualClientClock implements ClientClock {
-  readonly #timeline: Timeline;
+  readonly #timeline: VirtualTimeline;
 
-  constructor(timeline: Timeline) {
+  constructor(timeline: VirtualTimeline) {
     this.#timeline = timeline;
   }
 

@@ -3,28 +3,28 @@ import { ClientSession, type SessionOptions } from '../../node/client/session.ts
 import type { PeerAddress } from '../../node/node-messages.ts';
 import { VirtualClientClock } from './client-clock.ts';
 import type { SourceJournal } from './journal.ts';
-import type { Links } from './links.ts';
-import type { Stream } from './streams.ts';
-import type { Timeline } from './timeline.ts';
-import { VirtualLine, type Callee } from './virtual-line.ts';
+import type { SimulatedLinks } from './links.ts';
+import type { RandomStream } from './streams.ts';
+import type { VirtualTimeline } from './timeline.ts';
+import { VirtualClientConnection, type ConnectionTarget } from './virtual-line.ts';
 
-export interface ClientWorld {
-  readonly timeline: Timeline;
-  readonly links: Links;
+export interface ClientEnvironment {
+  readonly timeline: VirtualTimeline;
+  readonly links: SimulatedLinks;
   readonly recorder: SourceJournal;
-  readonly nodes: ReadonlyMap<NodeId, Callee>;
+  readonly nodes: ReadonlyMap<NodeId, ConnectionTarget>;
 }
 
 export type SessionPlan = Pick<SessionOptions, 'timeoutMs' | 'reads' | 'asksAny' | 'retries' | 'patience'>;
 
 /** The client sessions of a simulated run. They use the real client code in virtual time. */
-export class Clients {
+export class SimulatedClients {
   readonly clock: VirtualClientClock;
   readonly recorder: SourceJournal;
-  readonly #world: ClientWorld;
+  readonly #world: ClientEnvironment;
   readonly #sessions: ClientSession[] = [];
 
-  constructor(world: ClientWorld) {
+  constructor(world: ClientEnvironment) {
     this.clock = new VirtualClientClock(world.timeline);
     this.recorder = world.recorder;
     this.#world = world;
@@ -34,7 +34,7 @@ export class Clients {
    * Creates a session that connects to every node, including nodes that join later. `name` identifies its
    * links.
    */
-  connect(name: string, plan: SessionPlan, random: Stream): ClientSession {
+  connect(name: string, plan: SessionPlan, random: RandomStream): ClientSession {
     const { timeline, links, recorder, nodes } = this.#world;
     const session = new ClientSession({
       ...plan,
@@ -42,9 +42,9 @@ export class Clients {
       connect: ({ id }, events) => {
         const node = nodes.get(id);
         if (node === undefined) throw new Error(`cannot connect to unknown node ${id}`);
-        return new VirtualLine(name, node, timeline, links, events);
+        return new VirtualClientConnection(name, node, timeline, links, events);
       },
-      members: addressesOf(fromAnywhere([...nodes.keys()], random)),
+      members: addressesOf(rotateRandomly([...nodes.keys()], random)),
       recorder,
       random,
     });
@@ -62,7 +62,7 @@ export class Clients {
 }
 
 /** Rotates the list randomly, so that clients do not all try the same node first. */
-function fromAnywhere(nodes: readonly NodeId[], random: Stream): readonly NodeId[] {
+function rotateRandomly(nodes: readonly NodeId[], random: RandomStream): readonly NodeId[] {
   const first = Math.floor(random() * nodes.length);
   return [...nodes.slice(first), ...nodes.slice(0, first)];
 }

@@ -4,23 +4,23 @@
  */
 import { quantileAt } from '../../node/faults/distribution.ts';
 import type { EventId } from '../../trace/model/events.ts';
-import type { DoorFault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
+import type { MessageFault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
 import type { SimNode } from './sim-node.ts';
-import type { Timeline } from './timeline.ts';
+import type { VirtualTimeline } from './timeline.ts';
 
 /** Undoes a fault's direct effect on a node. Link filters and clocks are updated separately. */
-export type NodeEffect = () => void;
+export type UndoFault = () => void;
 
 /** About 95% of the values of a standard normal variable are within this distance of 0. */
 const WIDEST_Z = 2;
 
 /** Applies a fault to a node. Returns a function that undoes it, if one is needed. */
-export function actOn(
+export function applyNodeFault(
   fault: NodeFault,
   node: SimNode,
-  timeline: Timeline,
+  timeline: VirtualTimeline,
   cause: EventId | undefined,
-): NodeEffect | undefined {
+): UndoFault | undefined {
   switch (fault.type) {
     case 'kill':
       // If the fault has a crash point, the node kills itself when it gets there.
@@ -45,14 +45,14 @@ export function actOn(
         max: quantileAt(fault.write, WIDEST_Z) * 1e6,
       };
       node.slowDisk(time);
-      return () => node.usualDisk(time);
+      return () => node.endSlowDisk(time);
     }
     case 'clock-drift':
       // The fault's rate is relative to real time, so remove the machine's own drift.
       node.drift(1, 0);
       return undefined;
     case 'cpu-stall':
-      return again(timeline, fault.everyMs * 1e6, () => node.stall(fault.busyMs * 1e6));
+      return repeatEvery(timeline, fault.everyMs * 1e6, () => node.stall(fault.busyMs * 1e6));
     default:
       // The node handles the other faults itself, through `setFaults`.
       return undefined;
@@ -60,7 +60,7 @@ export function actOn(
 }
 
 /** Returns an error message if the simulation does not support the fault. */
-export function notSimulated(fault: NodeFault): string | undefined {
+export function explainUnsupportedFault(fault: NodeFault): string | undefined {
   switch (fault.type) {
     case 'failing-sync':
     case 'full-disk':
@@ -76,7 +76,7 @@ export function notSimulated(fault: NodeFault): string | undefined {
  * Converts a link fault to one that an inbound filter can apply, with the same effect on the protocol. A
  * corrupt frame is lost, a half-open connection carries nothing, and slicing limits the bandwidth.
  */
-export function asDoorFault(fault: LinkFault): DoorFault | undefined {
+export function toFilterFault(fault: LinkFault): MessageFault | undefined {
   switch (fault.type) {
     case 'corrupt':
       return { type: 'loss', links: fault.links, share: fault.share };
@@ -96,7 +96,7 @@ export function asDoorFault(fault: LinkFault): DoorFault | undefined {
   }
 }
 
-function again(timeline: Timeline, everyNs: number, task: () => void): NodeEffect {
+function repeatEvery(timeline: VirtualTimeline, everyNs: number, task: () => void): UndoFault {
   let over = false;
   const next = (): void => {
     if (over) return;

@@ -9,7 +9,7 @@ import type {
 } from '../../trace/model/events.ts';
 import { ContentHash } from './content-hash.ts';
 import { hashEvent } from './event-hash.ts';
-import type { Timeline } from './timeline.ts';
+import type { VirtualTimeline } from './timeline.ts';
 
 /**
  * Receives an event as a separate payload and header. Merging them is expensive, and few listeners need it.
@@ -17,7 +17,7 @@ import type { Timeline } from './timeline.ts';
 export type JournalListener = (payload: EventPayload, head: EventHead) => void;
 
 /** Adapts a listener that takes complete events. */
-export function joined(take: (event: TraceEvent) => void): JournalListener {
+export function toJournalListener(take: (event: TraceEvent) => void): JournalListener {
   return (payload, head) => take({ ...head, ...payload });
 }
 
@@ -29,7 +29,7 @@ export function joined(take: (event: TraceEvent) => void): JournalListener {
  * trace keeps the journal's order. The stamps do not affect the run or its hash.
  */
 export class Journal {
-  readonly #timeline: Timeline;
+  readonly #timeline: VirtualTimeline;
   readonly #listener: JournalListener;
   readonly #hash = new ContentHash();
   /** The number of messages that reached a replica. */
@@ -38,7 +38,7 @@ export class Journal {
   #lastSource: SourceId | undefined;
   #lastStampNs: Nanoseconds = 0;
 
-  constructor(timeline: Timeline, listener: JournalListener) {
+  constructor(timeline: VirtualTimeline, listener: JournalListener) {
     this.#timeline = timeline;
     this.#listener = listener;
   }

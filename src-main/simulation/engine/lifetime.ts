@@ -14,7 +14,7 @@ const DIED = new Died('the process has died');
  * Tracks whether a simulated process is running, paused or dead. All of its work goes through this class.
  * While it is paused, tasks queue up, as data would in its socket buffers.
  */
-export class Lifetime {
+export class ProcessLifetime {
   #alive = true;
   #paused = false;
   #stalled = false;
@@ -54,7 +54,7 @@ export class Lifetime {
 
   resume(): void {
     this.#paused = false;
-    this.#goOn();
+    this.#runWaiting();
   }
 
   /** Blocks the process, as if its CPU were busy, until `unstall` is called. */
@@ -64,10 +64,10 @@ export class Lifetime {
 
   unstall(): void {
     this.#stalled = false;
-    this.#goOn();
+    this.#runWaiting();
   }
 
-  #goOn(): void {
+  #runWaiting(): void {
     if (this.#paused || this.#stalled) return;
     const waiting = this.#waiting;
     this.#waiting = [];

@@ -1,15 +1,15 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { LinkQuality } from '../schedule/schedule.ts';
-import type { Stream, Streams } from './streams.ts';
-import type { Task, Timeline } from './timeline.ts';
+import type { RandomStream, RandomStreams } from './streams.ts';
+import type { Task, VirtualTimeline } from './timeline.ts';
 
 const STRAGGLER_TIMES = 10;
 
 /** A directed link. It decides how long each message takes and whether it arrives. */
-export class Link {
-  readonly #timeline: Timeline;
-  readonly #random: Stream;
+export class SimulatedLink {
+  readonly #timeline: VirtualTimeline;
+  readonly #random: RandomStream;
   readonly #usual: LinkQuality;
   /** The link qualities set by faults. The last one applies. */
   readonly #faults: LinkQuality[] = [];
@@ -21,7 +21,7 @@ export class Link {
   /** The latest scheduled arrival. Only stragglers are reordered on a connection. */
   #lastNs: Nanoseconds = 0;
 
-  constructor(timeline: Timeline, random: Stream, usual: LinkQuality) {
+  constructor(timeline: VirtualTimeline, random: RandomStream, usual: LinkQuality) {
     this.#timeline = timeline;
     this.#random = random;
     this.#usual = usual;
@@ -55,7 +55,7 @@ export class Link {
     this.#cuts++;
   }
 
-  mend(): void {
+  heal(): void {
     this.#cuts--;
   }
 
@@ -99,15 +99,20 @@ export class Link {
 }
 
 /** All links of a run, each created on first use. */
-export class Links {
-  readonly #timeline: Timeline;
-  readonly #streams: Streams;
+export class SimulatedLinks {
+  readonly #timeline: VirtualTimeline;
+  readonly #streams: RandomStreams;
   readonly #between: LinkQuality;
   readonly #ofClients: LinkQuality;
-  readonly #links = new Map<string, Link>();
+  readonly #links = new Map<string, SimulatedLink>();
   #calm = false;
 
-  constructor(timeline: Timeline, streams: Streams, between: LinkQuality, ofClients: LinkQuality) {
+  constructor(
+    timeline: VirtualTimeline,
+    streams: RandomStreams,
+    between: LinkQuality,
+    ofClients: LinkQuality,
+  ) {
     this.#timeline = timeline;
     this.#streams = streams;
     this.#between = between;
@@ -123,19 +128,19 @@ export class Links {
     for (const link of this.#links.values()) link.calm();
   }
 
-  between(from: NodeId, to: NodeId): Link {
+  between(from: NodeId, to: NodeId): SimulatedLink {
     return this.#link(`${from} ${to}`, this.#between);
   }
 
   /** Returns the link from a client to a node, or back. Faults do not affect these links. */
-  ofClient(from: string, to: string): Link {
+  ofClient(from: string, to: string): SimulatedLink {
     return this.#link(`client ${from} ${to}`, this.#ofClients);
   }
 
-  #link(name: string, usual: LinkQuality): Link {
+  #link(name: string, usual: LinkQuality): SimulatedLink {
     let link = this.#links.get(name);
     if (link === undefined) {
-      link = new Link(this.#timeline, this.#streams.of(`link ${name}`), usual);
+      link = new SimulatedLink(this.#timeline, this.#streams.of(`link ${name}`), usual);
       if (this.#calm) link.calm();
       this.#links.set(name, link);
     }

@@ -15,7 +15,7 @@ export type VotersNeeded = (voters: number) => number;
  * Returns the configurations that may be active: the last committed one, and any uncommitted ones after it.
  * Older configurations on lagging or diverged nodes are ignored.
  */
-export function configurationsInForce(nodes: Nodes): Configuration[] {
+export function findActiveConfigurations(nodes: Nodes): Configuration[] {
   const known = [...nodes.values()].map((node) => ({
     ...node.configuration,
     commitIndex: node.status?.commitIndex ?? 0,
@@ -34,16 +34,16 @@ export function configurationsInForce(nodes: Nodes): Configuration[] {
 }
 
 /** True if a quorum with intact disks remains after the disk of `lost` is wiped. */
-export function majorityIsLeft(nodes: Nodes, lost: SimNode, needed: VotersNeeded): boolean {
+export function quorumSurvivesDiskLoss(nodes: Nodes, lost: SimNode, needed: VotersNeeded): boolean {
   const left = new Set([...nodes.keys()].filter((id) => id !== lost.id));
-  return holdsMajority(nodes, configurationsInForce(nodes), left, needed);
+  return hasQuorumInAll(nodes, findActiveConfigurations(nodes), left, needed);
 }
 
 /**
  * True if the given nodes form a quorum in each configuration, including both halves of a joint one. Only
  * nodes with their expected disks count.
  */
-export function holdsMajority(
+export function hasQuorumInAll(
   nodes: Nodes,
   configurations: readonly Configuration[],
   some: ReadonlySet<NodeId>,

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import { isLinkFault, type Fault, type LinkName } from '../../trace/model/faults/fault.ts';
-import { endsOf, linkName } from '../../trace/model/faults/links.ts';
+import { parseLinkName, linkName } from '../../trace/model/faults/links.ts';
 import type { NodeRef } from '../schedule/schedule.ts';
 
 /**
  * Resolves the node references in a fault to node ids. Two references may resolve to the same node, so links
  * from a node to itself are removed.
  */
-export function onNodes(fault: Fault, resolve: (node: NodeRef) => NodeId): Fault {
+export function resolveFaultTargets(fault: Fault, resolve: (node: NodeRef) => NodeId): Fault {
   if (!isLinkFault(fault)) return { ...fault, node: resolve(fault.node) };
   const found = new Map<NodeRef, NodeId>();
   const nodeAt = (ref: NodeRef): NodeId => {
@@ -17,7 +17,7 @@ export function onNodes(fault: Fault, resolve: (node: NodeRef) => NodeId): Fault
   };
   const links = new Set<LinkName>();
   for (const link of fault.links) {
-    const { from, to } = endsOf(link);
+    const { from, to } = parseLinkName(link);
     const [sender, receiver] = [nodeAt(from), nodeAt(to)];
     if (sender !== receiver) links.add(linkName(sender, receiver));
   }

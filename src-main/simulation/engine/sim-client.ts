@@ -1,16 +1,16 @@
 import type { OperationId } from '../../consensus/replica.ts';
-import type { Completion } from '../../node/client/operation.ts';
+import type { OperationCompletion } from '../../node/client/operation.ts';
 import type { ClientSession } from '../../node/client/session.ts';
 import type { ClientCall } from '../../node/node-messages.ts';
 import type { ClientPlan, NodeRef, PlannedCall } from '../schedule/schedule.ts';
-import type { Timeline } from './timeline.ts';
+import type { VirtualTimeline } from './timeline.ts';
 
 /** A simulated client that makes its planned calls one after another. */
 export class SimClient {
   readonly #id: string;
   readonly #calls: Iterator<PlannedCall>;
   readonly #session: ClientSession;
-  readonly #timeline: Timeline;
+  readonly #timeline: VirtualTimeline;
   readonly #resolve: (node: NodeRef) => string;
   /** The value that the client last read or wrote for each key. */
   readonly #known = new Map<string, string | null>();
@@ -19,7 +19,7 @@ export class SimClient {
   constructor(
     { id, calls }: ClientPlan,
     session: ClientSession,
-    timeline: Timeline,
+    timeline: VirtualTimeline,
     resolve: (node: NodeRef) => string,
   ) {
     this.#id = id;
@@ -38,7 +38,7 @@ export class SimClient {
     const id = `${this.#id}/${planned.number}`;
     const { node } = planned;
     const asked = node === undefined ? undefined : { node: this.#resolve(node) };
-    const ended = (_operation: unknown, completion: Completion): void => {
+    const ended = (_operation: unknown, completion: OperationCompletion): void => {
       this.#learn(planned, completion);
       this.start();
     };
@@ -62,8 +62,8 @@ export class SimClient {
   }
 
   /** Remembers the key's value after a call. A cas that a node rejects also reveals the current value. */
-  #learn({ call, key }: PlannedCall, { outcome, value, node }: Completion): void {
-    const isTold = outcome === 'ok' || (outcome === 'fail' && call === 'cas' && node !== null);
-    if (isTold) this.#known.set(key, value);
+  #learn({ call, key }: PlannedCall, { outcome, value, node }: OperationCompletion): void {
+    const revealsValue = outcome === 'ok' || (outcome === 'fail' && call === 'cas' && node !== null);
+    if (revealsValue) this.#known.set(key, value);
   }
 }

@@ -1,45 +1,45 @@
 import type { KeyValueStore } from '../../consensus/kv/store.ts';
 import type { Configuration, NodeId, OperatorInput, Row, StorageId } from '../../consensus/replica.ts';
 import {
-  protocolNamed,
+  getProtocol,
   type ProtocolBug,
   type ProtocolId,
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
-import type { ConfigurationEntry, ReplicaStatus, WatchedReplica } from '../../consensus/status.ts';
-import { DEATH_PLACES } from '../../node/faults/death-places.ts';
-import { Doors } from '../../node/faults/doors.ts';
+import type { ConfigurationEntry, ReplicaStatus, InspectableReplica } from '../../consensus/status.ts';
+import { CRASH_POINT_MATCHERS } from '../../node/faults/death-places.ts';
+import { InboundFilters } from '../../node/faults/doors.ts';
 import { FaultyTime } from '../../node/faults/faulty-time.ts';
 import { InjectedDiskFaults } from '../../node/disk/disk-faults.ts';
 import { Host } from '../../node/host/host.ts';
-import { nodeStarted } from '../../node/node-started.ts';
+import { createNodeStartedEvent } from '../../node/node-started.ts';
 import type { Envelope, Request } from '../../node/host/ports.ts';
-import type { ReleaseHow, WhichHeld } from '../../node/node-messages.ts';
-import { reasonOf } from '../../runtime/reason.ts';
+import type { ReleaseAction, HeldMessageSelector } from '../../node/node-messages.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import type { EventId, EventPayload, ExitReason, Nanoseconds } from '../../trace/model/events.ts';
-import type { ActingFault } from '../../trace/model/faults/fault.ts';
-import type { Environment } from '../schedule/schedule.ts';
-import type { OldDeathPoint } from '../version-1/actions.ts';
-import { PointsWithOld } from '../version-1/points.ts';
+import type { InjectedFault } from '../../trace/model/faults/fault.ts';
+import type { SimulatedEnvironment } from '../schedule/schedule.ts';
+import type { LegacyCrashPoint } from '../version-1/actions.ts';
+import { LegacyAwareCrashPoints } from '../version-1/points.ts';
 import type { Journal, SourceJournal } from './journal.ts';
-import { Lifetime } from './lifetime.ts';
-import type { Links } from './links.ts';
-import type { Streams } from './streams.ts';
-import type { Timeline } from './timeline.ts';
-import type { Callee, Caller } from './virtual-line.ts';
+import { ProcessLifetime } from './lifetime.ts';
+import type { SimulatedLinks } from './links.ts';
+import type { RandomStreams } from './streams.ts';
+import type { VirtualTimeline } from './timeline.ts';
+import type { ConnectionTarget, ProcessObserver } from './virtual-line.ts';
 import { MachineClock, VirtualClock } from './virtual-clock.ts';
 import { VirtualDisk } from './virtual-disk.ts';
-import { StoredState, VirtualMachine } from './virtual-machine.ts';
+import { StoredState, VirtualStateMachine } from './virtual-machine.ts';
 import { VirtualNetwork, type Receive } from './virtual-network.ts';
-import { VirtualWriter, type LostPower, type WriteTime } from './virtual-writer.ts';
+import { VirtualDiskWriter, type SimulatedPowerLoss, type WriteTime } from './virtual-writer.ts';
 
 /** The environment that all nodes of a run share. */
-export interface Surroundings {
-  readonly timeline: Timeline;
+export interface SimNodeEnvironment {
+  readonly timeline: VirtualTimeline;
   readonly journal: Journal;
-  readonly streams: Streams;
-  readonly links: Links;
-  readonly environment: Environment;
+  readonly streams: RandomStreams;
+  readonly links: SimulatedLinks;
+  readonly environment: SimulatedEnvironment;
   readonly protocol: ProtocolId;
   /** Returns the options for a node that starts now. */
   readonly options: () => ProtocolOptions;
@@ -57,40 +57,40 @@ export interface Surroundings {
 }
 
 /** The components of one incarnation. */
-interface Life {
-  readonly lifetime: Lifetime;
-  readonly replica: WatchedReplica;
+interface Incarnation {
+  readonly lifetime: ProcessLifetime;
+  readonly replica: InspectableReplica;
   readonly host: Host;
   readonly clock: VirtualClock;
-  readonly writer: VirtualWriter;
+  readonly writer: VirtualDiskWriter;
   readonly recorder: SourceJournal;
-  readonly machine: VirtualMachine;
-  readonly doors: Doors;
+  readonly machine: VirtualStateMachine;
+  readonly doors: InboundFilters;
 }
 
 /** A simulated node across all its incarnations, with its disk and clock. */
-export class SimNode implements Callee {
+export class SimNode implements ConnectionTarget {
   readonly id: NodeId;
-  readonly callers = new Set<Caller>();
+  readonly callers = new Set<ProcessObserver>();
   readonly clock: MachineClock;
-  readonly #world: Surroundings;
+  readonly #world: SimNodeEnvironment;
   readonly #configuration: Configuration;
   #disks = 1;
   #disk: VirtualDisk;
   #state: StoredState;
   #incarnation = 0;
-  #life: Life | undefined;
+  #life: Incarnation | undefined;
   readonly #writeTimes: WriteTime[] = [];
   #slowApply = 0;
   /** The node's clock with faults applied. */
   readonly #time: FaultyTime;
-  #faults: readonly ActingFault[] = [];
-  #linkFaults: readonly ActingFault[] = [];
-  readonly #points: PointsWithOld;
+  #faults: readonly InjectedFault[] = [];
+  #linkFaults: readonly InjectedFault[] = [];
+  readonly #points: LegacyAwareCrashPoints;
   readonly #diskFaults = new InjectedDiskFaults();
 
   /** @param configuration The initial membership, as this node knows it. */
-  constructor(id: NodeId, configuration: Configuration, world: Surroundings) {
+  constructor(id: NodeId, configuration: Configuration, world: SimNodeEnvironment) {
     this.id = id;
     this.#configuration = configuration;
     this.#world = world;
@@ -101,7 +101,7 @@ export class SimNode implements Callee {
     this.clock.drift(1 + (2 * random() - 1) * environment.drift);
     this.#disk = new VirtualDisk(storageId(id, 1), world.protocol);
     this.#state = new StoredState(world.sessions);
-    this.#points = new PointsWithOld(id, DEATH_PLACES[world.protocol], () =>
+    this.#points = new LegacyAwareCrashPoints(id, CRASH_POINT_MATCHERS[world.protocol], () =>
       this.#life?.lifetime.dieNow(() => this.kill(false)),
     );
   }
@@ -150,7 +150,7 @@ export class SimNode implements Callee {
     try {
       this.#life = this.#begin(of);
     } catch (error) {
-      this.#exited('failed', undefined, reasonOf(error));
+      this.#exited('failed', undefined, getErrorMessage(error));
       this.#world.failed(this.id, error);
       return;
     }
@@ -161,18 +161,18 @@ export class SimNode implements Callee {
   }
 
   /** Creates the components of an incarnation. Throws if the replica cannot start from the disk. */
-  #begin(of: number): Life {
+  #begin(of: number): Incarnation {
     const { timeline, journal, streams, links, environment, protocol, options, bug, isNode, receive } =
       this.#world;
     const recorder = journal.source(this.id, of);
-    const lifetime = new Lifetime((error) => this.#fail(error));
+    const lifetime = new ProcessLifetime((error) => this.#fail(error));
     const turn = (): void => lifetime.run(() => host.turn());
     const shown = {
       now: () => this.#time.now(),
       whenShows: (at: number) => this.clock.whenShows(this.#time.realAt(at)),
     };
     const clock = new VirtualClock(timeline, shown, environment.turnNs, turn);
-    const doors = new Doors(this.id, {
+    const doors = new InboundFilters(this.id, {
       nowNs: () => timeline.nowNs,
       at: (atNs, task) => timeline.at(atNs, () => lifetime.run(task)),
       random: (purpose) => streams.of(`door ${purpose}`, of),
@@ -182,12 +182,20 @@ export class SimNode implements Callee {
     const writeTime = (): WriteTime => this.#writeTimes[this.#writeTimes.length - 1] ?? environment.writeNs;
     const writes = streams.of(`disk ${this.id}`, of);
     const failpoints = this.#points;
-    const loses = (): LostPower | undefined => this.#powerLoss();
-    const writer = new VirtualWriter(timeline, this.#disk, lifetime, writes, writeTime, failpoints, loses);
+    const loses = (): SimulatedPowerLoss | undefined => this.#powerLoss();
+    const writer = new VirtualDiskWriter(
+      timeline,
+      this.#disk,
+      lifetime,
+      writes,
+      writeTime,
+      failpoints,
+      loses,
+    );
     const isHeld = (): boolean => this.#slowApply > 0;
-    const machine = new VirtualMachine(this.#state, this.#disk, isHeld, failpoints);
+    const machine = new VirtualStateMachine(this.#state, this.#disk, isHeld, failpoints);
     const { rows, storageId: disk, facts } = this.#disk;
-    const replica = protocolNamed(protocol).create({
+    const replica = getProtocol(protocol).create({
       id: this.id,
       configuration: this.#configuration,
       storageId: disk,
@@ -201,7 +209,7 @@ export class SimNode implements Callee {
     const network = new VirtualNetwork(this.id, links, isNode, receive);
     const ports = { clock, disk: writer, network, recorder, machine, door: doors, failpoints };
     const host = new Host({ replica, ...ports });
-    recorder.record(nodeStarted(of, replica, facts, machine.applied, disk), 0);
+    recorder.record(createNodeStartedEvent(of, replica, facts, machine.applied, disk), 0);
     return { lifetime, replica, host, clock, writer, recorder, machine, doors };
   }
 
@@ -224,7 +232,7 @@ export class SimNode implements Callee {
   }
 
   /** Sets the faults on the node itself. They also apply to later incarnations. */
-  setFaults(faults: readonly ActingFault[]): void {
+  setFaults(faults: readonly InjectedFault[]): void {
     this.#faults = faults;
     this.#points.set(faults);
     this.#diskFaults.set(faults);
@@ -234,13 +242,13 @@ export class SimNode implements Callee {
   }
 
   /** Sets the faults on the node's inbound links. They also apply to later incarnations. */
-  setLinkFaults(faults: readonly ActingFault[]): void {
+  setLinkFaults(faults: readonly InjectedFault[]): void {
     this.#linkFaults = faults;
     this.#life?.doors.set(faults);
   }
 
   /** Releases held messages and returns how many were released. */
-  release(which: WhichHeld, how: ReleaseHow, cause?: EventId): number {
+  release(which: HeldMessageSelector, how: ReleaseAction, cause?: EventId): number {
     return this.#life?.doors.release(which, how, cause) ?? 0;
   }
 
@@ -258,8 +266,8 @@ export class SimNode implements Callee {
   }
 
   /** Kills the node the `nth` time that it reaches a version 1 crash point, and then calls `died`. */
-  killAt(point: OldDeathPoint, nth: number, power: boolean, died: () => void): void {
-    this.#points.doom(point, nth, () =>
+  killAt(point: LegacyCrashPoint, nth: number, power: boolean, died: () => void): void {
+    this.#points.armLegacy(point, nth, () =>
       this.#life?.lifetime.dieNow(() => {
         this.kill(power);
         died();
@@ -268,8 +276,8 @@ export class SimNode implements Callee {
   }
 
   /** Disarms all version 1 crash points. */
-  spare(): void {
-    this.#points.spare();
+  disarmLegacyCrashPoints(): void {
+    this.#points.disarmLegacy();
   }
 
   /** Replaces the node's disk with an empty one. The node must be down. */
@@ -300,7 +308,7 @@ export class SimNode implements Callee {
     this.#writeTimes.push(time);
   }
 
-  usualDisk(time: WriteTime): void {
+  endSlowDisk(time: WriteTime): void {
     const at = this.#writeTimes.indexOf(time);
     if (at >= 0) this.#writeTimes.splice(at, 1);
   }
@@ -336,7 +344,7 @@ export class SimNode implements Callee {
   }
 
   /** Called on each commit. Returns the power loss to apply, if one is due. */
-  #powerLoss(): LostPower | undefined {
+  #powerLoss(): SimulatedPowerLoss | undefined {
     if (this.#diskFaults.committed() !== 'power-lost') return undefined;
     // A transaction survives only if all of its bytes do.
     const kept = this.#faults.some(({ fault }) => fault.type === 'power-loss' && fault.kept === 1);
@@ -344,7 +352,7 @@ export class SimNode implements Callee {
   }
 
   #fail(error: unknown): void {
-    this.#end('failed', false, undefined, reasonOf(error));
+    this.#end('failed', false, undefined, getErrorMessage(error));
     this.#world.failed(this.id, error);
   }
 
@@ -353,7 +361,7 @@ export class SimNode implements Callee {
     if (life === undefined) return;
     this.#life = undefined;
     life.lifetime.end();
-    this.#points.spare();
+    this.#points.disarmLegacy();
     life.writer.end(power);
     if (power) {
       this.#disk.losePower();

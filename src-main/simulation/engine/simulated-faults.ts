@@ -3,59 +3,63 @@
  * real processes.
  */
 import type { NodeId } from '../../consensus/replica.ts';
-import type { ReleaseHow, WhichHeld } from '../../node/node-messages.ts';
+import type { ReleaseAction, HeldMessageSelector } from '../../node/node-messages.ts';
 import type { EventId, EventPayload, FaultId, Nanoseconds } from '../../trace/model/events.ts';
-import { faultsOn, nodesNamedBy, startOf } from '../../trace/model/faults/acting.ts';
-import { conflictOf } from '../../trace/model/faults/conflicts.ts';
+import { faultsOnNode, getAffectedNodes, faultStartedEvent } from '../../trace/model/faults/acting.ts';
+import { findFaultConflict } from '../../trace/model/faults/conflicts.ts';
 import {
-  isDown,
+  takesNodeDown,
   isLinkFault,
-  targetsOf,
-  type ActingFault,
+  getFaultTargets,
+  type InjectedFault,
   type Fault,
   type LinkName,
   type LinkFault,
   type NodeFault,
 } from '../../trace/model/faults/fault.ts';
-import { endsOf } from '../../trace/model/faults/links.ts';
-import { noSuchFault, noSuchNode, refusalOf } from '../../trace/model/faults/refusals.ts';
-import { Refused } from '../../trace/model/refused.ts';
-import { actOn, asDoorFault, notSimulated, type NodeEffect } from './fault-effects.ts';
-import type { Links } from './links.ts';
+import { parseLinkName } from '../../trace/model/faults/links.ts';
+import {
+  unknownFaultMessage,
+  unknownNodeMessage,
+  checkFaultPrecondition,
+} from '../../trace/model/faults/refusals.ts';
+import { RejectedError } from '../../trace/model/refused.ts';
+import { applyNodeFault, toFilterFault, explainUnsupportedFault, type UndoFault } from './fault-effects.ts';
+import type { SimulatedLinks } from './links.ts';
 import type { SimNode } from './sim-node.ts';
-import type { Timeline } from './timeline.ts';
+import type { VirtualTimeline } from './timeline.ts';
 
-export interface FaultWorld {
-  readonly timeline: Timeline;
-  readonly links: Links;
+export interface FaultEnvironment {
+  readonly timeline: VirtualTimeline;
+  readonly links: SimulatedLinks;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
   readonly newId: () => FaultId;
 }
 
-interface Acting extends ActingFault {
+interface Acting extends InjectedFault {
   /** How long the node stays down, if specified. */
   readonly downNs: Nanoseconds | undefined;
   /** For a link fault, the part that applies to each receiver. */
-  readonly inbound: ReadonlyMap<NodeId, ActingFault> | undefined;
+  readonly inbound: ReadonlyMap<NodeId, InjectedFault> | undefined;
   /** Undoes the fault's direct effect. Link filters and clocks are updated separately. */
-  effect: NodeEffect | undefined;
+  effect: UndoFault | undefined;
 }
 
 export class SimulatedFaults {
-  readonly #world: FaultWorld;
+  readonly #world: FaultEnvironment;
   readonly #acting = new Map<FaultId, Acting>();
 
-  constructor(world: FaultWorld) {
+  constructor(world: FaultEnvironment) {
     this.#world = world;
   }
 
-  get acting(): readonly ActingFault[] {
+  get acting(): readonly InjectedFault[] {
     return [...this.#acting.values()].map(({ id, fault }) => ({ id, fault }));
   }
 
   /**
-   * Starts a fault, which lasts for `forNs` if that is given. Throws {@link Refused}.
+   * Starts a fault, which lasts for `forNs` if that is given. Throws {@link RejectedError}.
    *
    * @param from Whether the duration counts from the start of the fault, or from the death of the node if the
    *   fault kills it.
@@ -63,9 +67,9 @@ export class SimulatedFaults {
    */
   inject(fault: Fault, cause?: EventId, forNs?: Nanoseconds, from: 'start' | 'death' = 'start'): FaultId {
     const refusal = this.refusalOf(fault);
-    if (refusal !== undefined) throw new Refused(refusal);
-    const acting = this.#begin(fault, cause, forNs, from === 'death' && isDown(fault));
-    this.#tell([acting]);
+    if (refusal !== undefined) throw new RejectedError(refusal);
+    const acting = this.#begin(fault, cause, forNs, from === 'death' && takesNodeDown(fault));
+    this.#notifyNodes([acting]);
     // A clock step is instantaneous.
     if (fault.type === 'clock-step') this.#lift([acting], cause);
     return acting.id;
@@ -74,50 +78,50 @@ export class SimulatedFaults {
   /** Returns why the fault cannot start now, or undefined if it can. */
   refusalOf(fault: Fault): string | undefined {
     const { nodes } = this.#world;
-    const missing = nodesNamedBy(fault).find((id) => !nodes.has(id));
-    if (missing !== undefined) return noSuchNode(missing, [...nodes.keys()]);
-    return (isLinkFault(fault) ? undefined : this.#refusalOn(fault)) ?? conflictOf(fault, this.acting);
+    const missing = getAffectedNodes(fault).find((id) => !nodes.has(id));
+    if (missing !== undefined) return unknownNodeMessage(missing, [...nodes.keys()]);
+    return (isLinkFault(fault) ? undefined : this.#refusalOn(fault)) ?? findFaultConflict(fault, this.acting);
   }
 
-  /** Ends a fault, restarting or resuming its node if necessary. Throws {@link Refused}. */
+  /** Ends a fault, restarting or resuming its node if necessary. Throws {@link RejectedError}. */
   end(id: FaultId, cause?: EventId): void {
     const acting = this.#acting.get(id);
-    if (acting === undefined) throw new Refused(noSuchFault(id, [...this.#acting.keys()]));
+    if (acting === undefined) throw new RejectedError(unknownFaultMessage(id, [...this.#acting.keys()]));
     const { fault } = acting;
     if (fault.type === 'pause') this.resume(fault.node, cause);
-    else if (!isLinkFault(fault) && isDown(fault) && !this.#node(fault.node).alive)
+    else if (!isLinkFault(fault) && takesNodeDown(fault) && !this.#node(fault.node).alive)
       this.restart(fault.node, cause);
     else this.#lift([acting], cause);
   }
 
   /** Ends all faults and returns the nodes and links that were healed. */
   endAll(cause?: EventId): string[] {
-    const mended = new Set<string>();
+    const healed = new Set<string>();
     const onLinks = [...this.#acting.values()].filter(({ fault }) => isLinkFault(fault));
-    for (const { fault } of onLinks) for (const link of targetsOf(fault)) mended.add(link);
+    for (const { fault } of onLinks) for (const link of getFaultTargets(fault)) healed.add(link);
     // End all link faults at once, as on real nodes, so that a partition does not drop messages that another
     // fault releases.
     this.#lift(onLinks, cause);
     for (const node of this.#world.nodes.values()) {
-      if (node.paused || !node.alive || this.#on(node.id).length > 0) mended.add(node.id);
+      if (node.paused || !node.alive || this.#on(node.id).length > 0) healed.add(node.id);
       if (node.paused) this.resume(node.id, cause);
       if (!node.alive) this.restart(node.id, cause);
       this.#lift(this.#on(node.id), cause);
     }
-    return [...mended];
+    return [...healed];
   }
 
   /** Delivers, drops or duplicates a node's held messages, and returns how many were released. */
-  release(id: NodeId, which: WhichHeld, how: ReleaseHow, cause?: EventId): number {
+  release(id: NodeId, which: HeldMessageSelector, how: ReleaseAction, cause?: EventId): number {
     const node = this.#node(id);
     if (!node.running)
-      throw new Refused(`${id} is ${node.alive ? 'paused' : 'down'} and cannot release held messages.`);
+      throw new RejectedError(`${id} is ${node.alive ? 'paused' : 'down'} and cannot release held messages.`);
     return node.release(which, how, cause);
   }
 
   resume(id: NodeId, cause?: EventId): void {
     const node = this.#node(id);
-    if (!node.paused) throw new Refused(`${id} is not paused.`);
+    if (!node.paused) throw new RejectedError(`${id} is not paused.`);
     node.resume(cause);
     for (const {
       id: fault,
@@ -130,7 +134,7 @@ export class SimulatedFaults {
   restart(id: NodeId, cause?: EventId): void {
     const node = this.#node(id);
     if (node.alive) this.inject({ type: 'kill', node: id }, cause);
-    const isOver = ({ fault }: Acting): boolean => isDown(fault) || fault.type === 'pause';
+    const isOver = ({ fault }: Acting): boolean => takesNodeDown(fault) || fault.type === 'pause';
     const acting = this.#on(id);
     node.setFaults(acting.filter((one) => !isOver(one)));
     node.start(cause);
@@ -152,7 +156,7 @@ export class SimulatedFaults {
   /** Applies the relevant faults to a new node before it starts. */
   joined(node: SimNode): void {
     node.setFaults(this.#on(node.id));
-    node.setLinkFaults(this.#behind(node.id));
+    node.setLinkFaults(this.#inboundFaults(node.id));
   }
 
   #begin(
@@ -162,7 +166,7 @@ export class SimulatedFaults {
     countsDown: boolean,
   ): Acting {
     const id = this.#world.newId();
-    this.#world.record(startOf(id, fault, forNs === undefined ? undefined : forNs / 1e6), cause);
+    this.#world.record(faultStartedEvent(id, fault, forNs === undefined ? undefined : forNs / 1e6), cause);
     const acting: Acting = {
       id,
       fault,
@@ -173,7 +177,7 @@ export class SimulatedFaults {
     this.#acting.set(id, acting);
     acting.effect = isLinkFault(fault)
       ? this.#disturb(id, fault)
-      : actOn(fault, this.#node(fault.node), this.#world.timeline, cause);
+      : applyNodeFault(fault, this.#node(fault.node), this.#world.timeline, cause);
     if (forNs !== undefined && !countsDown) this.#endAfter(forNs, id);
     return acting;
   }
@@ -185,14 +189,14 @@ export class SimulatedFaults {
   }
 
   /** Starts a `reset` fault, which periodically drops all messages in flight. */
-  #disturb(id: FaultId, fault: LinkFault): NodeEffect | undefined {
+  #disturb(id: FaultId, fault: LinkFault): UndoFault | undefined {
     if (fault.type !== 'reset') return undefined;
     const { timeline, links } = this.#world;
     let over = false;
     const reset = (): void => {
       if (over) return;
       for (const link of fault.links) {
-        const { from, to } = endsOf(link);
+        const { from, to } = parseLinkName(link);
         links.between(from, to).reset(`reset (${id})`);
       }
       timeline.after(fault.everyMs * 1e6, reset);
@@ -209,7 +213,7 @@ export class SimulatedFaults {
       effect?.();
       this.#acting.delete(id);
     }
-    this.#tell(faults);
+    this.#notifyNodes(faults);
     for (const { id } of faults) this.#world.record({ kind: 'fault-ended', fault: id }, cause);
   }
 
@@ -219,20 +223,20 @@ export class SimulatedFaults {
   }
 
   /** Sends each affected node its current faults once, after the given faults have started or ended. */
-  #tell(changed: readonly Acting[]): void {
+  #notifyNodes(changed: readonly Acting[]): void {
     const { nodes } = this.#world;
     const themselves = new Set<NodeId>();
     const receivers = new Set<NodeId>();
     for (const { fault, inbound } of changed)
       if (!isLinkFault(fault)) themselves.add(fault.node);
       else for (const receiver of inbound?.keys() ?? []) receivers.add(receiver);
-    for (const id of receivers) nodes.get(id)?.setLinkFaults(this.#behind(id));
+    for (const id of receivers) nodes.get(id)?.setLinkFaults(this.#inboundFaults(id));
     for (const id of themselves) nodes.get(id)?.setFaults(this.#on(id));
   }
 
   /** Returns the faults on a node's inbound links. */
-  #behind(node: NodeId): ActingFault[] {
-    const faults: ActingFault[] = [];
+  #inboundFaults(node: NodeId): InjectedFault[] {
+    const faults: InjectedFault[] = [];
     for (const { inbound } of this.#acting.values()) {
       const fault = inbound?.get(node);
       if (fault !== undefined) faults.push(fault);
@@ -241,28 +245,28 @@ export class SimulatedFaults {
   }
 
   #on(node: NodeId): Acting[] {
-    return faultsOn(this.#acting.values(), node);
+    return faultsOnNode(this.#acting.values(), node);
   }
 
   #refusalOn(fault: NodeFault): string | undefined {
     const { alive, paused } = this.#node(fault.node);
-    return refusalOf(fault, { alive, paused, ready: alive }) ?? notSimulated(fault);
+    return checkFaultPrecondition(fault, { alive, paused, ready: alive }) ?? explainUnsupportedFault(fault);
   }
 
   #node(id: NodeId): SimNode {
     const node = this.#world.nodes.get(id);
-    if (node === undefined) throw new Refused(noSuchNode(id, [...this.#world.nodes.keys()]));
+    if (node === undefined) throw new RejectedError(unknownNodeMessage(id, [...this.#world.nodes.keys()]));
     return node;
   }
 }
 
 /** Splits a link fault by receiver, because each receiver's filter applies its own part. */
-function inboundOf(id: FaultId, fault: LinkFault): ReadonlyMap<NodeId, ActingFault> {
-  const atDoor = asDoorFault(fault);
+function inboundOf(id: FaultId, fault: LinkFault): ReadonlyMap<NodeId, InjectedFault> {
+  const atDoor = toFilterFault(fault);
   if (atDoor === undefined) return new Map();
   const byReceiver = new Map<NodeId, LinkName[]>();
   for (const link of atDoor.links) {
-    const { to } = endsOf(link);
+    const { to } = parseLinkName(link);
     const links = byReceiver.get(to);
     if (links === undefined) byReceiver.set(to, [link]);
     else links.push(link);

@@ -1,16 +1,16 @@
-import { underLeader } from '../../consensus/log-options.ts';
+import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
-import { EMPTY_CONFIGURATION, votersOnly } from '../../consensus/configuration.ts';
-import { bugOfProtocol, changedOptions } from '../../consensus/protocol-record.ts';
+import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../consensus/configuration.ts';
+import { findProtocolBug, mergeOptionChanges } from '../../consensus/protocol-record.ts';
 import {
-  protocolNamed,
+  getProtocol,
   type AnyProtocol,
   type OptionChanges,
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
 import type { Envelope } from '../../node/host/ports.ts';
 import { eventId } from '../../trace/model/events.ts';
-import { nobodyLeads } from '../../trace/model/protocols.ts';
+import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
 import type {
   EventId,
   EventPayload,
@@ -19,35 +19,35 @@ import type {
   SimulatedScenario,
 } from '../../trace/model/events.ts';
 import type { ClientPlan, NodeRef, Schedule } from '../schedule/schedule.ts';
-import { OldClient } from '../version-1/client.ts';
-import { OldFaults } from '../version-1/faults.ts';
-import { Clients } from './clients.ts';
+import { LegacyClient } from '../version-1/client.ts';
+import { LegacyFaults } from '../version-1/faults.ts';
+import { SimulatedClients } from './clients.ts';
 import { SimulatedFaults } from './simulated-faults.ts';
 import { Journal, type JournalListener, type SourceJournal } from './journal.ts';
-import { Links, type Link } from './links.ts';
-import { majorityIsLeft } from './majorities.ts';
+import { SimulatedLinks, type SimulatedLink } from './links.ts';
+import { quorumSurvivesDiskLoss } from './majorities.ts';
 import { SimClient } from './sim-client.ts';
-import { SimNode, type Surroundings } from './sim-node.ts';
-import { Streams } from './streams.ts';
-import { Timeline } from './timeline.ts';
-import { Timetable } from './timetable.ts';
+import { SimNode, type SimNodeEnvironment } from './sim-node.ts';
+import { RandomStreams } from './streams.ts';
+import { VirtualTimeline } from './timeline.ts';
+import { ActionScheduler } from './timetable.ts';
 
 /** The simulation of one schedule: a cluster and its clients in virtual time. */
 export class Simulation {
-  readonly timeline = new Timeline();
+  readonly timeline = new VirtualTimeline();
   readonly journal: Journal;
-  readonly links: Links;
-  readonly streams: Streams;
+  readonly links: SimulatedLinks;
+  readonly streams: RandomStreams;
   readonly nodes = new Map<NodeId, SimNode>();
-  readonly clients: Clients;
+  readonly clients: SimulatedClients;
   /** All faults of the run, whether from the schedule or from a command. */
   readonly book: SimulatedFaults;
   readonly protocol: AnyProtocol;
   readonly #schedule: Schedule;
-  readonly #timetable: Timetable;
-  readonly #oldFaults: OldFaults;
+  readonly #timetable: ActionScheduler;
+  readonly #oldFaults: LegacyFaults;
   readonly #lab: SourceJournal;
-  readonly #world: Surroundings;
+  readonly #world: SimNodeEnvironment;
   #calmNs: Nanoseconds = 0;
   #options: ProtocolOptions;
 
@@ -58,13 +58,13 @@ export class Simulation {
     failed: (node: NodeId, error: unknown, at: EventId) => void,
   ) {
     const { seed, environment, options, bug } = schedule;
-    this.protocol = protocolNamed(schedule.protocol);
+    this.protocol = getProtocol(schedule.protocol);
     this.#schedule = schedule;
     this.journal = new Journal(this.timeline, listener);
-    this.streams = new Streams(seed);
-    this.links = new Links(this.timeline, this.streams, environment.links, environment.clientLinks);
+    this.streams = new RandomStreams(seed);
+    this.links = new SimulatedLinks(this.timeline, this.streams, environment.links, environment.clientLinks);
     this.#lab = this.journal.source('lab', 1);
-    this.clients = new Clients({
+    this.clients = new SimulatedClients({
       timeline: this.timeline,
       links: this.links,
       recorder: this.journal.source('load', 1),
@@ -80,7 +80,7 @@ export class Simulation {
       options: () => this.#options,
       sessions: options.clientSessions && bug !== 'retry-applies-twice',
       protocol: schedule.protocol,
-      bug: bugOfProtocol(this.protocol, bug),
+      bug: findProtocolBug(this.protocol, bug),
       isNode: (id) => this.nodes.has(id),
       receive: this.#receive,
       record: this.record,
@@ -94,10 +94,10 @@ export class Simulation {
       record: this.record,
       newId: this.#newFaultId,
     };
-    const mayLose = (node: SimNode): boolean => majorityIsLeft(this.nodes, node, this.votersNeeded);
+    const mayLose = (node: SimNode): boolean => quorumSurvivesDiskLoss(this.nodes, node, this.votersNeeded);
     this.book = new SimulatedFaults(faultWorld);
-    this.#oldFaults = new OldFaults({ ...faultWorld, resolve: this.resolve, mayLose });
-    this.#timetable = new Timetable({
+    this.#oldFaults = new LegacyFaults({ ...faultWorld, resolve: this.resolve, mayLose });
+    this.#timetable = new ActionScheduler({
       timeline: this.timeline,
       book: this.book,
       oldFaults: this.#oldFaults,
@@ -123,7 +123,7 @@ export class Simulation {
       ...(simulated === undefined ? {} : { simulated }),
     });
     const storage = Object.fromEntries(voters.map((id) => [id, `${id}-disk-1`]));
-    for (const id of voters) this.#add(id, votersOnly(voters, storage)).start();
+    for (const id of voters) this.#add(id, createVoterConfiguration(voters, storage)).start();
     for (const plan of clients) this.addClient(plan).start();
     this.#timetable.schedule(actions);
   }
@@ -134,11 +134,11 @@ export class Simulation {
    *
    * @param ring The nodes that a version 1 client tries. Defaults to the initial voters.
    */
-  addClient(plan: ClientPlan, ring = this.#schedule.voters): SimClient | OldClient {
+  addClient(plan: ClientPlan, ring = this.#schedule.voters): SimClient | LegacyClient {
     const random = this.streams.of(`client ${plan.id}`);
     if (this.#schedule.version === 1) {
       const { timeline, links, nodes, resolve } = this;
-      return new OldClient(plan, ring, random, {
+      return new LegacyClient(plan, ring, random, {
         ...{ timeline, links, nodes, resolve },
         recorder: this.clients.recorder,
       });
@@ -148,8 +148,8 @@ export class Simulation {
       plan.id,
       {
         timeoutMs: attemptMs * plan.attemptsMax,
-        reads: underLeader(this.#options).reads,
-        asksAny: nobodyLeads(this.#schedule.protocol),
+        reads: withLeaderDefaults(this.#options).reads,
+        asksAny: isLeaderlessProtocol(this.#schedule.protocol),
         retries: this.#options.clientSessions,
         patience: { min: attemptMs, max: attemptMs, first: attemptMs },
       },
@@ -159,7 +159,7 @@ export class Simulation {
   }
 
   /** Ends all faults and makes the network reliable from now on. Messages in flight are dropped. */
-  calm(): void {
+  stabilize(): void {
     this.#calmNs = this.timeline.nowNs;
     this.#timetable.close();
     this.#oldFaults.endAll();
@@ -208,7 +208,7 @@ export class Simulation {
     return eventId(head);
   };
 
-  readonly #receive = (to: NodeId, envelope: Envelope, link: Link, sentNs: Nanoseconds): void => {
+  readonly #receive = (to: NodeId, envelope: Envelope, link: SimulatedLink, sentNs: Nanoseconds): void => {
     const node = this.nodes.get(to);
     if (node === undefined) return;
     if (sentNs < this.#calmNs) node.drop(envelope, 'lost when the network was healed');
@@ -230,7 +230,7 @@ export class Simulation {
 
   /** Changes the options of all nodes, including those that start later. */
   setOptions(changes: OptionChanges, cause: EventId): void {
-    this.#options = changedOptions(this.#options, changes);
+    this.#options = mergeOptionChanges(this.#options, changes);
     for (const node of this.nodes.values()) node.operator({ kind: 'set-options', options: changes }, cause);
   }
 

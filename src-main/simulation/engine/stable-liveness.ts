@@ -5,14 +5,14 @@ import type { StablePhase } from '../schedule/schedule.ts';
 import type { RunFinding } from './finding.ts';
 
 /** The name of the client that writes during the stable phase. */
-export const PROBE = 'probe';
+export const PROBE_CLIENT = 'probe';
 
 /**
  * Checks liveness in the stable phase. A write must commit within one time bound. Within a second bound,
  * pending elections must end, and the leader must then remain unchanged for a set time. If a node may
  * legitimately disrupt the leader, only the commit is required.
  */
-export class StableLiveness {
+export class LivenessChecker {
   readonly #plan: StablePhase;
   readonly #healthy: string;
   readonly #isCalm: boolean;
@@ -44,7 +44,7 @@ export class StableLiveness {
     } else if (
       event.kind === 'complete' &&
       event.outcome === 'ok' &&
-      event.operation.startsWith(`${PROBE}/`)
+      event.operation.startsWith(`${PROBE_CLIENT}/`)
     ) {
       this.#committed = true;
       this.#settledNs ??= atNs;
@@ -54,12 +54,12 @@ export class StableLiveness {
   /** Called at the end of the run. Returns the liveness violation, if any. */
   finish(nowNs: Nanoseconds): RunFinding | undefined {
     const { atNs, commitWithinNs, settleWithinNs } = this.#plan;
-    const whoever = `although ${this.#healthy} were healthy and connected`;
+    const context = `although ${this.#healthy} were healthy and connected`;
     if (!this.#committed && nowNs >= atNs + commitWithinNs)
-      return liveness(nowNs, `no commit within ${formatDuration(commitWithinNs)}, ${whoever}`);
-    const isRestless = this.#committed && this.#isCalm && this.#settledNs === undefined;
-    if (!isRestless || nowNs < atNs + settleWithinNs) return undefined;
-    const text = `${this.#changes} leader changes within ${formatDuration(settleWithinNs)} (last leader: ${this.#leader ?? 'none'}), ${whoever}`;
+      return liveness(nowNs, `no commit within ${formatDuration(commitWithinNs)}, ${context}`);
+    const isUnstable = this.#committed && this.#isCalm && this.#settledNs === undefined;
+    if (!isUnstable || nowNs < atNs + settleWithinNs) return undefined;
+    const text = `${this.#changes} leader changes within ${formatDuration(settleWithinNs)} (last leader: ${this.#leader ?? 'none'}), ${context}`;
     return liveness(nowNs, text);
   }
 }

@@ -8,13 +8,13 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { LinkName } from '../../trace/model/faults/fault.ts';
 import { linksBetween } from '../../trace/model/faults/links.ts';
-import { Dice } from '../schedule/dice.ts';
-import type { Rest, StablePhase } from '../schedule/schedule.ts';
-import { configurationsInForce, holdsMajority } from './majorities.ts';
+import { RandomChoices } from '../schedule/dice.ts';
+import type { MinorityNodeFate, StablePhase } from '../schedule/schedule.ts';
+import { findActiveConfigurations, hasQuorumInAll } from './majorities.ts';
 import type { SimNode } from './sim-node.ts';
 import type { Simulation } from './simulation.ts';
 
-export interface StableOutcome {
+export interface StablePhaseSetup {
   readonly healthy: readonly NodeId[];
   /** True if no node may legitimately disrupt an elected leader. */
   readonly isCalm: boolean;
@@ -28,13 +28,13 @@ export function beginStablePhase(
   simulation: Simulation,
   plan: StablePhase,
   options: ProtocolOptions,
-): StableOutcome | undefined {
-  simulation.calm();
+): StablePhaseSetup | undefined {
+  simulation.stabilize();
   const { nodes } = simulation;
-  const dice = new Dice(simulation.streams.of('stable phase'));
-  const configurations = configurationsInForce(nodes);
-  const healthy = drawMajority(dice, [...nodes.keys()], (some) =>
-    holdsMajority(nodes, configurations, some, simulation.votersNeeded),
+  const dice = new RandomChoices(simulation.streams.of('stable phase'));
+  const configurations = findActiveConfigurations(nodes);
+  const healthy = pickMajority(dice, [...nodes.keys()], (some) =>
+    hasQuorumInAll(nodes, configurations, some, simulation.votersNeeded),
   );
   if (healthy === undefined) return undefined;
   const rest = [...nodes.keys()].filter((id) => !healthy.has(id));
@@ -46,20 +46,20 @@ export function beginStablePhase(
   const cuts = new Set<LinkName>();
   rest.forEach((id, at) => {
     const how = plan.rest[at % plan.rest.length] ?? 'cut';
-    if (how !== 'crash') for (const link of drawCuts(dice, id, nodes, healthy, how)) cuts.add(link);
+    if (how !== 'crash') for (const link of pickBlockedLinks(dice, id, nodes, healthy, how)) cuts.add(link);
     else if (nodes.get(id)?.alive === true) simulation.book.inject({ type: 'kill', node: id }, cause);
   });
   if (cuts.size > 0)
     simulation.book.inject({ type: 'partition', links: [...cuts], shape: 'unhealthy nodes isolated' }, cause);
-  const asksFirst = 'preVote' in options && options.preVote;
-  if (!asksFirst && !agree(nodes, healthy)) return undefined;
+  const usesPreVote = 'preVote' in options && options.preVote;
+  if (!usesPreVote && !agree(nodes, healthy)) return undefined;
   // A node that does not know it was removed keeps starting elections, which disrupts the leader unless the
   // others use leader stickiness.
   const isQuiet =
     configurations.every((configuration) => !isJoint(configuration)) &&
     configurations.length === 1 &&
     [...healthy].every((id) => configurations.every((configuration) => isVoter(configuration, id)));
-  return { healthy: [...healthy], isCalm: isQuiet || (asksFirst && options.checkQuorum) };
+  return { healthy: [...healthy], isCalm: isQuiet || (usesPreVote && options.checkQuorum) };
 }
 
 /**
@@ -81,8 +81,8 @@ function agree(nodes: ReadonlyMap<NodeId, SimNode>, healthy: ReadonlySet<NodeId>
  * Picks a random quorum. It removes nodes in random order while a quorum remains, and may stop early at
  * random.
  */
-function drawMajority(
-  dice: Dice,
+function pickMajority(
+  dice: RandomChoices,
   ids: readonly NodeId[],
   holds: (some: ReadonlySet<NodeId>) => boolean,
 ): Set<NodeId> | undefined {
@@ -100,14 +100,14 @@ function drawMajority(
  * Returns the links to block for an unhealthy node. That is all of its links, except that a bridged node
  * still reaches part of the majority.
  */
-function drawCuts(
-  dice: Dice,
+function pickBlockedLinks(
+  dice: RandomChoices,
   id: NodeId,
   nodes: ReadonlyMap<NodeId, SimNode>,
   healthy: ReadonlySet<NodeId>,
-  how: Exclude<Rest, 'crash'>,
+  how: Exclude<MinorityNodeFate, 'crash'>,
 ): LinkName[] {
-  const reached = how === 'bridge' ? dice.sample([...healthy], dice.whole(1, healthy.size - 1 || 1)) : [];
+  const reached = how === 'bridge' ? dice.sample([...healthy], dice.integer(1, healthy.size - 1 || 1)) : [];
   const others = [...nodes.keys()].filter((peer) => peer !== id && !reached.includes(peer));
   return [...linksBetween([id], others), ...linksBetween(others, [id])];
 }

@@ -1,20 +1,20 @@
 import { randomStream } from '../../node/random.ts';
-import { streamSeed } from '../../node/stream-seed.ts';
+import { deriveStreamSeed } from '../../node/stream-seed.ts';
 
 /** Returns a uniform random number in [0, 1). */
-export type Stream = () => number;
+export type RandomStream = () => number;
 
 interface Issued {
   readonly purpose: string;
   readonly number: number;
-  draw: Stream;
+  draw: RandomStream;
 }
 
 /**
  * The random streams of a run, one per purpose (such as `link n1 n2` or `client c1`). Each depends only on
  * the run's seed and its name, so using one stream never affects another.
  */
-export class Streams {
+export class RandomStreams {
   #seed: number;
   readonly #issued: Issued[] = [];
 
@@ -22,7 +22,7 @@ export class Streams {
     this.#seed = seed;
   }
 
-  of(purpose: string, number: number = 0): Stream {
+  of(purpose: string, number: number = 0): RandomStream {
     const issued = { purpose, number, draw: this.#draw(purpose, number) };
     this.#issued.push(issued);
     return () => issued.draw();
@@ -34,7 +34,7 @@ export class Streams {
     for (const issued of this.#issued) issued.draw = this.#draw(issued.purpose, issued.number);
   }
 
-  #draw(purpose: string, number: number): Stream {
-    return randomStream(streamSeed(this.#seed, purpose, number));
+  #draw(purpose: string, number: number): RandomStream {
+    return randomStream(deriveStreamSeed(this.#seed, purpose, number));
   }
 }

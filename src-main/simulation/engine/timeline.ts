@@ -2,7 +2,7 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 
 export type Task = () => void;
 
-interface Appointment {
+interface ScheduledTask {
   readonly atNs: Nanoseconds;
   /** Breaks ties, so that tasks for the same time run in the order in which they were scheduled. */
   readonly order: number;
@@ -10,11 +10,11 @@ interface Appointment {
 }
 
 /** The event queue that drives virtual time. Nothing else in a simulation advances the time. */
-export class Timeline {
+export class VirtualTimeline {
   #nowNs: Nanoseconds = 0;
   #order = 0;
   /** A binary min-heap, with the earliest task first. */
-  readonly #heap: Appointment[] = [];
+  readonly #heap: ScheduledTask[] = [];
 
   /** Whole nanoseconds since the start of the run. */
   get nowNs(): Nanoseconds {
@@ -23,9 +23,9 @@ export class Timeline {
 
   /** Schedules `task` for the given time, or for now if that time has passed. */
   at(atNs: Nanoseconds, task: Task): void {
-    const appointment = { atNs: Math.max(Math.round(atNs), this.#nowNs), order: ++this.#order, task };
-    this.#heap.push(appointment);
-    this.#rise(appointment);
+    const scheduled = { atNs: Math.max(Math.round(atNs), this.#nowNs), order: ++this.#order, task };
+    this.#heap.push(scheduled);
+    this.#rise(scheduled);
   }
 
   after(ns: Nanoseconds, task: Task): void {
@@ -45,17 +45,17 @@ export class Timeline {
     return true;
   }
 
-  #rise(appointment: Appointment): void {
+  #rise(scheduled: ScheduledTask): void {
     const heap = this.#heap;
     let at = heap.length - 1;
     while (at > 0) {
       const parent = (at - 1) >> 1;
       const above = heap[parent];
-      if (above === undefined || isBefore(above, appointment)) break;
+      if (above === undefined || isBefore(above, scheduled)) break;
       heap[at] = above;
       at = parent;
     }
-    heap[at] = appointment;
+    heap[at] = scheduled;
   }
 
   #removeFirst(): void {
@@ -81,6 +81,6 @@ export class Timeline {
   }
 }
 
-function isBefore(left: Appointment, right: Appointment): boolean {
+function isBefore(left: ScheduledTask, right: ScheduledTask): boolean {
   return left.atNs < right.atNs || (left.atNs === right.atNs && left.order < right.order);
 }

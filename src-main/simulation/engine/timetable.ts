@@ -5,18 +5,23 @@ import type { OptionChanges } from '../../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
 import type { EventId, EventPayload } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
-import type { Action, Change, PlannedCommand, NodeRef } from '../schedule/schedule.ts';
-import { isOldFault } from '../version-1/actions.ts';
-import type { OldFaults } from '../version-1/faults.ts';
+import type {
+  ScheduleAction,
+  PlannedMembershipChange,
+  PlannedCommand,
+  NodeRef,
+} from '../schedule/schedule.ts';
+import { isLegacyFault } from '../version-1/actions.ts';
+import type { LegacyFaults } from '../version-1/faults.ts';
 import type { SimulatedFaults } from './simulated-faults.ts';
-import { onNodes } from './places.ts';
+import { resolveFaultTargets } from './places.ts';
 import type { SimNode } from './sim-node.ts';
-import type { Timeline } from './timeline.ts';
+import type { VirtualTimeline } from './timeline.ts';
 
-export interface TimetableWorld {
-  readonly timeline: Timeline;
+export interface ActionEnvironment {
+  readonly timeline: VirtualTimeline;
   readonly book: SimulatedFaults;
-  readonly oldFaults: OldFaults;
+  readonly oldFaults: LegacyFaults;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly resolve: (node: NodeRef) => NodeId;
   /** Returns the current leader as an operator would see it, or undefined if there is none. */
@@ -32,21 +37,21 @@ export interface TimetableWorld {
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
 }
 
-type Of<K extends Action['kind']> = Action & { readonly kind: K };
+type Of<K extends ScheduleAction['kind']> = ScheduleAction & { readonly kind: K };
 
 /** How many times, and at what interval, an operator command is tried while its target is unavailable. */
-const ASKED_MAX = 8;
-const ASK_AGAIN_NS = 40e6;
+const ATTEMPTS_MAX = 8;
+const RETRY_NS = 40e6;
 
-export class Timetable {
-  readonly #world: TimetableWorld;
+export class ActionScheduler {
+  readonly #world: ActionEnvironment;
   #isClosed = false;
 
-  constructor(world: TimetableWorld) {
+  constructor(world: ActionEnvironment) {
     this.#world = world;
   }
 
-  schedule(actions: readonly Action[]): void {
+  schedule(actions: readonly ScheduleAction[]): void {
     for (const action of actions) this.#world.timeline.at(action.atNs, () => this.#act(action));
   }
 
@@ -55,10 +60,10 @@ export class Timetable {
     this.#isClosed = true;
   }
 
-  #act(action: Action): void {
+  #act(action: ScheduleAction): void {
     if (action.kind === 'fork' && action.endsStablePhase) this.#isClosed = false;
     if (this.#isClosed && action.kind !== 'fork') return;
-    if (isOldFault(action)) {
+    if (isLegacyFault(action)) {
       this.#world.oldFaults.begin(action);
       return;
     }
@@ -70,7 +75,7 @@ export class Timetable {
         this.#world.join(action.node, this.#ask({ kind: 'join', node: action.node }));
         return;
       case 'operator':
-        this.#operate(action.command, ASKED_MAX);
+        this.#operate(action.command, ATTEMPTS_MAX);
         return;
       case 'options':
         this.#world.setOptions(action.options, this.#ask({ kind: 'set-options', options: action.options }));
@@ -87,15 +92,15 @@ export class Timetable {
 
   #inject({ fault: planned, forNs }: Of<'fault'>): void {
     const { book, resolve } = this.#world;
-    const fault = onNodes(planned, resolve);
-    const refused = this.#endangered(fault) ?? book.refusalOf(fault);
+    const fault = resolveFaultTargets(planned, resolve);
+    const refused = this.#checkDiskWipe(fault) ?? book.refusalOf(fault);
     const command = { kind: 'inject', fault, ...(forNs !== undefined && { forMs: forNs / 1e6 }) };
     const cause = this.#ask(command, refused);
     if (refused === undefined) book.inject(fault, cause, forNs, 'death');
   }
 
   /** Rejects a disk wipe that would leave no quorum with intact disks, which no protocol can survive. */
-  #endangered(fault: Fault): string | undefined {
+  #checkDiskWipe(fault: Fault): string | undefined {
     if (fault.type !== 'wiped-disk') return undefined;
     const node = this.#world.nodes.get(fault.node);
     if (node === undefined || this.#world.mayLose(node)) return undefined;
@@ -106,7 +111,7 @@ export class Timetable {
     if (this.#isClosed) return;
     const node = 'node' in command ? this.#node(command.node) : this.#world.leader();
     if (node === undefined || !node.running) {
-      if (attempts > 1) this.#world.timeline.after(ASK_AGAIN_NS, () => this.#operate(command, attempts - 1));
+      if (attempts > 1) this.#world.timeline.after(RETRY_NS, () => this.#operate(command, attempts - 1));
       return;
     }
     const input = this.#input(command);
@@ -130,7 +135,7 @@ export class Timetable {
   #change({
     kind,
     node: ref,
-  }: Change): Extract<OperatorInput, { kind: 'change-membership' }>['changes'][number] {
+  }: PlannedMembershipChange): Extract<OperatorInput, { kind: 'change-membership' }>['changes'][number] {
     const node = this.#world.resolve(ref);
     if (kind === 'remove') return { kind, node };
     const storage = this.#world.nodes.get(node)?.storageId;

@@ -1,20 +1,20 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { Clock } from '../../node/host/ports.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import type { Timeline } from './timeline.ts';
+import type { VirtualTimeline } from './timeline.ts';
 
 /**
  * The clock of one simulated machine. It starts with its own offset, may run fast or slow, and keeps running
  * while the node is down.
  */
 export class MachineClock {
-  readonly #timeline: Timeline;
+  readonly #timeline: VirtualTimeline;
   #rate = 1;
   /** The clock's reading at `#sinceNs`. */
   #shown: Milliseconds;
   #sinceNs: Nanoseconds = 0;
 
-  constructor(timeline: Timeline, startsAt: Milliseconds) {
+  constructor(timeline: VirtualTimeline, startsAt: Milliseconds) {
     this.#timeline = timeline;
     this.#shown = startsAt;
   }
@@ -60,7 +60,7 @@ export interface ReadableClock {
 
 /** The host's clock for one incarnation. It schedules the alarm and the turns that drive the host. */
 export class VirtualClock implements Clock {
-  readonly #timeline: Timeline;
+  readonly #timeline: VirtualTimeline;
   readonly #machine: ReadableClock;
   readonly #turn: () => void;
   readonly #turnNs: Nanoseconds;
@@ -78,7 +78,7 @@ export class VirtualClock implements Clock {
    * @param turn Runs the host, if the node is still alive.
    * @param turnNs The delay between an input arriving and the turn that processes it.
    */
-  constructor(timeline: Timeline, machine: ReadableClock, turnNs: Nanoseconds, turn: () => void) {
+  constructor(timeline: VirtualTimeline, machine: ReadableClock, turnNs: Nanoseconds, turn: () => void) {
     this.#timeline = timeline;
     this.#machine = machine;
     this.#turnNs = turnNs;

@@ -1,8 +1,8 @@
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import { readConfiguration } from '../../consensus/configuration.ts';
 import type { ConfigurationEntry } from '../../consensus/status.ts';
-import type { LogIndex, Persist, Row, SnapshotMark, StorageId } from '../../consensus/replica.ts';
-import { DISK_FACTS, type DiskFacts } from '../../node/disk/disk-facts.ts';
+import type { LogIndex, PersistRequest, Row, SnapshotMetadata, StorageId } from '../../consensus/replica.ts';
+import { DISK_FACTS_FACTORIES, type DiskFacts } from '../../node/disk/disk-facts.ts';
 
 /** A simulated disk and its durable contents. It outlives the incarnations that write to it. */
 export class VirtualDisk {
@@ -16,7 +16,7 @@ export class VirtualDisk {
   constructor(storageId: StorageId, protocol: ProtocolId) {
     this.storageId = storageId;
     this.#protocol = protocol;
-    this.#facts = DISK_FACTS[protocol]();
+    this.#facts = DISK_FACTS_FACTORIES[protocol]();
   }
 
   get facts(): DiskFacts {
@@ -37,7 +37,7 @@ export class VirtualDisk {
   losePower(): void {
     const rows = this.#synced;
     if (rows === undefined) return;
-    this.#facts = DISK_FACTS[this.#protocol]();
+    this.#facts = DISK_FACTS_FACTORIES[this.#protocol]();
     this.#spaces = new Map();
     for (const row of rows) this.#space(row.space).set(row.key, row);
     this.#facts.load(rows);
@@ -74,12 +74,12 @@ export class VirtualDisk {
     }
     const snapshot = this.#spaces.get('snapshot')?.get(0);
     if (snapshot === undefined) return undefined;
-    const { index, configuration } = snapshot.value as SnapshotMark;
+    const { index, configuration } = snapshot.value as SnapshotMetadata;
     return { index, configuration };
   }
 
   /** Makes a batch of writes durable atomically. */
-  absorb(batch: readonly Persist[]): void {
+  absorb(batch: readonly PersistRequest[]): void {
     for (const persist of batch) {
       for (const { space, from, to } of persist.deletes) this.#delete(space, from, to);
       for (const row of persist.puts) this.#space(row.space).set(row.key, row);

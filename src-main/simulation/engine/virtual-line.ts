@@ -1,20 +1,20 @@
 import type { NodeId } from '../../consensus/replica.ts';
-import type { ClientLine, ClientLineEvents, ClientRequest } from '../../node/client/ports.ts';
-import type { Answer, Request } from '../../node/host/ports.ts';
-import type { Link, Links } from './links.ts';
-import type { Timeline } from './timeline.ts';
+import type { ClientConnection, ClientConnectionEvents, ClientRequest } from '../../node/client/ports.ts';
+import type { ClientReply, Request } from '../../node/host/ports.ts';
+import type { SimulatedLink, SimulatedLinks } from './links.ts';
+import type { VirtualTimeline } from './timeline.ts';
 import type { VirtualClientLink } from './virtual-network.ts';
 
 /** A node process as clients see it. */
-export interface Callee {
+export interface ConnectionTarget {
   readonly id: NodeId;
   readonly alive: boolean;
   /** The connections to notify when the process starts or exits. */
-  readonly callers: Set<Caller>;
+  readonly callers: Set<ProcessObserver>;
   request(request: Request): void;
 }
 
-export interface Caller {
+export interface ProcessObserver {
   nodeBegan(): void;
   nodeEnded(): void;
 }
@@ -32,18 +32,24 @@ const NOTICED_NS = 200_000;
  * A client's connection to a simulated node. It behaves like TCP when the process pauses, dies or restarts.
  * Its links may also lose or delay a request or a reply, which the client sees as no response.
  */
-export class VirtualLine implements ClientLine, Caller {
+export class VirtualClientConnection implements ClientConnection, ProcessObserver {
   readonly #from: string;
-  readonly #node: Callee;
-  readonly #timeline: Timeline;
-  readonly #links: Links;
-  readonly #events: ClientLineEvents;
+  readonly #node: ConnectionTarget;
+  readonly #timeline: VirtualTimeline;
+  readonly #links: SimulatedLinks;
+  readonly #events: ClientConnectionEvents;
   #connection: Connection | undefined;
   /** Created on the first request, because a client never contacts most nodes. */
-  #ways: { readonly there: Link; readonly back: Link } | undefined;
+  #ways: { readonly there: SimulatedLink; readonly back: SimulatedLink } | undefined;
 
   /** @param from The client's name, which identifies its links. */
-  constructor(from: string, node: Callee, timeline: Timeline, links: Links, events: ClientLineEvents) {
+  constructor(
+    from: string,
+    node: ConnectionTarget,
+    timeline: VirtualTimeline,
+    links: SimulatedLinks,
+    events: ClientConnectionEvents,
+  ) {
     this.#from = from;
     this.#node = node;
     this.#timeline = timeline;
@@ -71,7 +77,7 @@ export class VirtualLine implements ClientLine, Caller {
     const { there, back } = this.#ways;
     for (const request of requests) {
       let isAnswered = false;
-      const answer = (given: Answer): void => {
+      const answer = (given: ClientReply): void => {
         if (!isAnswered && connection === this.#connection) this.#events.answers([given]);
         isAnswered = true;
       };

@@ -1,7 +1,7 @@
 import { KeyValueStore } from '../../consensus/kv/store.ts';
 import type { Entry, LogIndex } from '../../consensus/replica.ts';
 import type { Failpoints } from '../../node/host/failpoints.ts';
-import type { Machine, MachineResult } from '../../node/host/ports.ts';
+import type { StateMachine, StateMachineResult } from '../../node/host/ports.ts';
 import type { VirtualDisk } from './virtual-disk.ts';
 
 const IMAGES_KEPT = 2;
@@ -37,7 +37,7 @@ export class StoredState {
 }
 
 /** The key-value store as the simulated host's state machine, with snapshot images in memory. */
-export class VirtualMachine implements Machine {
+export class VirtualStateMachine implements StateMachine {
   readonly #stored: StoredState;
   readonly #disk: VirtualDisk;
   readonly #isHeld: () => boolean;
@@ -59,7 +59,7 @@ export class VirtualMachine implements Machine {
     return this.#isHeld();
   }
 
-  apply(entries: readonly Entry[]): readonly MachineResult[] {
+  apply(entries: readonly Entry[]): readonly StateMachineResult[] {
     const { store } = this.#stored;
     const applied = entries[entries.length - 1]?.index ?? store.applied;
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'store-open', applied });
@@ -71,7 +71,7 @@ export class VirtualMachine implements Machine {
     return results;
   }
 
-  read(data: string): MachineResult {
+  read(data: string): StateMachineResult {
     return this.#stored.store.read(data);
   }
 
@@ -93,7 +93,7 @@ export class VirtualMachine implements Machine {
 
   keepSnapshot(index: LogIndex, parts: readonly Uint8Array[]): string | undefined {
     const flaw = new KeyValueStore().restore(parts);
-    if (flaw === undefined) this.#keep(index, joined(parts));
+    if (flaw === undefined) this.#keep(index, concatenate(parts));
     return flaw;
   }
 
@@ -118,7 +118,7 @@ export class VirtualMachine implements Machine {
   }
 }
 
-function joined(parts: readonly Uint8Array[]): Uint8Array {
+function concatenate(parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(parts.reduce((bytes, part) => bytes + part.length, 0));
   let offset = 0;
   for (const part of parts) {

@@ -1,40 +1,40 @@
 import type { Entry, Message, NodeId } from '../../consensus/replica.ts';
-import type { Answer, ClientLink, Envelope, Network, Parcel } from '../../node/host/ports.ts';
+import type { ClientReply, ClientLink, Envelope, Network, PackedMessage } from '../../node/host/ports.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import type { Link, Links } from './links.ts';
+import type { SimulatedLink, SimulatedLinks } from './links.ts';
 
 /** The estimated size of a message header. Entries and snapshot data are added to it. */
 const HEAD_BYTES = 64;
 const ENTRY_BYTES = 24;
 
 /** Handles a message that arrives at a node. */
-export type Receive = (to: NodeId, envelope: Envelope, link: Link, sentNs: Nanoseconds) => void;
+export type Receive = (to: NodeId, envelope: Envelope, link: SimulatedLink, sentNs: Nanoseconds) => void;
 
 /** The return path to a client that has sent a request. */
 export interface VirtualClientLink extends ClientLink {
-  answer(answer: Answer): void;
+  answer(answer: ClientReply): void;
 }
 
 /** The simulated network of one incarnation. */
 export class VirtualNetwork implements Network {
   readonly #id: NodeId;
-  readonly #links: Links;
+  readonly #links: SimulatedLinks;
   readonly #isNode: (id: NodeId) => boolean;
   readonly #receive: Receive;
-  readonly #linksTo = new Map<NodeId, Link>();
+  readonly #linksTo = new Map<NodeId, SimulatedLink>();
 
-  constructor(id: NodeId, links: Links, isNode: (id: NodeId) => boolean, receive: Receive) {
+  constructor(id: NodeId, links: SimulatedLinks, isNode: (id: NodeId) => boolean, receive: Receive) {
     this.#id = id;
     this.#links = links;
     this.#isNode = isNode;
     this.#receive = receive;
   }
 
-  pack(message: Message): Parcel {
+  pack(message: Message): PackedMessage {
     return { bytes: estimateBytes(message.body) };
   }
 
-  send(_parcel: Parcel, envelope: Envelope): string | undefined {
+  send(_parcel: PackedMessage, envelope: Envelope): string | undefined {
     const { to } = envelope.message;
     if (!this.#isNode(to)) return `unknown node ${to}`;
     const sentNs = this.#links.nowNs;
@@ -42,12 +42,12 @@ export class VirtualNetwork implements Network {
     return link.carry(() => this.#receive(to, envelope, link, sentNs));
   }
 
-  answer(client: ClientLink, answer: Answer): void {
+  answer(client: ClientLink, answer: ClientReply): void {
     // In a simulation, every client link is a `VirtualClientLink`.
     (client as VirtualClientLink).answer(answer);
   }
 
-  #linkTo(to: NodeId): Link {
+  #linkTo(to: NodeId): SimulatedLink {
     let link = this.#linksTo.get(to);
     if (link === undefined) {
       link = this.#links.between(this.#id, to);

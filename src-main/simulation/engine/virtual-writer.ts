@@ -1,14 +1,14 @@
-import type { Persist } from '../../consensus/replica.ts';
+import type { PersistRequest } from '../../consensus/replica.ts';
 import type { Failpoints } from '../../node/host/failpoints.ts';
 import type { Disk, DurableFacts } from '../../node/host/ports.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import type { Lifetime } from './lifetime.ts';
-import type { Stream } from './streams.ts';
-import type { Timeline } from './timeline.ts';
+import type { ProcessLifetime } from './lifetime.ts';
+import type { RandomStream } from './streams.ts';
+import type { VirtualTimeline } from './timeline.ts';
 import type { VirtualDisk } from './virtual-disk.ts';
 
 /** A power loss during a commit. `kept` is true if the commit had already reached the disk. */
-export interface LostPower {
+export interface SimulatedPowerLoss {
   readonly kept: boolean;
   readonly die: () => void;
 }
@@ -22,24 +22,24 @@ export interface WriteTime {
  * Writes to a simulated disk for one incarnation. A write takes time and then becomes durable, even if the
  * process is paused in the meantime.
  */
-export class VirtualWriter implements Disk {
-  readonly #timeline: Timeline;
+export class VirtualDiskWriter implements Disk {
+  readonly #timeline: VirtualTimeline;
   readonly #disk: VirtualDisk;
-  readonly #lifetime: Lifetime;
-  readonly #random: Stream;
+  readonly #lifetime: ProcessLifetime;
+  readonly #random: RandomStream;
   readonly #time: () => WriteTime;
   readonly #failpoints: Failpoints;
-  readonly #loses: () => LostPower | undefined;
-  #underWay: readonly Persist[] | undefined;
+  readonly #loses: () => SimulatedPowerLoss | undefined;
+  #inFlight: readonly PersistRequest[] | undefined;
 
   constructor(
-    timeline: Timeline,
+    timeline: VirtualTimeline,
     disk: VirtualDisk,
-    lifetime: Lifetime,
-    random: Stream,
+    lifetime: ProcessLifetime,
+    random: RandomStream,
     time: () => WriteTime,
     failpoints: Failpoints,
-    loses: () => LostPower | undefined,
+    loses: () => SimulatedPowerLoss | undefined,
   ) {
     this.#timeline = timeline;
     this.#disk = disk;
@@ -50,7 +50,7 @@ export class VirtualWriter implements Disk {
     this.#loses = loses;
   }
 
-  write(batch: readonly Persist[], done: () => void): void {
+  write(batch: readonly PersistRequest[], done: () => void): void {
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-begin', batch });
     const { min, max } = this.#time();
     const takes = min + this.#random() * (max - min);
@@ -59,10 +59,10 @@ export class VirtualWriter implements Disk {
       this.#written(batch, done);
       return;
     }
-    this.#underWay = batch;
+    this.#inFlight = batch;
     this.#timeline.after(takes, () => {
-      if (this.#underWay !== batch) return;
-      this.#underWay = undefined;
+      if (this.#inFlight !== batch) return;
+      this.#inFlight = undefined;
       // A paused process has already passed the write to the operating system.
       if (this.#lifetime.paused) this.#disk.absorb(batch);
       else this.#lifetime.run(() => this.#commit(batch));
@@ -70,20 +70,20 @@ export class VirtualWriter implements Disk {
     });
   }
 
-  #commit(batch: readonly Persist[]): void {
+  #commit(batch: readonly PersistRequest[]): void {
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-open', batch });
     this.#losePower(batch);
     this.#disk.absorb(batch);
   }
 
-  #losePower(batch: readonly Persist[]): void {
+  #losePower(batch: readonly PersistRequest[]): void {
     const loss = this.#loses();
     if (loss === undefined) return;
     if (loss.kept) this.#disk.absorb(batch);
     this.#lifetime.dieNow(loss.die);
   }
 
-  #written(batch: readonly Persist[], done: () => void): void {
+  #written(batch: readonly PersistRequest[], done: () => void): void {
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-durable', batch });
     done();
   }
@@ -97,8 +97,8 @@ export class VirtualWriter implements Disk {
    * loss always discards it.
    */
   end(power: boolean): void {
-    const batch = this.#underWay;
-    this.#underWay = undefined;
+    const batch = this.#inFlight;
+    this.#inFlight = undefined;
     if (batch !== undefined && !power && this.#random() < 0.5) this.#disk.absorb(batch);
   }
 }

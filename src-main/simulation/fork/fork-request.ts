@@ -6,7 +6,7 @@ import type { Schedule } from '../schedule/schedule.ts';
 /**
  * Asks to run the schedule, write its trace, and verify that it matches the original up to the fork point.
  */
-export interface ForkSimulation {
+export interface SimulationForkRequest {
   kind: 'fork';
   /** The trace of the original run. */
   traceFile: string;
@@ -20,7 +20,7 @@ export interface ForkSimulation {
   file: string;
 }
 
-export interface ForkedSimulation {
+export interface SimulationForkResult {
   /** The number of events up to the fork point, which are the same in both traces. */
   sameEvents: number;
   events: number;

@@ -2,17 +2,17 @@
  * Builds a schedule that matches another up to a fork point and then diverges. Later actions cannot affect
  * earlier events, so the two runs are identical up to that point.
  */
-import { changedOptions } from '../../consensus/protocol-record.ts';
-import { protocolNamed, type OptionChanges, type ProtocolOptions } from '../../consensus/protocols.ts';
+import { mergeOptionChanges } from '../../consensus/protocol-record.ts';
+import { getProtocol, type OptionChanges, type ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { formatTimestamp } from '../../trace/model/time-format.ts';
-import type { Action, ForkOrigin, Schedule, StablePhase } from '../schedule/schedule.ts';
+import type { ScheduleAction, ForkOrigin, Schedule, StablePhase } from '../schedule/schedule.ts';
 
 /** How a fork differs from the original run. Omitted fields are unchanged. */
-export interface Continuation {
+export interface ForkContinuation {
   readonly options?: OptionChanges;
   /** Replaces the actions after the fork point. Each must come after that point. */
-  readonly actions?: readonly Action[];
+  readonly actions?: readonly ScheduleAction[];
   /** The new seed for all randomness. */
   readonly seed?: number;
   /** The minimum duration after the fork point. */
@@ -20,20 +20,20 @@ export interface Continuation {
 }
 
 /** The default time that a fork keeps running after its last action. */
-export const AFTERWARDS_NS = 2e9;
+export const FORK_TAIL_NS = 2e9;
 
 /**
  * Returns the schedule of the forked run.
  *
  * @throws RangeError with a user-facing message if the continuation is invalid.
  */
-export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation: Continuation): Schedule {
+export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation: ForkContinuation): Schedule {
   const { options, actions: instead, seed, forNs } = continuation;
   // Events at exactly the fork time belong to the original run.
   const forkNs = from.atNs + 1;
-  const rules = protocolNamed(schedule.protocol).options;
+  const rules = getProtocol(schedule.protocol).options;
   const flaw =
-    options === undefined ? undefined : rules.flawOfChanges(optionsAt(schedule, from.atNs), options);
+    options === undefined ? undefined : rules.validateChanges(optionsAt(schedule, from.atNs), options);
   if (flaw !== undefined) throw new RangeError(`The option ${flaw}.`);
   const early = instead?.find(({ atNs }) => atNs <= forkNs);
   if (early !== undefined)
@@ -45,7 +45,7 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
   const isOther = options !== undefined || instead !== undefined || seed !== undefined;
   const { stable } = schedule;
   const isStable = stable !== null && stable.atNs <= from.atNs;
-  const fork: Action = {
+  const fork: ScheduleAction = {
     atNs: forkNs,
     kind: 'fork',
     from,
@@ -62,7 +62,7 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
       ...[...after].sort((left, right) => left.atNs - right.atNs),
     ],
     stable: isStable ? stable : stableAfter(schedule, lastNs, options),
-    untilNs: Math.max(schedule.untilNs, forkNs + (forNs ?? 0), lastNs === 0 ? 0 : lastNs + AFTERWARDS_NS),
+    untilNs: Math.max(schedule.untilNs, forkNs + (forNs ?? 0), lastNs === 0 ? 0 : lastNs + FORK_TAIL_NS),
   };
 }
 
@@ -70,7 +70,7 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
 function optionsAt({ options, actions }: Schedule, atNs: Nanoseconds): ProtocolOptions {
   return actions.reduce(
     (now, action) =>
-      action.kind === 'options' && action.atNs <= atNs ? changedOptions(now, action.options) : now,
+      action.kind === 'options' && action.atNs <= atNs ? mergeOptionChanges(now, action.options) : now,
     options,
   );
 }
@@ -85,7 +85,7 @@ function stableAfter(
   changes: OptionChanges = {},
 ): StablePhase | null {
   if (stable === null || lastNs >= stable.atNs) return null;
-  const { electionTimeoutMs } = changedOptions(before, changes);
+  const { electionTimeoutMs } = mergeOptionChanges(before, changes);
   const times = Math.max(1, electionTimeoutMs.max / before.electionTimeoutMs.max);
   return {
     ...stable,

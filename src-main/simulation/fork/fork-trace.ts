@@ -5,8 +5,8 @@
 import path from 'node:path';
 import { formatTimestamp } from '../../trace/model/time-format.ts';
 import { writeSimulatedTrace } from '../write-trace.ts';
-import type { ForkedSimulation, ForkSimulation } from './fork-request.ts';
-import { demandSamePrefix } from './same-prefix.ts';
+import type { SimulationForkResult, SimulationForkRequest } from './fork-request.ts';
+import { assertSamePrefix } from './same-prefix.ts';
 
 /**
  * Runs a forked schedule and writes its trace.
@@ -14,10 +14,10 @@ import { demandSamePrefix } from './same-prefix.ts';
  * @throws ReplayMismatch if the replay differs from the recording.
  * @throws Error with a user-facing message if the run ended before the fork point.
  */
-export async function forkTrace(request: ForkSimulation): Promise<ForkedSimulation> {
+export async function forkTrace(request: SimulationForkRequest): Promise<SimulationForkResult> {
   const { traceFile, atNs, schedule, header, file } = request;
   const { finding, events, endedNs } = await writeSimulatedTrace(schedule, file, header, path.dirname(file));
-  const same = demandSamePrefix(traceFile, file, atNs);
+  const same = assertSamePrefix(traceFile, file, atNs);
   if (endedNs <= atNs) {
     const why = finding === undefined ? 'its schedule ended' : `it violated ${finding.rule}`;
     throw new Error(

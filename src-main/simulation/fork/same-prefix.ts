@@ -5,17 +5,17 @@ import { TraceConnection } from '../../trace/reader/connection.ts';
 const COLUMNS = 'source, incarnation, seq, at_ns, step, cause, kind, body';
 
 /** Thrown if this version cannot reproduce the recorded run. The message says where the replay differs. */
-export class ReplayMismatch extends Error {}
+export class ReplayMismatchError extends Error {}
 
 /**
  * Checks that two traces have the same events up to `atNs`, and returns the number of those events.
  *
  * @throws ReplayMismatch if an event differs.
  */
-export function demandSamePrefix(recorded: string, replayed: string, atNs: Nanoseconds): number {
+export function assertSamePrefix(recorded: string, replayed: string, atNs: Nanoseconds): number {
   const same = samePrefix(recorded, replayed, atNs);
   if (typeof same === 'number') return same;
-  throw new ReplayMismatch(
+  throw new ReplayMismatchError(
     `The replay differs from the trace at event ${same}: the trace was recorded by another version of Quorum Lab, or was modified.`,
   );
 }

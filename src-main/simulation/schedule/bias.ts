@@ -5,56 +5,56 @@
 import type { ProtocolId, ProtocolOptions, Protocols } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS, plantedBugsOf, type PlantedBug } from '../../node/planted-bugs.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import type { FaultKind, FaultSetting } from './draw-faults.ts';
+import type { FaultKind, FaultGenerationContext } from './draw-faults.ts';
 import {
-  competingChanges,
-  diesWhileProposing,
-  figure8,
-  interruptedVotes,
-  lateFromPredecessor,
-  leftBehindWithLongLog,
-  readsAtOldLeader,
-  rivalCandidates,
-  wipedVoter,
+  competingChangesPattern,
+  crashWhileProposingPattern,
+  figure8Pattern,
+  interruptedVotesPattern,
+  delayedOldLeaderPattern,
+  isolatedLongLogPattern,
+  readsAtOldLeaderPattern,
+  rivalCandidatesPattern,
+  wipedVoterPattern,
 } from './patterns.ts';
-import type { Action, Environment, LinkQuality, Rest } from './schedule.ts';
+import type { ScheduleAction, SimulatedEnvironment, LinkQuality, MinorityNodeFate } from './schedule.ts';
 
 /** The planted bugs that can be simulated. `applied-not-atomic` needs real disk transactions. */
-export type Bug = Exclude<PlantedBug, 'applied-not-atomic'>;
+export type SimulatedBug = Exclude<PlantedBug, 'applied-not-atomic'>;
 
-export const BUGS: readonly Bug[] = PLANTED_BUGS.filter(isSimulated);
+export const SIMULATED_BUGS: readonly SimulatedBug[] = PLANTED_BUGS.filter(isSimulated);
 
-export function simulatedBugsOf(protocol: ProtocolId): readonly Bug[] {
+export function simulatedBugsOf(protocol: ProtocolId): readonly SimulatedBug[] {
   return plantedBugsOf(protocol).filter(isSimulated);
 }
 
-function isSimulated(bug: PlantedBug): bug is Bug {
+function isSimulated(bug: PlantedBug): bug is SimulatedBug {
   return bug !== 'applied-not-atomic';
 }
 
-export interface Bias {
+export interface ScheduleBias {
   /** The possible numbers of initial voters. */
   readonly nodes?: readonly number[];
   readonly options?: Partial<ProtocolOptions>;
-  readonly environment?: Partial<Environment>;
+  readonly environment?: Partial<SimulatedEnvironment>;
   /** The weights of the fault kinds. Kinds that are not listed keep their defaults. */
   readonly weights?: Partial<Readonly<Record<FaultKind, number>>>;
   /** The maximum number of random faults in addition to the pattern. */
   readonly actionsMax?: number;
   /** The length of the fault phase, as a multiple of the maximum election timeout. */
   readonly timeouts?: number;
-  readonly rest?: Rest;
+  readonly rest?: MinorityNodeFate;
   /** The fraction of calls that are reads, and whether calls often go to a random node. */
   readonly reads?: { readonly share: number; readonly anyNode: boolean };
   /** How long clients wait for a reply, as a multiple of the maximum election timeout. */
-  readonly patience?: number;
+  readonly clientTimeouts?: number;
   /** Generates a scripted sequence of related faults. */
-  readonly pattern?: (setting: FaultSetting, chaosNs: Nanoseconds) => readonly Action[];
+  readonly pattern?: (setting: FaultGenerationContext, chaosNs: Nanoseconds) => readonly ScheduleAction[];
 }
 
 /** Returns the bias for a planted bug, or an empty bias if the protocol does not have that bug. */
-export function biasOf(protocol: ProtocolId, bug: Bug): Bias {
-  const biases: Readonly<Partial<Record<Bug, Bias>>> = BIASES[protocol];
+export function getScheduleBias(protocol: ProtocolId, bug: SimulatedBug): ScheduleBias {
+  const biases: Readonly<Partial<Record<SimulatedBug, ScheduleBias>>> = SCHEDULE_BIASES[protocol];
   return biases[bug] ?? {};
 }
 
@@ -78,7 +78,7 @@ const NOTHING_ELSE: Readonly<Record<FaultKind, number>> = {
 
 const LOSSY: LinkQuality = { delayNs: { min: 1e6, max: 5e6 }, loss: 0.3, duplicate: 0.1, straggle: 0.1 };
 
-const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, Bias>> = {
+const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, ScheduleBias>> = {
   'commit-old-term': {
     nodes: [5],
     options: {
@@ -92,21 +92,21 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, Bias>> = {
     weights: { ...NOTHING_ELSE, kill: 1, partition: 1 },
     actionsMax: 2,
     timeouts: 9,
-    patience: 20,
-    pattern: figure8,
+    clientTimeouts: 20,
+    pattern: figure8Pattern,
   },
   'vote-not-durable': {
     nodes: [4, 5],
     options: { ...BARE, electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     environment: { writeNs: { min: 2e6, max: 10e6 } },
     weights: { kill: 4 },
-    pattern: interruptedVotes,
+    pattern: interruptedVotesPattern,
   },
   'step-down-clears-vote': {
     nodes: [4, 5, 6, 7],
     options: { ...BARE, electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     weights: { links: 6, kill: 3 },
-    pattern: rivalCandidates,
+    pattern: rivalCandidatesPattern,
   },
   'append-truncates-match': {
     options: { maxEntriesPerMessage: 2, maxInflightMessages: 256, maxInflightBytes: 2 ** 26 },
@@ -116,7 +116,7 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, Bias>> = {
     nodes: [4],
     options: { ...BARE, termStartNoOp: false },
     weights: { membership: 4, partition: 3 },
-    pattern: competingChanges,
+    pattern: competingChangesPattern,
   },
   'config-at-apply': { weights: { membership: 6, 'slow-apply': 5 } },
   'prevote-deadlock': {
@@ -126,8 +126,8 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, Bias>> = {
     actionsMax: 2,
     timeouts: 6,
     rest: 'crash',
-    patience: 20,
-    pattern: leftBehindWithLongLog,
+    clientTimeouts: 20,
+    pattern: isolatedLongLogPattern,
   },
   'no-check-quorum': {
     nodes: [3, 5],
@@ -140,16 +140,16 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, Bias>> = {
     options: { ...BARE, reads: 'read-index' },
     weights: { partition: 4, pause: 3 },
     reads: { share: 0.6, anyNode: true },
-    pattern: readsAtOldLeader,
+    pattern: readsAtOldLeaderPattern,
   },
   'ack-before-durable': { environment: { writeNs: { min: 1e6, max: 8e6 } } },
-  'wiped-node-rejoins': { nodes: [3, 5], options: BARE, weights: { wipe: 4 }, pattern: wipedVoter },
+  'wiped-node-rejoins': { nodes: [3, 5], options: BARE, weights: { wipe: 4 }, pattern: wipedVoterPattern },
   'retry-applies-twice': { environment: { clientLinks: LOSSY } },
 };
 
 const SLOW_DISKS = { writeNs: { min: 2e6, max: 10e6 } } as const;
 
-const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, Bias>> = {
+const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, ScheduleBias>> = {
   'accept-below-promise': { weights: { links: 4 } },
   'accept-keeps-promise': {
     nodes: [3, 5],
@@ -157,21 +157,21 @@ const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, Bias>> = {
     weights: NOTHING_ELSE,
     actionsMax: 1,
     timeouts: 9,
-    pattern: lateFromPredecessor,
+    pattern: delayedOldLeaderPattern,
   },
   'promise-not-durable': {
     nodes: [4, 5],
     options: { checkQuorum: false, reads: 'log', electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     environment: SLOW_DISKS,
     weights: { kill: 4 },
-    pattern: interruptedVotes,
+    pattern: interruptedVotesPattern,
   },
   'ballot-reused': {
     nodes: [5],
     options: { checkQuorum: false, reads: 'log', overlapPersistence: true, ...NO_SNAPSHOTS },
     environment: SLOW_DISKS,
     weights: { ...NOTHING_ELSE, kill: 1 },
-    pattern: diesWhileProposing,
+    pattern: crashWhileProposingPattern,
   },
   'adopts-any-value': {
     nodes: [5],
@@ -179,14 +179,14 @@ const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, Bias>> = {
     weights: { ...NOTHING_ELSE, kill: 1, partition: 1 },
     actionsMax: 2,
     timeouts: 9,
-    patience: 20,
-    pattern: figure8,
+    clientTimeouts: 20,
+    pattern: figure8Pattern,
   },
   'stale-promise': {
     nodes: [4, 5, 6, 7],
     options: { checkQuorum: false, reads: 'log', electionTimeoutMs: { min: 100, max: 115 }, heartbeatMs: 40 },
     weights: { links: 6, kill: 3 },
-    pattern: rivalCandidates,
+    pattern: rivalCandidatesPattern,
   },
   'promise-omits-chosen': {},
   'compaction-forgets': {
@@ -201,20 +201,20 @@ const PAXOS_BIASES: Readonly<Record<BugOf<'paxos'>, Bias>> = {
     options: { checkQuorum: false, reads: 'read-index' },
     weights: { partition: 4, pause: 3 },
     reads: { share: 0.6, anyNode: true },
-    pattern: readsAtOldLeader,
+    pattern: readsAtOldLeaderPattern,
   },
   'ack-before-durable': { environment: SLOW_DISKS },
   'wiped-node-rejoins': {
     nodes: [3, 5],
     options: { checkQuorum: false, reads: 'log' },
     weights: { wipe: 4 },
-    pattern: wipedVoter,
+    pattern: wipedVoterPattern,
   },
   'retry-applies-twice': { environment: { clientLinks: LOSSY } },
 };
 
 /** Basic Paxos has no leader, so proposers conflict naturally when clients contact several nodes. */
-const BASIC_PAXOS_BIASES: Readonly<Record<BugOf<'basic-paxos'>, Bias>> = {
+const BASIC_PAXOS_BIASES: Readonly<Record<BugOf<'basic-paxos'>, ScheduleBias>> = {
   'accept-below-promise': { weights: { links: 4 } },
   'accept-keeps-promise': { weights: { links: 6 } },
   'promise-not-durable': { environment: SLOW_DISKS, weights: { kill: 6 } },
@@ -227,11 +227,11 @@ const BASIC_PAXOS_BIASES: Readonly<Record<BugOf<'basic-paxos'>, Bias>> = {
   },
   'snapshot-drops-log': { options: { snapshotEveryEntries: 5 }, weights: { kill: 6 } },
   'ack-before-durable': { environment: SLOW_DISKS },
-  'wiped-node-rejoins': { nodes: [3, 5], weights: { wipe: 4 }, pattern: wipedVoter },
+  'wiped-node-rejoins': { nodes: [3, 5], weights: { wipe: 4 }, pattern: wipedVoterPattern },
   'retry-applies-twice': { environment: { clientLinks: LOSSY } },
 };
 
-export const BIASES: { readonly [Id in ProtocolId]: Readonly<Record<BugOf<Id>, Bias>> } = {
+export const SCHEDULE_BIASES: { readonly [Id in ProtocolId]: Readonly<Record<BugOf<Id>, ScheduleBias>> } = {
   raft: RAFT_BIASES,
   paxos: PAXOS_BIASES,
   'basic-paxos': BASIC_PAXOS_BIASES,

@@ -1,10 +1,10 @@
-import type { Stream } from '../engine/streams.ts';
+import type { RandomStream } from '../engine/streams.ts';
 
 /** Makes random choices from one stream. */
-export class Dice {
-  readonly #random: Stream;
+export class RandomChoices {
+  readonly #random: RandomStream;
 
-  constructor(random: Stream) {
+  constructor(random: RandomStream) {
     this.#random = random;
   }
 
@@ -17,7 +17,7 @@ export class Dice {
   }
 
   /** Returns a random integer from `min` to `max`, inclusive. */
-  whole(min: number, max: number): number {
+  integer(min: number, max: number): number {
     return min + Math.floor(this.#random() * (max - min + 1));
   }
 

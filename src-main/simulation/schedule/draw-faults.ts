@@ -1,26 +1,26 @@
 /** Generates individual random faults on links, processes, disks and clocks. */
-import { underLeader } from '../../consensus/log-options.ts';
+import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import type { DeathPoint } from '../../trace/model/faults/death-points.ts';
+import type { FailpointName } from '../../trace/model/faults/death-points.ts';
 import type { Distribution, Fault, LinkName } from '../../trace/model/faults/fault.ts';
 import {
   allLinks,
-  cutsAroundBridge,
-  cutsOfMajorityRing,
+  bridgePartitionLinks,
+  majorityRingPartitionLinks,
   linksBetween,
 } from '../../trace/model/faults/links.ts';
-import type { Dice } from './dice.ts';
-import type { Action, NodeRef } from './schedule.ts';
+import type { RandomChoices } from './dice.ts';
+import type { ScheduleAction, NodeRef } from './schedule.ts';
 
 /** The cluster for which faults are generated. */
-export interface FaultSetting {
-  readonly dice: Dice;
+export interface FaultGenerationContext {
+  readonly dice: RandomChoices;
   readonly options: ProtocolOptions;
   /** References to all initial voters, starting with `@0` for the leader. */
-  readonly everybody: readonly NodeRef[];
+  readonly nodeRefs: readonly NodeRef[];
   /** The crash points that the protocol supports. */
-  readonly deathPoints: readonly DeathPoint[];
+  readonly deathPoints: readonly FailpointName[];
   /** The maximum election timeout. */
   readonly timeoutNs: Nanoseconds;
 }
@@ -39,7 +39,7 @@ export type FaultKind =
 
 type Shape = 'isolated-leader' | 'leader-in-minority' | 'split' | 'one-way' | 'ring' | 'bridge' | 'random';
 
-export function drawPartition(setting: FaultSetting, atNs: Nanoseconds): Action[] {
+export function generatePartition(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice } = setting;
   const shape = dice.weighted<Shape>({
     'isolated-leader': 2,
@@ -50,48 +50,48 @@ export function drawPartition(setting: FaultSetting, atNs: Nanoseconds): Action[
     bridge: 2,
     random: 1,
   });
-  const links = drawCuts(setting, shape);
-  const forNs = duration(setting, 0.3, 3);
-  return links.length === 0 ? [] : [faultAt(atNs, { type: 'partition', links, shape }, forNs)];
+  const links = generateBlockedLinks(setting, shape);
+  const forNs = randomDuration(setting, 0.3, 3);
+  return links.length === 0 ? [] : [createFaultAction(atNs, { type: 'partition', links, shape }, forNs)];
 }
 
-function drawCuts({ dice, everybody }: FaultSetting, shape: Shape): LinkName[] {
-  const [leader = '@0', ...others] = everybody;
-  const minority = Math.floor((everybody.length - 1) / 2);
+function generateBlockedLinks({ dice, nodeRefs }: FaultGenerationContext, shape: Shape): LinkName[] {
+  const [leader = '@0', ...others] = nodeRefs;
+  const minority = Math.floor((nodeRefs.length - 1) / 2);
   switch (shape) {
     case 'isolated-leader':
-      return between([leader], others);
+      return linksBothWays([leader], others);
     case 'leader-in-minority': {
       const withLeader = dice.sample(others, Math.max(0, minority - 1));
       const rest = others.filter((node) => !withLeader.includes(node));
-      return between([leader, ...withLeader], rest);
+      return linksBothWays([leader, ...withLeader], rest);
     }
     case 'split': {
-      const side = dice.sample(everybody, dice.whole(1, everybody.length - 1));
-      return between(
+      const side = dice.sample(nodeRefs, dice.integer(1, nodeRefs.length - 1));
+      return linksBothWays(
         side,
-        everybody.filter((node) => !side.includes(node)),
+        nodeRefs.filter((node) => !side.includes(node)),
       );
     }
     case 'one-way': {
       const node = dice.chance(0.5) ? leader : dice.pick(others);
-      const peers = everybody.filter((peer) => peer !== node);
-      const some = dice.sample(peers, dice.whole(1, peers.length));
+      const peers = nodeRefs.filter((peer) => peer !== node);
+      const some = dice.sample(peers, dice.integer(1, peers.length));
       return dice.chance(0.5) ? linksBetween([node], some) : linksBetween(some, [node]);
     }
     case 'ring':
-      return cutsOfMajorityRing(everybody);
+      return majorityRingPartitionLinks(nodeRefs);
     case 'bridge': {
-      const bridge = dice.pick(everybody);
-      return cutsAroundBridge(bridge, dice.sample(everybody, everybody.length));
+      const bridge = dice.pick(nodeRefs);
+      return bridgePartitionLinks(bridge, dice.sample(nodeRefs, nodeRefs.length));
     }
     case 'random':
-      return allLinks(everybody).filter(() => dice.chance(0.3));
+      return allLinks(nodeRefs).filter(() => dice.chance(0.3));
   }
 }
 
 /** Returns all links between two groups of nodes, in both directions. */
-export function between(left: readonly NodeRef[], right: readonly NodeRef[]): LinkName[] {
+export function linksBothWays(left: readonly NodeRef[], right: readonly NodeRef[]): LinkName[] {
   return [...linksBetween(left, right), ...linksBetween(right, left)];
 }
 
@@ -99,94 +99,98 @@ export function between(left: readonly NodeRef[], right: readonly NodeRef[]): Li
  * Generates delay, loss, replay or reordering on links. Each is a separate fault, so that shrinking can
  * remove one at a time.
  */
-export function drawLinks(setting: FaultSetting, atNs: Nanoseconds): Action[] {
-  const { dice, everybody, timeoutNs } = setting;
-  const all = allLinks(everybody);
-  const links = dice.chance(0.5) ? all : dice.sample(all, dice.whole(1, all.length));
+export function generateLinkFaults(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
+  const { dice, nodeRefs, timeoutNs } = setting;
+  const all = allLinks(nodeRefs);
+  const links = dice.chance(0.5) ? all : dice.sample(all, dice.integer(1, all.length));
   const slowestNs = timeoutNs * dice.between(0.05, 1);
-  const later = (): number => milliseconds(slowestNs * dice.between(1, 5));
-  const delay = uniform(slowestNs * dice.between(0, 0.6), slowestNs);
+  const later = (): number => toRoundedMs(slowestNs * dice.between(1, 5));
+  const delay = uniformDistribution(slowestNs * dice.between(0, 0.6), slowestNs);
   const faults: Fault[] = dice.chance(0.8) ? [{ type: 'delay', links, delay }] : [];
   if (dice.chance(0.4)) faults.push({ type: 'loss', links, share: dice.between(0.01, 0.5) });
   if (dice.chance(0.4))
     faults.push({ type: 'replay', links, share: dice.between(0.01, 0.5), afterMs: later() });
   if (faults.length === 0 || dice.chance(0.5))
     faults.push({ type: 'reorder', links, share: dice.between(0.01, 0.6), byMs: later() });
-  const forNs = duration(setting, 0.5, 4);
-  return faults.map((fault) => faultAt(atNs, fault, forNs));
+  const forNs = randomDuration(setting, 0.5, 4);
+  return faults.map((fault) => createFaultAction(atNs, fault, forNs));
 }
 
 /** Generates a kill: immediate, at a crash point, or with a power loss that discards unsynced data. */
-export function drawKill(setting: FaultSetting, atNs: Nanoseconds): Action[] {
+export function generateKill(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice, deathPoints } = setting;
-  const node = drawNode(setting, 0.5);
-  const nth = dice.whole(1, 12);
+  const node = pickNode(setting, 0.5);
+  const nth = dice.integer(1, 12);
   const fault: Fault = dice.chance(0.5)
-    ? { type: 'power-loss', node, kept: dice.whole(0, 1), nth }
+    ? { type: 'power-loss', node, kept: dice.integer(0, 1), nth }
     : dice.chance(0.6)
       ? { type: 'kill', node, point: dice.pick(deathPoints), nth }
       : { type: 'kill', node };
-  return [faultAt(atNs, fault, duration(setting, 0.05, 2))];
+  return [createFaultAction(atNs, fault, randomDuration(setting, 0.05, 2))];
 }
 
-export function drawPause(setting: FaultSetting, atNs: Nanoseconds): Action[] {
-  const node = drawNode(setting, 0.6);
-  return [faultAt(atNs, { type: 'pause', node }, duration(setting, 0.3, 3))];
+export function generatePause(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
+  const node = pickNode(setting, 0.6);
+  return [createFaultAction(atNs, { type: 'pause', node }, randomDuration(setting, 0.3, 3))];
 }
 
-export function drawSlowApply(setting: FaultSetting, atNs: Nanoseconds): Action[] {
-  const node = drawNode(setting, 0.4);
-  return [faultAt(atNs, { type: 'slow-apply', node }, duration(setting, 0.3, 3))];
+export function generateSlowApply(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
+  const node = pickNode(setting, 0.4);
+  return [createFaultAction(atNs, { type: 'slow-apply', node }, randomDuration(setting, 0.3, 3))];
 }
 
-export function drawSlowDisk(setting: FaultSetting, atNs: Nanoseconds): Action[] {
+export function generateSlowDisk(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const slowestNs = setting.timeoutNs * setting.dice.between(0.05, 1);
-  const node = drawNode(setting, 0.5);
-  const write = uniform(slowestNs / 4, slowestNs);
-  return [faultAt(atNs, { type: 'slow-disk', node, write }, duration(setting, 0.5, 3))];
+  const node = pickNode(setting, 0.5);
+  const write = uniformDistribution(slowestNs / 4, slowestNs);
+  return [createFaultAction(atNs, { type: 'slow-disk', node, write }, randomDuration(setting, 0.5, 3))];
 }
 
 /**
  * Generates a clock fault. With lease reads, it stays within the drift bound. Otherwise, the clock may also
  * freeze or jump forward.
  */
-export function drawClock(setting: FaultSetting, atNs: Nanoseconds): Action[] {
+export function generateClockFault(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice, options } = setting;
-  const { clockDriftBound: bound, reads } = underLeader(options);
-  const node = drawNode(setting, 0.5);
-  const forNs = duration(setting, 0.5, 6);
+  const { clockDriftBound: bound, reads } = withLeaderDefaults(options);
+  const node = pickNode(setting, 0.5);
+  const forNs = randomDuration(setting, 0.5, 6);
   if (reads === 'lease') {
     const rate = dice.pick([1 - bound, 1 + bound, dice.between(1 - bound, 1 + bound)]);
-    return [faultAt(atNs, { type: 'clock-drift', node, rate }, forNs)];
+    return [createFaultAction(atNs, { type: 'clock-drift', node, rate }, forNs)];
   }
   const rate = dice.pick([0, 0.5, 0.9, 1.1, 2]);
   const wrong: Fault = rate === 0 ? { type: 'clock-freeze', node } : { type: 'clock-drift', node, rate };
-  const actions = [faultAt(atNs, wrong, forNs)];
+  const actions = [createFaultAction(atNs, wrong, forNs)];
   if (!dice.chance(0.3)) return actions;
-  const byMs = dice.whole(1, 2 * options.electionTimeoutMs.max);
-  return [...actions, faultAt(atNs, { type: 'clock-step', node, byMs })];
+  const byMs = dice.integer(1, 2 * options.electionTimeoutMs.max);
+  return [...actions, createFaultAction(atNs, { type: 'clock-step', node, byMs })];
 }
 
-export function faultAt(atNs: Nanoseconds, fault: Fault, forNs?: Nanoseconds): Action {
+export function createFaultAction(atNs: Nanoseconds, fault: Fault, forNs?: Nanoseconds): ScheduleAction {
   return { atNs, kind: 'fault', fault, ...(forNs !== undefined && { forNs }) };
 }
 
-export function uniform(minNs: Nanoseconds, maxNs: Nanoseconds): Distribution {
-  return { kind: 'uniform', minMs: milliseconds(minNs), maxMs: milliseconds(maxNs) };
+export function uniformDistribution(minNs: Nanoseconds, maxNs: Nanoseconds): Distribution {
+  return { kind: 'uniform', minMs: toRoundedMs(minNs), maxMs: toRoundedMs(maxNs) };
 }
 
 /** Converts nanoseconds to milliseconds, rounded to the microsecond and at least one microsecond. */
-export function milliseconds(ns: Nanoseconds): number {
+export function toRoundedMs(ns: Nanoseconds): number {
   return Math.max(1, Math.round(ns / 1e3)) / 1e3;
 }
 
 /** Picks a node, which is the leader with probability `leaderShare`. */
-export function drawNode({ dice, everybody }: FaultSetting, leaderShare: number): NodeRef {
-  const [leader = '@0', ...others] = everybody;
+export function pickNode({ dice, nodeRefs }: FaultGenerationContext, leaderShare: number): NodeRef {
+  const [leader = '@0', ...others] = nodeRefs;
   return others.length === 0 || dice.chance(leaderShare) ? leader : dice.pick(others);
 }
 
 /** Returns a random duration from `min` to `max` times the maximum election timeout. */
-export function duration({ dice, timeoutNs }: FaultSetting, min: number, max: number): Nanoseconds {
+export function randomDuration(
+  { dice, timeoutNs }: FaultGenerationContext,
+  min: number,
+  max: number,
+): Nanoseconds {
   return Math.round(timeoutNs * dice.between(min, max));
 }

@@ -4,8 +4,8 @@
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import { duration, drawNode, faultAt, type FaultSetting } from './draw-faults.ts';
-import type { Action, Change, PlannedCommand } from './schedule.ts';
+import { randomDuration, pickNode, createFaultAction, type FaultGenerationContext } from './draw-faults.ts';
+import type { ScheduleAction, PlannedMembershipChange, PlannedCommand } from './schedule.ts';
 
 type Form =
   | 'learner-then-voter'
@@ -22,21 +22,25 @@ type Transition = 'auto' | 'simple' | 'joint' | 'joint-explicit';
 /**
  * Generates membership changes, starting at `atNs`. `spare` names a node that is not in any configuration.
  */
-export function drawMembership(setting: FaultSetting, atNs: Nanoseconds, spare: NodeId): Action[] {
-  const { dice, everybody } = setting;
+export function generateMembershipChanges(
+  setting: FaultGenerationContext,
+  atNs: Nanoseconds,
+  spare: NodeId,
+): ScheduleAction[] {
+  const { dice, nodeRefs } = setting;
   const form = dice.weighted<Form>({
     'learner-then-voter': 2,
     voter: 2,
-    shrink: everybody.length > 2 ? 2 : 0,
-    demote: everybody.length > 2 ? 1.5 : 0,
+    shrink: nodeRefs.length > 2 ? 2 : 0,
+    demote: nodeRefs.length > 2 ? 1.5 : 0,
     replace: 2,
     'replace-leader': 1,
-    swap: everybody.length > 3 ? 1 : 0,
+    swap: nodeRefs.length > 3 ? 1 : 0,
     wrong: 0.5,
   });
-  const later = (): Nanoseconds => (atNs += duration(setting, 0.1, 0.8));
-  const join: Action = { atNs, kind: 'join', node: spare };
-  const victim = drawNode(setting, 0.3);
+  const later = (): Nanoseconds => (atNs += randomDuration(setting, 0.1, 0.8));
+  const join: ScheduleAction = { atNs, kind: 'join', node: spare };
+  const victim = pickNode(setting, 0.3);
   switch (form) {
     case 'learner-then-voter':
       return [
@@ -70,7 +74,7 @@ export function drawMembership(setting: FaultSetting, atNs: Nanoseconds, spare: 
         ]),
       ];
     case 'swap': {
-      const [first = '@1', second = '@2'] = dice.sample(everybody, 2);
+      const [first = '@1', second = '@2'] = dice.sample(nodeRefs, 2);
       return [
         ...changes(setting, atNs, [{ kind: 'add-learner', node: first }]),
         ...changes(setting, later(), [
@@ -83,20 +87,28 @@ export function drawMembership(setting: FaultSetting, atNs: Nanoseconds, spare: 
       return changes(
         setting,
         atNs,
-        everybody.map((node) => ({ kind: 'remove', node })),
+        nodeRefs.map((node) => ({ kind: 'remove', node })),
       );
   }
 }
 
-function changes(setting: FaultSetting, atNs: Nanoseconds, list: readonly Change[]): Action[] {
+function changes(
+  setting: FaultGenerationContext,
+  atNs: Nanoseconds,
+  list: readonly PlannedMembershipChange[],
+): ScheduleAction[] {
   const { dice } = setting;
   const transition = dice.weighted<Transition>({ auto: 3, simple: 1, joint: 2, 'joint-explicit': 1 });
   const first = change(atNs, list, transition);
   if (transition !== 'joint-explicit') return [first];
-  return [first, operator(atNs + duration(setting, 0.2, 1.5), { kind: 'leave-joint' })];
+  return [first, operator(atNs + randomDuration(setting, 0.2, 1.5), { kind: 'leave-joint' })];
 }
 
-function change(atNs: Nanoseconds, list: readonly Change[], transition: Transition): Action {
+function change(
+  atNs: Nanoseconds,
+  list: readonly PlannedMembershipChange[],
+  transition: Transition,
+): ScheduleAction {
   return operator(atNs, { kind: 'change-membership', changes: list, transition });
 }
 
@@ -104,10 +116,14 @@ function change(atNs: Nanoseconds, list: readonly Change[], transition: Transiti
  * Generates a disk wipe. The node can rejoin only as a learner, so an operator usually removes it, adds it as
  * a learner and promotes it.
  */
-export function drawWipe(setting: FaultSetting, atNs: Nanoseconds, node: NodeId): Action[] {
+export function generateDiskWipe(
+  setting: FaultGenerationContext,
+  atNs: Nanoseconds,
+  node: NodeId,
+): ScheduleAction[] {
   const { dice } = setting;
-  const wipe = faultAt(atNs, { type: 'wiped-disk', node }, duration(setting, 0.05, 1));
-  const later = (): Nanoseconds => (atNs += duration(setting, 0.3, 1));
+  const wipe = createFaultAction(atNs, { type: 'wiped-disk', node }, randomDuration(setting, 0.05, 1));
+  const later = (): Nanoseconds => (atNs += randomDuration(setting, 0.3, 1));
   if (dice.chance(0.3)) return [wipe];
   return [
     wipe,
@@ -117,14 +133,14 @@ export function drawWipe(setting: FaultSetting, atNs: Nanoseconds, node: NodeId)
   ];
 }
 
-export function drawCommand(setting: FaultSetting, atNs: Nanoseconds): Action {
-  const { dice, everybody } = setting;
+export function generateOperatorCommand(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction {
+  const { dice, nodeRefs } = setting;
   const kind = dice.weighted({ 'transfer-leadership': 3, campaign: 2, snapshot: 2, 'forget-leader': 1 });
-  const node = drawNode(setting, kind === 'snapshot' ? 0.5 : 0);
+  const node = pickNode(setting, kind === 'snapshot' ? 0.5 : 0);
   if (kind !== 'transfer-leadership') return operator(atNs, { kind, node });
-  return operator(atNs, { kind, to: dice.pick(everybody) });
+  return operator(atNs, { kind, to: dice.pick(nodeRefs) });
 }
 
-function operator(atNs: Nanoseconds, command: PlannedCommand): Action {
+function operator(atNs: Nanoseconds, command: PlannedCommand): ScheduleAction {
   return { atNs, kind: 'operator', command };
 }

@@ -1,47 +1,47 @@
-import { underLeader } from '../../consensus/log-options.ts';
+import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import {
-  protocolNamed,
+  getProtocol,
   type AnyProtocol,
   type ProtocolId,
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
-import { deathPointsOf } from '../../node/faults/death-places.ts';
-import { Streams } from '../engine/streams.ts';
-import { biasOf, type Bias, type Bug } from './bias.ts';
-import { Dice } from './dice.ts';
+import { listCrashPoints } from '../../node/faults/death-places.ts';
+import { RandomStreams } from '../engine/streams.ts';
+import { getScheduleBias, type ScheduleBias, type SimulatedBug } from './bias.ts';
+import { RandomChoices } from './dice.ts';
 import {
-  drawClock,
-  drawKill,
-  drawLinks,
-  drawPartition,
-  drawPause,
-  drawSlowApply,
-  drawSlowDisk,
+  generateClockFault,
+  generateKill,
+  generateLinkFaults,
+  generatePartition,
+  generatePause,
+  generateSlowApply,
+  generateSlowDisk,
   type FaultKind,
-  type FaultSetting,
+  type FaultGenerationContext,
 } from './draw-faults.ts';
-import { drawCommand, drawMembership, drawWipe } from './draw-operators.ts';
-import { OPTION_DRAWS } from './draw-options.ts';
-import { drawClients, drawEnvironment } from './draw-world.ts';
+import { generateOperatorCommand, generateMembershipChanges, generateDiskWipe } from './draw-operators.ts';
+import { OPTION_GENERATORS } from './draw-options.ts';
+import { generateClients, generateEnvironment } from './draw-world.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule.ts';
-import type { Action, Rest, Schedule, StablePhase } from './schedule.ts';
+import type { ScheduleAction, MinorityNodeFate, Schedule, StablePhase } from './schedule.ts';
 
 /** The fixed parameters of a generated schedule. Everything else is random. */
-export interface DrawRequest {
+export interface ScheduleRequest {
   /** Defaults to Raft. */
   readonly protocol?: ProtocolId;
   /** The number of initial voters. Defaults to a random number from 2 to 7. */
   readonly nodes?: number;
   readonly options?: Partial<ProtocolOptions>;
-  readonly bug?: Bug;
+  readonly bug?: SimulatedBug;
 }
 
 const MS = 1e6;
 
 /** The cluster sizes to pick from by default. Repeated sizes are more likely. */
-export const NODES_DRAWN: readonly number[] = [2, 3, 3, 3, 4, 5, 5, 5, 6, 7];
+export const RANDOM_CLUSTER_SIZES: readonly number[] = [2, 3, 3, 3, 4, 5, 5, 5, 6, 7];
 
-const USUAL_WEIGHTS: Readonly<Record<FaultKind, number>> = {
+const DEFAULT_WEIGHTS: Readonly<Record<FaultKind, number>> = {
   partition: 3,
   links: 2,
   kill: 4,
@@ -55,27 +55,33 @@ const USUAL_WEIGHTS: Readonly<Record<FaultKind, number>> = {
 };
 
 /** Generates the schedule for a seed. The same seed and request always give the same schedule. */
-export function drawSchedule(
+export function generateSchedule(
   seed: number,
-  { protocol = 'raft', nodes, options: given = {}, bug }: DrawRequest = {},
+  { protocol = 'raft', nodes, options: given = {}, bug }: ScheduleRequest = {},
 ): Schedule {
-  const streams = new Streams(seed);
-  const bias: Bias = bug === undefined ? {} : biasOf(protocol, bug);
-  const dice = new Dice(streams.of('draw options'));
-  const count = nodes ?? dice.pick(bias.nodes ?? NODES_DRAWN);
+  const streams = new RandomStreams(seed);
+  const bias: ScheduleBias = bug === undefined ? {} : getScheduleBias(protocol, bug);
+  const dice = new RandomChoices(streams.of('draw options'));
+  const count = nodes ?? dice.pick(bias.nodes ?? RANDOM_CLUSTER_SIZES);
   const voters = Array.from({ length: count }, (_, at) => `n${at + 1}`);
-  const options = OPTION_DRAWS[protocol](dice, voters, { ...bias.options, ...given });
-  const environment = { ...drawEnvironment(dice, options), ...bias.environment };
+  const options = OPTION_GENERATORS[protocol](dice, voters, { ...bias.options, ...given });
+  const environment = { ...generateEnvironment(dice, options), ...bias.environment };
   const timeoutNs = options.electionTimeoutMs.max * MS;
   const chaosNs = Math.round(timeoutNs * (bias.timeouts ?? dice.between(5, 9)));
-  const setting: FaultSetting = {
-    dice: new Dice(streams.of('draw actions')),
+  const setting: FaultGenerationContext = {
+    dice: new RandomChoices(streams.of('draw actions')),
     options,
-    everybody: voters.map((_, at) => `@${at}`),
-    deathPoints: deathPointsOf(protocol),
+    nodeRefs: voters.map((_, at) => `@${at}`),
+    deathPoints: listCrashPoints(protocol),
     timeoutNs,
   };
-  const stable = drawStable(new Dice(streams.of('draw stable')), options, count, chaosNs, bias);
+  const stable = generateStablePhase(
+    new RandomChoices(streams.of('draw stable')),
+    options,
+    count,
+    chaosNs,
+    bias,
+  );
   return {
     format: SCHEDULE_FORMAT,
     version: SCHEDULE_VERSION,
@@ -85,22 +91,22 @@ export function drawSchedule(
     options,
     voters,
     environment,
-    clients: drawClients(new Dice(streams.of('draw clients')), options, chaosNs, bias),
-    actions: drawActions(setting, chaosNs, bias, protocolNamed(protocol).refuses),
+    clients: generateClients(new RandomChoices(streams.of('draw clients')), options, chaosNs, bias),
+    actions: generateActions(setting, chaosNs, bias, getProtocol(protocol).refuses),
     stable,
     untilNs: chaosNs + stable.settleWithinNs + stable.calmNs,
   };
 }
 
-function drawActions(
-  setting: FaultSetting,
+function generateActions(
+  setting: FaultGenerationContext,
   chaosNs: number,
-  bias: Bias,
+  bias: ScheduleBias,
   refused: AnyProtocol['refuses'] = {},
-): Action[] {
+): ScheduleAction[] {
   const { dice, timeoutNs } = setting;
   // Randomize the weights and disable some fault kinds, so that schedules differ in character.
-  const weights = { ...USUAL_WEIGHTS };
+  const weights = { ...DEFAULT_WEIGHTS };
   for (const kind of Object.keys(weights) as FaultKind[]) {
     const usual = bias.weights?.[kind] ?? weights[kind];
     const isBiased = bias.weights?.[kind] !== undefined;
@@ -109,15 +115,15 @@ function drawActions(
   if ('change-membership' in refused) weights.membership = 0;
   // Ensure that at least one weight is positive.
   weights.kill += 0.1;
-  const count = dice.whole(Math.min(2, bias.actionsMax ?? 2), bias.actionsMax ?? 8);
+  const count = dice.integer(Math.min(2, bias.actionsMax ?? 2), bias.actionsMax ?? 8);
   const latest = Math.max(timeoutNs, chaosNs - timeoutNs);
-  let spare = setting.everybody.length;
-  const actions: Action[] = [...(bias.pattern?.(setting, chaosNs) ?? [])];
+  let spare = setting.nodeRefs.length;
+  const actions: ScheduleAction[] = [...(bias.pattern?.(setting, chaosNs) ?? [])];
   for (let drawn = 0; drawn < count; drawn++) {
     const atNs = Math.round(dice.between(0.5 * timeoutNs, latest));
     const kind = dice.weighted(weights);
     if (kind === 'membership') spare++;
-    actions.push(...drawAction(setting, kind, atNs, `n${spare}`));
+    actions.push(...generateAction(setting, kind, atNs, `n${spare}`));
   }
   return actions
     .filter(
@@ -126,28 +132,33 @@ function drawActions(
     .sort((left, right) => left.atNs - right.atNs);
 }
 
-function drawAction(setting: FaultSetting, kind: FaultKind, atNs: number, spare: string): Action[] {
+function generateAction(
+  setting: FaultGenerationContext,
+  kind: FaultKind,
+  atNs: number,
+  spare: string,
+): ScheduleAction[] {
   switch (kind) {
     case 'partition':
-      return drawPartition(setting, atNs);
+      return generatePartition(setting, atNs);
     case 'links':
-      return drawLinks(setting, atNs);
+      return generateLinkFaults(setting, atNs);
     case 'kill':
-      return drawKill(setting, atNs);
+      return generateKill(setting, atNs);
     case 'pause':
-      return drawPause(setting, atNs);
+      return generatePause(setting, atNs);
     case 'slow-apply':
-      return drawSlowApply(setting, atNs);
+      return generateSlowApply(setting, atNs);
     case 'slow-disk':
-      return drawSlowDisk(setting, atNs);
+      return generateSlowDisk(setting, atNs);
     case 'clock':
-      return drawClock(setting, atNs);
+      return generateClockFault(setting, atNs);
     case 'wipe':
-      return drawWipe(setting, atNs, `n${setting.dice.whole(1, setting.everybody.length)}`);
+      return generateDiskWipe(setting, atNs, `n${setting.dice.integer(1, setting.nodeRefs.length)}`);
     case 'membership':
-      return drawMembership(setting, atNs, spare);
+      return generateMembershipChanges(setting, atNs, spare);
     case 'operator':
-      return [drawCommand(setting, atNs)];
+      return [generateOperatorCommand(setting, atNs)];
   }
 }
 
@@ -155,16 +166,16 @@ function drawAction(setting: FaultSetting, kind: FaultKind, atNs: number, spare:
  * Generates the stable phase. Its bounds assume that a failed election costs one timeout, and that ten do not
  * fail in a row.
  */
-function drawStable(
-  dice: Dice,
+function generateStablePhase(
+  dice: RandomChoices,
   options: ProtocolOptions,
   nodes: number,
   atNs: number,
-  bias: Bias,
+  bias: ScheduleBias,
 ): StablePhase {
   const timeoutNs = options.electionTimeoutMs.max * MS;
-  const bridges = underLeader(options).checkQuorum;
-  const kinds: Rest[] = bridges ? ['crash', 'cut', 'bridge', 'bridge'] : ['crash', 'cut'];
+  const bridges = withLeaderDefaults(options).checkQuorum;
+  const kinds: MinorityNodeFate[] = bridges ? ['crash', 'cut', 'bridge', 'bridge'] : ['crash', 'cut'];
   return {
     atNs,
     rest: Array.from({ length: nodes }, () => bias.rest ?? dice.pick(kinds)),

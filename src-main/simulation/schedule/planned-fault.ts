@@ -9,19 +9,19 @@ import type { NodeRef } from './schedule.ts';
 
 /** Validates a planned fault with the ordinary fault schema, treating each reference as a distinct node. */
 export const plannedFaultSchema = z.looseObject({ type: z.string() }).superRefine((fault, context) => {
-  const { error } = faultSchema.safeParse(withStandIns(fault));
+  const { error } = faultSchema.safeParse(withPlaceholders(fault));
   for (const { path, message } of error?.issues ?? []) context.addIssue({ code: 'custom', path, message });
 });
 
 const NODE_REF = /^(n[1-9]|@[0-8])$/;
 
-function withStandIns(fault: Readonly<Record<string, unknown>>): object {
+function withPlaceholders(fault: Readonly<Record<string, unknown>>): object {
   const { node, links } = fault;
-  const standIns = new Map<NodeRef, NodeId>();
+  const placeholders = new Map<NodeRef, NodeId>();
   const named = (ref: string): string => {
     if (!NODE_REF.test(ref)) return ref;
-    const known = standIns.get(ref) ?? `n${standIns.size + 1}`;
-    standIns.set(ref, known);
+    const known = placeholders.get(ref) ?? `n${placeholders.size + 1}`;
+    placeholders.set(ref, known);
     return known;
   };
   const linked = (link: unknown): unknown =>

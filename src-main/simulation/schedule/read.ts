@@ -1,16 +1,11 @@
 /** Parses and validates schedule files. */
 import { z } from 'zod';
-import {
-  PROTOCOLS,
-  protocolNamed,
-  type ProtocolId,
-  type ProtocolOptions,
-} from '../../consensus/protocols.ts';
-import { reasonOf } from '../../runtime/reason.ts';
-import { oldFaultForms } from '../version-1/forms.ts';
-import { BUGS } from './bias.ts';
+import { PROTOCOLS, getProtocol, type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
+import { legacyFaultSchemas } from '../version-1/forms.ts';
+import { SIMULATED_BUGS } from './bias.ts';
 import { plannedFaultSchema } from './planned-fault.ts';
-import { SCHEDULE_FORMAT, SCHEDULE_VERSION, type Action, type Schedule } from './schedule.ts';
+import { SCHEDULE_FORMAT, SCHEDULE_VERSION, type ScheduleAction, type Schedule } from './schedule.ts';
 
 const ns = z.number().nonnegative();
 const share = z.number().min(0).max(1);
@@ -49,7 +44,7 @@ const at = { atNs: ns };
 
 const action = z.discriminatedUnion('kind', [
   z.strictObject({ ...at, kind: z.literal('fault'), fault: plannedFaultSchema, forNs: ns.optional() }),
-  ...oldFaultForms(quality),
+  ...legacyFaultSchemas(quality),
   z.strictObject({ ...at, kind: z.literal('join'), node }),
   z.strictObject({ ...at, kind: z.literal('operator'), command }),
   z.strictObject({ ...at, kind: z.literal('options'), options: z.looseObject({}) }),
@@ -76,7 +71,7 @@ const schedule = z.strictObject({
   version: z.literal([1, SCHEDULE_VERSION], `only schedule versions 1 and ${SCHEDULE_VERSION} are supported`),
   seed: z.int().nonnegative(),
   protocol: z.enum(Object.keys(PROTOCOLS) as ProtocolId[]),
-  bug: z.enum(BUGS).nullable(),
+  bug: z.enum(SIMULATED_BUGS).nullable(),
   options: z.looseObject({}),
   voters: z.array(node).min(1),
   environment: z.strictObject({
@@ -99,7 +94,7 @@ const schedule = z.strictObject({
  */
 export function readSchedule(text: string): Schedule {
   const read = readJson(text, schedule);
-  const { resolve } = protocolNamed(read.protocol).options;
+  const { resolve } = getProtocol(read.protocol).options;
   return {
     ...read,
     options: resolve(read.options as unknown as ProtocolOptions),
@@ -111,9 +106,9 @@ export function readSchedule(text: string): Schedule {
  *
  * @throws RangeError that says what is wrong and where.
  */
-export function readActions(text: string): Action[] {
+export function readActions(text: string): ScheduleAction[] {
   const read = readJson(text, z.union([z.array(action), z.looseObject({ actions: z.array(action) })]));
-  return (Array.isArray(read) ? read : read.actions) as Action[];
+  return (Array.isArray(read) ? read : read.actions) as ScheduleAction[];
 }
 
 function readJson<T extends z.ZodType>(text: string, schema: T): z.infer<T> {
@@ -121,7 +116,7 @@ function readJson<T extends z.ZodType>(text: string, schema: T): z.infer<T> {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new RangeError(`invalid JSON: ${reasonOf(error)}`);
+    throw new RangeError(`invalid JSON: ${getErrorMessage(error)}`);
   }
   const read = schema.safeParse(value);
   if (read.success) return read.data;

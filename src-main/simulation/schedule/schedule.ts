@@ -4,10 +4,10 @@
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { OptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
-import type { ReadHow } from '../../node/host/ports.ts';
+import type { ClientReadMode } from '../../node/host/ports.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
-import type { OldFault } from '../version-1/actions.ts';
+import type { LegacyFault } from '../version-1/actions.ts';
 
 export const SCHEDULE_FORMAT = 'quorum-lab-schedule';
 /**
@@ -34,7 +34,7 @@ export interface LinkQuality {
 }
 
 /** The behaviour of links, disks and clocks while no fault is active. */
-export interface Environment {
+export interface SimulatedEnvironment {
   readonly links: LinkQuality;
   /** The links between clients and nodes. Duplicates are discarded, as on a real connection. */
   readonly clientLinks: LinkQuality;
@@ -55,7 +55,7 @@ export interface PlannedCall {
   readonly call: 'put' | 'get' | 'delete' | 'cas';
   readonly key: string;
   /** The read mode of a get. */
-  readonly read: ReadHow;
+  readonly read: ClientReadMode;
   /** The node to try first. Other nodes are found through redirects. */
   readonly node?: NodeRef;
 }
@@ -69,7 +69,7 @@ export interface ClientPlan {
   readonly attemptsMax: number;
 }
 
-export type Change =
+export type PlannedMembershipChange =
   | { readonly kind: 'add-voter' | 'add-learner'; readonly node: NodeRef }
   | { readonly kind: 'remove'; readonly node: NodeRef };
 
@@ -77,14 +77,14 @@ export type Change =
 export type PlannedCommand =
   | {
       readonly kind: 'change-membership';
-      readonly changes: readonly Change[];
+      readonly changes: readonly PlannedMembershipChange[];
       readonly transition: 'auto' | 'simple' | 'joint' | 'joint-explicit';
     }
   | { readonly kind: 'leave-joint' }
   | { readonly kind: 'transfer-leadership'; readonly to: NodeRef }
   | { readonly kind: 'campaign' | 'snapshot' | 'forget-leader'; readonly node: NodeRef };
 
-export type Action = { readonly atNs: Nanoseconds } & (
+export type ScheduleAction = { readonly atNs: Nanoseconds } & (
   | {
       readonly kind: 'fault';
       /** Nodes may be relative references, including at both ends of a link, as in `@0>@1`. */
@@ -95,7 +95,7 @@ export type Action = { readonly atNs: Nanoseconds } & (
        */
       readonly forNs?: Nanoseconds;
     }
-  | OldFault
+  | LegacyFault
   /** Starts a node that is not in any configuration. */
   | { readonly kind: 'join'; readonly node: NodeId }
   | { readonly kind: 'operator'; readonly command: PlannedCommand }
@@ -126,12 +126,12 @@ export interface ForkOrigin {
  * What happens to a node outside the healthy majority. With `bridge`, it can still reach part of the
  * majority.
  */
-export type Rest = 'crash' | 'cut' | 'bridge';
+export type MinorityNodeFate = 'crash' | 'cut' | 'bridge';
 
 /** The final phase of a run. From `atNs` on, one connected majority is healthy. */
 export interface StablePhase {
   readonly atNs: Nanoseconds;
-  readonly rest: readonly Rest[];
+  readonly rest: readonly MinorityNodeFate[];
   /** A write must commit within this time. */
   readonly commitWithinNs: Nanoseconds;
   /** Within this time, there must be a commit that is followed by `calmNs` without a leader change. */
@@ -150,16 +150,16 @@ export interface Schedule {
   readonly bug: string | null;
   readonly options: ProtocolOptions;
   readonly voters: readonly NodeId[];
-  readonly environment: Environment;
+  readonly environment: SimulatedEnvironment;
   readonly clients: readonly ClientPlan[];
   /** Sorted by time. */
-  readonly actions: readonly Action[];
+  readonly actions: readonly ScheduleAction[];
   readonly stable: StablePhase | null;
   /** The latest time at which the run ends. */
   readonly untilNs: Nanoseconds;
 }
 
 /** Counts a schedule's actions and client calls. */
-export function scheduledEvents({ actions, clients }: Schedule): number {
+export function countScheduledEvents({ actions, clients }: Schedule): number {
   return actions.length + clients.reduce((calls, client) => calls + client.calls.length, 0);
 }

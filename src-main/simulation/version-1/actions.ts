@@ -9,11 +9,11 @@ import type { LinkQuality, NodeRef } from '../schedule/schedule.ts';
  * Where in a turn a node crashes: on sending a message, before a write, after a write is durable but before
  * it is reported, before applying entries, or on replying to a client.
  */
-export type OldDeathPoint = 'send' | 'write' | 'written' | 'apply' | 'answer';
+export type LegacyCrashPoint = 'send' | 'write' | 'written' | 'apply' | 'answer';
 
 type Pair = readonly [from: NodeRef, to: NodeRef];
 
-export type OldFault =
+export type LegacyFault =
   /** Blocks directed links. */
   | {
       readonly kind: 'partition';
@@ -36,7 +36,7 @@ export type OldFault =
       readonly kind: 'kill';
       readonly node: NodeRef;
       readonly power: boolean;
-      readonly point?: OldDeathPoint;
+      readonly point?: LegacyCrashPoint;
       readonly nth?: number;
       readonly downNs: Nanoseconds;
     }
@@ -57,7 +57,7 @@ export type OldFault =
       readonly forNs: Nanoseconds;
     };
 
-const KINDS: Readonly<Record<OldFault['kind'], true>> = {
+const KINDS: Readonly<Record<LegacyFault['kind'], true>> = {
   partition: true,
   links: true,
   kill: true,
@@ -68,8 +68,8 @@ const KINDS: Readonly<Record<OldFault['kind'], true>> = {
   clock: true,
 };
 
-export function isOldFault<A extends { readonly kind: string }>(
+export function isLegacyFault<A extends { readonly kind: string }>(
   action: A,
-): action is Extract<A, { readonly kind: OldFault['kind'] }> {
+): action is Extract<A, { readonly kind: LegacyFault['kind'] }> {
   return action.kind in KINDS;
 }

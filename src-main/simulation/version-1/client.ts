@@ -4,32 +4,32 @@
  */
 import { encodeCommand, type KeyCommand } from '../../consensus/kv/command.ts';
 import type { NodeId, OperationId } from '../../consensus/replica.ts';
-import type { Answer, ReadHow } from '../../node/host/ports.ts';
+import type { ClientReply, ClientReadMode } from '../../node/host/ports.ts';
 import { eventId, type EventId, type EventPayload } from '../../trace/model/events.ts';
 import type { SourceJournal } from '../engine/journal.ts';
-import type { Links } from '../engine/links.ts';
+import type { SimulatedLinks } from '../engine/links.ts';
 import type { SimNode } from '../engine/sim-node.ts';
-import type { Stream } from '../engine/streams.ts';
-import type { Timeline } from '../engine/timeline.ts';
+import type { RandomStream } from '../engine/streams.ts';
+import type { VirtualTimeline } from '../engine/timeline.ts';
 import type { ClientPlan, NodeRef, PlannedCall } from '../schedule/schedule.ts';
 
 /** The pause after a rejection, before the next node is tried. */
 const PAUSE_NS = { min: 2e6, max: 20e6 };
 
-export interface OldClientWorld {
-  readonly timeline: Timeline;
-  readonly links: Links;
+export interface LegacyClientEnvironment {
+  readonly timeline: VirtualTimeline;
+  readonly links: SimulatedLinks;
   readonly recorder: SourceJournal;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly resolve: (node: NodeRef) => NodeId;
 }
 
-interface UnderWay {
+interface PendingOperation {
   readonly id: OperationId;
   readonly planned: PlannedCall;
   /** The encoded command. */
   readonly data: string;
-  readonly read: ReadHow;
+  readonly read: ClientReadMode;
   readonly invoke: EventId;
   attempts: number;
   /** True if an attempt may have been accepted, so the operation may have taken effect. */
@@ -39,20 +39,25 @@ interface UnderWay {
 
 type Completed = Extract<EventPayload, { kind: 'complete' }>;
 
-export class OldClient {
+export class LegacyClient {
   readonly #plan: ClientPlan;
   readonly #calls: Iterator<PlannedCall>;
-  readonly #world: OldClientWorld;
-  readonly #random: Stream;
+  readonly #world: LegacyClientEnvironment;
+  readonly #random: RandomStream;
   readonly #ring: readonly NodeId[];
   #leader: NodeId | undefined;
   #turnOf = 0;
-  #current: UnderWay | undefined;
+  #current: PendingOperation | undefined;
   /** The value that the client last read or wrote for each key. */
   readonly #known = new Map<string, string | null>();
 
   /** @param ring The nodes to try, in round-robin order. */
-  constructor(plan: ClientPlan, ring: readonly NodeId[], random: Stream, world: OldClientWorld) {
+  constructor(
+    plan: ClientPlan,
+    ring: readonly NodeId[],
+    random: RandomStream,
+    world: LegacyClientEnvironment,
+  ) {
     this.#plan = plan;
     this.#calls = plan.calls[Symbol.iterator]();
     this.#ring = ring;
@@ -99,7 +104,7 @@ export class OldClient {
     }
   }
 
-  #attempt(operation: UnderWay, preferred?: NodeId): void {
+  #attempt(operation: PendingOperation, preferred?: NodeId): void {
     if (operation !== this.#current) return;
     if (operation.attempts >= this.#plan.attemptsMax) {
       const { attempts, perhapsTaken, refusal } = operation;
@@ -120,16 +125,16 @@ export class OldClient {
   }
 
   /** The request is at the node, perhaps for the second time, or long after. */
-  #reach({ id, data, read, invoke }: UnderWay, to: NodeId): void {
+  #reach({ id, data, read, invoke }: PendingOperation, to: NodeId): void {
     const back = this.#world.links.ofClient(to, this.#plan.id);
     const client = {
       gone: false,
-      answer: (answer: Answer) => void back.carry(() => this.#answered(to, answer)),
+      answer: (answer: ClientReply) => void back.carry(() => this.#answered(to, answer)),
     };
     this.#world.nodes.get(to)?.request({ operation: id, data, read, client, cause: invoke });
   }
 
-  #answered(by: NodeId, answer: Answer): void {
+  #answered(by: NodeId, answer: ClientReply): void {
     const operation = this.#current;
     if (operation === undefined || operation.id !== answer.operation) return;
     switch (answer.outcome) {
@@ -152,7 +157,7 @@ export class OldClient {
     return this.#ring[this.#turnOf] ?? '';
   }
 
-  #refused(operation: UnderWay, by: NodeId, hint: NodeId | null, reason: string | null): void {
+  #refused(operation: PendingOperation, by: NodeId, hint: NodeId | null, reason: string | null): void {
     operation.refusal = `${by}: ${reason ?? 'refused'}`;
     if (this.#leader === by) this.#leader = undefined;
     if (hint !== null && hint !== by) {
@@ -167,7 +172,7 @@ export class OldClient {
     });
   }
 
-  #decided(operation: UnderWay, node: NodeId, answer: Answer): void {
+  #decided(operation: PendingOperation, node: NodeId, answer: ClientReply): void {
     const { planned, attempts } = operation;
     const { value, index, reason, read } = answer;
     const ok = answer.outcome === 'ok';
@@ -183,14 +188,19 @@ export class OldClient {
     });
   }
 
-  #complete({ id, invoke }: UnderWay, result: Omit<Completed, 'kind' | 'operation'>): void {
+  #complete({ id, invoke }: PendingOperation, result: Omit<Completed, 'kind' | 'operation'>): void {
     this.#current = undefined;
     this.#world.recorder.record({ kind: 'complete', operation: id, ...result }, 0, invoke);
     this.start();
   }
 }
 
-function invoked(operation: OperationId, client: string, command: KeyCommand, read: ReadHow): EventPayload {
+function invoked(
+  operation: OperationId,
+  client: string,
+  command: KeyCommand,
+  read: ClientReadMode,
+): EventPayload {
   const { op: call, key } = command;
   return {
     kind: 'invoke',

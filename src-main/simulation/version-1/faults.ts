@@ -3,16 +3,16 @@
  * reproduce. `SimulatedFaults` handles all other faults.
  */
 import type { NodeId } from '../../consensus/replica.ts';
-import type { Link, Links } from '../engine/links.ts';
+import type { SimulatedLink, SimulatedLinks } from '../engine/links.ts';
 import type { SimNode } from '../engine/sim-node.ts';
-import type { Timeline } from '../engine/timeline.ts';
+import type { VirtualTimeline } from '../engine/timeline.ts';
 import type { NodeRef } from '../schedule/schedule.ts';
 import type { EventId, EventPayload, FaultId, Nanoseconds } from '../../trace/model/events.ts';
-import type { OldFault } from './actions.ts';
+import type { LegacyFault } from './actions.ts';
 
-export interface OldFaultWorld {
-  readonly timeline: Timeline;
-  readonly links: Links;
+export interface LegacyFaultEnvironment {
+  readonly timeline: VirtualTimeline;
+  readonly links: SimulatedLinks;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly resolve: (node: NodeRef) => NodeId;
   /** True if a quorum with intact disks remains without this node's disk. */
@@ -21,23 +21,23 @@ export interface OldFaultWorld {
   readonly newId: () => FaultId;
 }
 
-type Of<K extends OldFault['kind']> = Extract<OldFault, { readonly kind: K }>;
+type Of<K extends LegacyFault['kind']> = Extract<LegacyFault, { readonly kind: K }>;
 
-export class OldFaults {
-  readonly #world: OldFaultWorld;
+export class LegacyFaults {
+  readonly #world: LegacyFaultEnvironment;
   /** The function that ends each active fault. */
   readonly #acting = new Map<FaultId, () => void>();
 
-  constructor(world: OldFaultWorld) {
+  constructor(world: LegacyFaultEnvironment) {
     this.#world = world;
   }
 
   endAll(): void {
     for (const fault of [...this.#acting.keys()]) this.#end(fault);
-    for (const node of this.#world.nodes.values()) node.spare();
+    for (const node of this.#world.nodes.values()) node.disarmLegacyCrashPoints();
   }
 
-  begin(fault: OldFault): void {
+  begin(fault: LegacyFault): void {
     switch (fault.kind) {
       case 'partition':
         this.#partition(fault);
@@ -63,7 +63,7 @@ export class OldFaults {
       case 'slow-disk':
         this.#onNode(fault, { writeNs: fault.writeNs }, (node) => {
           node.slowDisk(fault.writeNs);
-          return () => node.usualDisk(fault.writeNs);
+          return () => node.endSlowDisk(fault.writeNs);
         });
         return;
       case 'clock':
@@ -78,7 +78,7 @@ export class OldFaults {
     const links = this.#links(cuts);
     for (const [, link] of links) link.cut();
     this.#act('partition', names(links), { shape }, forNs, () => {
-      for (const [, link] of links) link.mend();
+      for (const [, link] of links) link.heal();
     });
   }
 
@@ -168,7 +168,7 @@ export class OldFaults {
     return this.#world.nodes.get(this.#world.resolve(ref));
   }
 
-  #links(pairs: readonly (readonly [NodeRef, NodeRef])[]): (readonly [string, Link])[] {
+  #links(pairs: readonly (readonly [NodeRef, NodeRef])[]): (readonly [string, SimulatedLink])[] {
     return pairs.map(([fromRef, toRef]) => {
       const from = this.#world.resolve(fromRef);
       const to = this.#world.resolve(toRef);
@@ -177,6 +177,6 @@ export class OldFaults {
   }
 }
 
-function names(links: readonly (readonly [string, Link])[]): string[] {
+function names(links: readonly (readonly [string, SimulatedLink])[]): string[] {
   return links.map(([name]) => name);
 }

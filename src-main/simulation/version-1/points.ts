@@ -1,9 +1,9 @@
-import { ArmedPoints } from '../../node/faults/armed-points.ts';
-import type { Seam } from '../../node/host/failpoints.ts';
-import type { ActingFault } from '../../trace/model/faults/fault.ts';
-import type { OldDeathPoint } from './actions.ts';
+import { ArmedCrashPoints } from '../../node/faults/armed-points.ts';
+import type { FailpointSite } from '../../node/host/failpoints.ts';
+import type { InjectedFault } from '../../trace/model/faults/fault.ts';
+import type { LegacyCrashPoint } from './actions.ts';
 
-const SEAMS: Readonly<Record<OldDeathPoint, Seam['at']>> = {
+const SEAMS: Readonly<Record<LegacyCrashPoint, FailpointSite['at']>> = {
   send: 'send',
   write: 'write-begin',
   written: 'write-durable',
@@ -11,8 +11,8 @@ const SEAMS: Readonly<Record<OldDeathPoint, Seam['at']>> = {
   answer: 'answer',
 };
 
-interface Fate {
-  readonly at: Seam['at'];
+interface LegacyTrigger {
+  readonly at: FailpointSite['at'];
   left: number;
   readonly die: () => void;
 }
@@ -20,29 +20,29 @@ interface Fate {
 /**
  * The armed crash points of a simulated process, extended with the points that only version 1 schedules use.
  */
-export class PointsWithOld extends ArmedPoints {
-  #fates: Fate[] = [];
+export class LegacyAwareCrashPoints extends ArmedCrashPoints {
+  #triggers: LegacyTrigger[] = [];
   #isArmedByFaults = false;
 
   /** Calls `die` the `nth` time that the process reaches `point`. `die` must not return. */
-  doom(point: OldDeathPoint, nth: number, die: () => void): void {
-    this.#fates.push({ at: SEAMS[point], left: nth, die });
+  armLegacy(point: LegacyCrashPoint, nth: number, die: () => void): void {
+    this.#triggers.push({ at: SEAMS[point], left: nth, die });
     this.armed = true;
   }
 
-  spare(): void {
-    this.#fates = [];
+  disarmLegacy(): void {
+    this.#triggers = [];
     this.armed = this.#isArmedByFaults;
   }
 
-  override set(faults: readonly ActingFault[]): void {
+  override set(faults: readonly InjectedFault[]): void {
     super.set(faults);
     this.#isArmedByFaults = this.armed;
-    this.armed ||= this.#fates.length > 0;
+    this.armed ||= this.#triggers.length > 0;
   }
 
-  override pass(seam: Seam): void {
-    for (const fate of this.#fates) if (fate.at === seam.at && --fate.left <= 0) fate.die();
+  override pass(seam: FailpointSite): void {
+    for (const trigger of this.#triggers) if (trigger.at === seam.at && --trigger.left <= 0) trigger.die();
     super.pass(seam);
   }
 }

@@ -6,15 +6,15 @@ type Range = readonly [first: LogIndex, last: LogIndex];
  * Formats the log indexes that a message carries or acknowledges, such as `5–9, 11`. Returns undefined if
  * there are none.
  */
-export function carriedEntries(body: object): string | undefined {
+export function formatCarriedEntries(body: object): string | undefined {
   const { entries, slots } = body as {
     readonly entries?: { readonly terms?: unknown } | null;
     slots?: unknown;
   };
-  const told = Array.isArray(slots) ? slots : entries?.terms;
-  if (!Array.isArray(told)) return undefined;
+  const recorded = Array.isArray(slots) ? slots : entries?.terms;
+  if (!Array.isArray(recorded)) return undefined;
   const ranges: [LogIndex, LogIndex][] = [];
-  for (const [first, last] of told.map(rangeOf)) {
+  for (const [first, last] of recorded.map(rangeOf)) {
     const before = ranges[ranges.length - 1];
     // Merge adjacent runs, which can have different terms.
     if (before?.[1] === first - 1) before[1] = last;
@@ -25,8 +25,8 @@ export function carriedEntries(body: object): string | undefined {
 }
 
 /** Reads a range from a Paxos `[first, last]` pair or from a term run. */
-function rangeOf(told: unknown): Range {
-  if (Array.isArray(told)) return [Number(told[0]), Number(told[1])];
-  const { first, last } = (told ?? {}) as { readonly first?: unknown; readonly last?: unknown };
+function rangeOf(recorded: unknown): Range {
+  if (Array.isArray(recorded)) return [Number(recorded[0]), Number(recorded[1])];
+  const { first, last } = (recorded ?? {}) as { readonly first?: unknown; readonly last?: unknown };
   return [Number(first), Number(last)];
 }

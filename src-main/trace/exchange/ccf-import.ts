@@ -5,12 +5,12 @@
 import { readCcfLine } from './ccf-line.ts';
 import { CcfNode } from './ccf-node.ts';
 import { EtcdImport } from './etcd-import.ts';
-import type { Source } from './etcd-import.ts';
+import type { TraceProducer } from './etcd-import.ts';
 import type { ImportedRun, ImportJob } from './importing.ts';
-import { parseJsonLine, refused } from './json-line.ts';
+import { parseJsonLine, createLineError } from './json-line.ts';
 import { readLines } from './lines.ts';
 
-const CCF: Source = {
+const CCF: TraceProducer = {
   format: 'ccf-ndjson',
   what: 'CCF consensus event',
   remedy: 'Record the trace again with a build that has CCF_RAFT_TRACING enabled.',
@@ -43,14 +43,19 @@ export function importCcf(job: ImportJob): ImportedRun {
   const nodes = new Map<string, CcfNode>();
   for (const line of readLines(file, { lineBytesMax: LINE_BYTES_MAX, progress })) {
     const fields = parseJsonLine(file, line, CCF.remedy);
-    const told = readCcfLine(file, line.number, fields);
-    if (told === undefined) continue;
-    const name = names.of(told.state.node_id);
+    const parsed = readCcfLine(file, line.number, fields);
+    if (parsed === undefined) continue;
+    const name = names.of(parsed.state.node_id);
     if (name === undefined)
-      throw refused(file, line.number, 'has a node id that is too similar to another node’s id', CCF.remedy);
+      throw createLineError(
+        file,
+        line.number,
+        'has a node id that is too similar to another node’s id',
+        CCF.remedy,
+      );
     const node = nodes.get(name) ?? new CcfNode(name, (id) => names.of(id) ?? id);
     nodes.set(name, node);
-    for (const one of node.linesOf(told)) reading.take(one, timeOf(fields));
+    for (const one of node.linesOf(parsed)) reading.take(one, timeOf(fields));
   }
   for (const node of nodes.values()) for (const one of node.end()) reading.take(one, undefined);
   return reading.finish();

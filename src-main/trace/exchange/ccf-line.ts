@@ -3,8 +3,8 @@
  * action and its state at that time.
  */
 import { z } from 'zod';
-import { refused } from './json-line.ts';
-import type { Fields } from './json-line.ts';
+import { createLineError } from './json-line.ts';
+import type { JsonFields } from './json-line.ts';
 
 const id = z
   .union([z.string(), z.number()])
@@ -71,15 +71,15 @@ export interface CcfLine extends Omit<Written, 'idx' | 'nodes' | 'new_configurat
  *
  * @throws ExchangeRefused with the name of the invalid field.
  */
-export function readCcfLine(file: string, number: number, fields: Fields): CcfLine | undefined {
+export function readCcfLine(file: string, number: number, fields: JsonFields): CcfLine | undefined {
   const { msg } = fields;
-  const inner = typeof msg === 'object' && msg !== null ? (msg as Fields) : fields;
+  const inner = typeof msg === 'object' && msg !== null ? (msg as JsonFields) : fields;
   // Other lines are commands to the nodes, or come from other parts of CCF.
   if (typeof inner['function'] !== 'string' || inner['state'] === undefined) return undefined;
   const read = lineSchema.safeParse(inner);
-  if (read.success) return inOneForm(read.data);
+  if (read.success) return normalizeLine(read.data);
   const issue = read.error.issues[0];
-  throw refused(
+  throw createLineError(
     file,
     number,
     `${issue?.path.join('.') ?? 'the line'} is not valid in a CCF consensus trace: ${issue?.message ?? 'unexpected format'}`,
@@ -87,7 +87,7 @@ export function readCcfLine(file: string, number: number, fields: Fields): CcfLi
   );
 }
 
-function inOneForm({ idx: at, nodes: members, new_configuration, args, ...line }: Written): CcfLine {
+function normalizeLine({ idx: at, nodes: members, new_configuration, args, ...line }: Written): CcfLine {
   const idx = args?.idx ?? at;
   const beside =
     idx === undefined || members === undefined ? undefined : { idx, nodes: Object.keys(members) };

@@ -22,7 +22,7 @@ const NAMES: Readonly<Record<string, string>> = {
 };
 const STATE_ONLY = 'Ready';
 /** The functions that a follower logs while it is partway through the entries of a message. */
-const WHILE_TAKING: ReadonlySet<string> = new Set(['commit', 'add_configuration']);
+const LOGGED_MID_MESSAGE: ReadonlySet<string> = new Set(['commit', 'add_configuration']);
 const ROLES: Readonly<Record<string, string>> = {
   Leader: 'StateLeader',
   Candidate: 'StateCandidate',
@@ -53,7 +53,7 @@ export class CcfNode {
   /** The index of the entry that the leader was about to write. */
   #writing = 0;
   /** The last index of the message that the follower is processing, one entry at a time. */
-  #taking = 0;
+  #receivingUpTo = 0;
 
   constructor(nid: string, nameOf: (id: string) => string) {
     this.#nid = nid;
@@ -64,32 +64,35 @@ export class CcfNode {
    * Translates one line. Returns several lines for a membership change that etcd would make in several steps.
    */
   linesOf(line: CcfLine): readonly EtcdLine[] {
-    const { function: said, state, packet } = line;
-    if (said === 'execute_append_entries_sync') return [];
+    const { function: originalName, state, packet } = line;
+    if (originalName === 'execute_append_entries_sync') return [];
     const votedFor = this.#votedFor(line);
     if (votedFor !== undefined) this.#vote = { term: state.current_view, nid: votedFor };
     // CCF logs both `commit` and `replicate` just before the node performs them.
-    const commit = said === 'commit' ? (line.idx ?? state.commit_idx) : state.commit_idx;
-    this.#writing = said === 'replicate' ? (line.seqno ?? 0) : 0;
-    if (said.startsWith('recv')) this.#taking = said === 'recv_append_entries' ? (packet?.idx ?? 0) : 0;
-    if (said.startsWith('send')) this.#taking = 0;
+    const commit = originalName === 'commit' ? (line.idx ?? state.commit_idx) : state.commit_idx;
+    this.#writing = originalName === 'replicate' ? (line.seqno ?? 0) : 0;
+    if (originalName.startsWith('recv'))
+      this.#receivingUpTo = originalName === 'recv_append_entries' ? (packet?.idx ?? 0) : 0;
+    if (originalName.startsWith('send')) this.#receivingUpTo = 0;
     const before = this.#members;
     this.#configure(line, commit);
     const told: EtcdLine = {
-      name: NAMES[said] ?? STATE_ONLY,
+      name: NAMES[originalName] ?? STATE_ONLY,
       nid: this.#nid,
       state: { term: state.current_view, vote: ETCD_NONE, commit },
       role: ROLES[state.leadership_state ?? ''] ?? 'StateFollower',
-      log: WHILE_TAKING.has(said) ? Math.max(state.last_idx, this.#taking) : state.last_idx,
+      log: LOGGED_MID_MESSAGE.has(originalName)
+        ? Math.max(state.last_idx, this.#receivingUpTo)
+        : state.last_idx,
       conf: [this.#committedMembers(commit), []],
-      ...this.#told(said, this.#members, state.current_view),
+      ...this.#extraFields(originalName, this.#members, state.current_view),
       msg: this.#messageOf(line),
     };
     this.#last = told;
     return [
-      ...between(before, this.#members).map((members) => ({
+      ...intermediateMembers(before, this.#members).map((members) => ({
         ...{ ...told, name: STATE_ONLY, msg: undefined },
-        ...this.#told(said, members, state.current_view),
+        ...this.#extraFields(originalName, members, state.current_view),
       })),
       told,
     ];
@@ -102,20 +105,22 @@ export class CcfNode {
     return [{ ...last, name: STATE_ONLY, log: this.#writing, msg: undefined }];
   }
 
-  #told(said: string, adopted: Members, term: number): Pick<EtcdLine, 'prop' | 'other'> {
+  #extraFields(originalName: string, adopted: Members, term: number): Pick<EtcdLine, 'prop' | 'other'> {
     const adoptedAt = this.#configurations.at(-1)?.idx ?? 0;
     const votedFor = this.#vote?.term === term ? this.#vote.nid : undefined;
-    return { prop: { adopted }, other: { said, votedFor, names: adopted.flat(), adoptedAt } };
+    return { prop: { adopted }, other: { originalName, votedFor, names: adopted.flat(), adoptedAt } };
   }
 
   /**
    * Returns the node that this line votes for. A candidate votes for itself. Only newer CCF versions log
    * votes for other nodes.
    */
-  #votedFor({ function: said, packet, to_node_id: to }: CcfLine): string | undefined {
-    if (said === 'become_candidate') return this.#nid;
+  #votedFor({ function: originalName, packet, to_node_id: to }: CcfLine): string | undefined {
+    if (originalName === 'become_candidate') return this.#nid;
     const isVote = packet?.msg === 'raft_request_vote_response' && packet.vote_granted;
-    return said === 'send_request_vote_response' && isVote && to !== undefined ? this.#nameOf(to) : undefined;
+    return originalName === 'send_request_vote_response' && isVote && to !== undefined
+      ? this.#nameOf(to)
+      : undefined;
   }
 
   /** The newest configuration, and the previous one while it is still active. */
@@ -189,7 +194,7 @@ function contentsOf(packet: CcfPacket): Contents {
  * Returns the intermediate configurations, because etcd leaves one joint configuration before it enters the
  * next.
  */
-function between([voters, outgoing]: Members, [next, leaving]: Members): readonly Members[] {
+function intermediateMembers([voters, outgoing]: Members, [next, leaving]: Members): readonly Members[] {
   if (voters.length === 0) return [];
   const isSame = (a: readonly string[], b: readonly string[]): boolean =>
     a.length === b.length && a.every((node) => b.includes(node));

@@ -1,21 +1,23 @@
 /** Exports a table of a trace as CSV with a header row. */
-import { certaintyOf, type RunMeasure } from '../model/certainty.ts';
-import { csvLine, type Cell } from '../model/csv.ts';
+import { measureCertainty, type RunMeasure } from '../model/certainty.ts';
+import { formatCsvRow, type CsvCell } from '../model/csv.ts';
 import type { TraceEvent } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
 import type { TraceConnection } from '../reader/connection.ts';
-import { expectedObjects } from '../schema.ts';
-import type { TraceSource, Writer } from './exporting.ts';
+import { expectedSchemaObjects } from '../schema.ts';
+import type { TraceSource, ExportWriter } from './exporting.ts';
 import { isEventId } from './form.ts';
-import { ExchangeRefused } from './output-file.ts';
-import type { Output } from './output-file.ts';
+import { ExchangeError } from './output-file.ts';
+import type { ExportOutput } from './output-file.ts';
 import type { Redaction } from './redaction.ts';
 
-type Value = Cell | Uint8Array;
+type Value = CsvCell | Uint8Array;
 
 /** Returns the table names, in the order of the trace format's documentation. */
 export function tableNames(): string[] {
-  return [...expectedObjects()].filter(([, sql]) => sql.startsWith('CREATE TABLE')).map(([name]) => name);
+  return [...expectedSchemaObjects()]
+    .filter(([, sql]) => sql.startsWith('CREATE TABLE'))
+    .map(([name]) => name);
 }
 
 /**
@@ -23,18 +25,18 @@ export function tableNames(): string[] {
  *
  * @throws ExchangeRefused with the list of tables if the name is unknown.
  */
-export function csvWriter(table = 'event'): Writer {
+export function createCsvWriter(table = 'event'): ExportWriter {
   const names = tableNames();
   if (!names.includes(table))
-    throw new ExchangeRefused(`Unknown table "${table}". Available tables: ${names.join(', ')}.`);
+    throw new ExchangeError(`Unknown table "${table}". Available tables: ${names.join(', ')}.`);
   return table === 'event' ? writeEvents : (from, output) => writeTable(from, table, output);
 }
 
 /**
- * True if the table contains non-ASCII text and therefore needs {@link CSV_MARK}. `table` must be one of
+ * True if the table contains non-ASCII text and therefore needs {@link CSV_BOM}. `table` must be one of
  * {@link tableNames}.
  */
-export function needsMark(trace: TraceConnection, table = 'event'): boolean {
+export function needsByteOrderMark(trace: TraceConnection, table = 'event'): boolean {
   const columns = trace.statement(`SELECT * FROM ${table}`).columns();
   const isBeyondAscii = columns
     .map(({ name }) => `octet_length("${name}") <> length("${name}")`)
@@ -42,12 +44,14 @@ export function needsMark(trace: TraceConnection, table = 'event'): boolean {
   return trace.statement(`SELECT 1 FROM ${table} WHERE ${isBeyondAscii} LIMIT 1`).get() !== undefined;
 }
 
-function writeEvents(from: TraceSource, output: Output): void {
-  output.write(csvLine(['id', 'source', 'incarnation', 'seq', 'at_ns', 'step', 'cause', 'kind', 'body']));
-  for (const event of from.events()) output.write(csvLine(eventCells(event)));
+function writeEvents(from: TraceSource, output: ExportOutput): void {
+  output.write(
+    formatCsvRow(['id', 'source', 'incarnation', 'seq', 'at_ns', 'step', 'cause', 'kind', 'body']),
+  );
+  for (const event of from.events()) output.write(formatCsvRow(eventCells(event)));
 }
 
-function eventCells(event: TraceEvent): Cell[] {
+function eventCells(event: TraceEvent): CsvCell[] {
   const { source, incarnation, seq, atNs, step, cause, ...payload } = event;
   const id = eventId(event);
   return [id, source, incarnation, seq, atNs, step, cause ?? null, event.kind, JSON.stringify(payload)];
@@ -68,34 +72,37 @@ const MEASURED_COLUMNS: Readonly<Record<string, Readonly<Record<string, RunMeasu
 };
 
 /** An unknown value becomes an empty cell. If the table has lower bounds, a last column `lower_bounds` names the cells that hold one. */
-function writeTable({ trace, redaction }: TraceSource, table: string, output: Output): void {
+function writeTable({ trace, redaction }: TraceSource, table: string, output: ExportOutput): void {
   const rows = trace.statement(`SELECT * FROM ${table}`);
   const columns = rows.columns().map(({ name }) => name);
   const inexact = Object.entries(MEASURED_COLUMNS[table] ?? {}).filter(
-    ([, measure]) => certaintyOf(measure, trace.coverage) !== 'exact',
+    ([, measure]) => measureCertainty(measure, trace.coverage) !== 'exact',
   );
-  const hasBounds = inexact.some(([, measure]) => certaintyOf(measure, trace.coverage) === 'at-least');
-  output.write(csvLine(hasBounds ? [...columns, 'lower_bounds'] : columns));
+  const hasBounds = inexact.some(([, measure]) => measureCertainty(measure, trace.coverage) === 'at-least');
+  output.write(formatCsvRow(hasBounds ? [...columns, 'lower_bounds'] : columns));
   for (const row of rows.raw().iterate() as Iterable<Value[]>) {
     const cells =
       redaction === undefined
         ? row
-        : row.map((cell, at) => shownCell(table, columns[at] ?? '', cell, redaction));
+        : row.map((cell, at) => redactCell(table, columns[at] ?? '', cell, redaction));
     const bounds: string[] = [];
     for (const [column, measure] of inexact) {
       const at = columns.indexOf(column);
-      if (at >= 0 && certaintyOf(measure, trace.coverage, Number(cells[at])) === 'unknown') cells[at] = null;
+      if (at >= 0 && measureCertainty(measure, trace.coverage, Number(cells[at])) === 'unknown')
+        cells[at] = null;
       else bounds.push(column);
     }
     if (hasBounds) cells.push(bounds.join(' '));
     output.write(
-      csvLine(cells.map((cell) => (cell instanceof Uint8Array ? Buffer.from(cell).toString('hex') : cell))),
+      formatCsvRow(
+        cells.map((cell) => (cell instanceof Uint8Array ? Buffer.from(cell).toString('hex') : cell)),
+      ),
     );
   }
 }
 
 /** The columns, in any table, that contain only the lab's own keywords and ids and need no redaction. */
-const OWN_WORDS: ReadonlySet<string> = new Set([
+const SAFE_COLUMNS: ReadonlySet<string> = new Set([
   'aspect',
   'call',
   'created_at',
@@ -140,23 +147,23 @@ const JSON_COLUMNS: ReadonlySet<string> = new Set([
 ]);
 
 /** Redacts a cell. Any text that is not known to be safe is hashed. */
-function shownCell(table: string, column: string, cell: Value, redaction: Redaction): Value {
+function redactCell(table: string, column: string, cell: Value, redaction: Redaction): Value {
   if (cell instanceof Uint8Array) return redaction.hash(Buffer.from(cell).toString('hex'));
   if (typeof cell !== 'string') return cell;
   const place = `${table}.${column}`;
   if (isEventId(cell)) return redaction.eventId(cell);
   if (NODE_COLUMNS.has(column)) return redaction.node(cell);
-  if (OWN_WORDS.has(column) || OWN_IDS.has(place)) return cell;
+  if (SAFE_COLUMNS.has(column) || OWN_IDS.has(place)) return cell;
   if (place === 'operation.id') return redaction.operation(cell);
   if (place === 'operation.client') return redaction.client(cell);
   if (place === 'message.reason') return redaction.sentence(cell);
-  if (place === 'entry.commands') return shownCommands(cell, redaction);
+  if (place === 'entry.commands') return redactCommands(cell, redaction);
   const list = LISTS[place];
-  if (list !== undefined || JSON_COLUMNS.has(place)) return shownJson(cell, list ?? '', redaction);
+  if (list !== undefined || JSON_COLUMNS.has(place)) return redactJson(cell, list ?? '', redaction);
   return redaction.hash(cell);
 }
 
-function shownCommands(json: string, redaction: Redaction): string {
+function redactCommands(json: string, redaction: Redaction): string {
   try {
     const commands = JSON.parse(json) as unknown[];
     return JSON.stringify(commands.map((text) => redaction.command(String(text))));
@@ -165,7 +172,7 @@ function shownCommands(json: string, redaction: Redaction): string {
   }
 }
 
-function shownJson(json: string, name: string, redaction: Redaction): string {
+function redactJson(json: string, name: string, redaction: Redaction): string {
   try {
     return JSON.stringify(redaction.tree(JSON.parse(json), name));
   } catch {

@@ -5,7 +5,7 @@
  */
 
 /** An EDN keyword. `name` excludes the colon. */
-export class Keyword {
+export class EdnKeyword {
   readonly name: string;
   constructor(name: string) {
     this.name = name;
@@ -16,7 +16,7 @@ export class Keyword {
  * A number kept as text because JavaScript would round it or confuse it with another: an integer beyond 2^53,
  * a ratio, a decimal, or `1.0`.
  */
-export class Numeral {
+export class EdnNumeral {
   readonly text: string;
   constructor(text: string) {
     this.text = text;
@@ -31,7 +31,7 @@ export class EdnSet {
 }
 
 /** An EDN value. Lists and vectors are arrays, and symbols are strings. */
-export type Edn = null | boolean | number | string | Keyword | Numeral | EdnSet | Edn[] | EdnMap;
+export type Edn = null | boolean | number | string | EdnKeyword | EdnNumeral | EdnSet | Edn[] | EdnMap;
 /** An EDN map. Keyword keys are stored by name, and other keys by their EDN text. */
 export type EdnMap = Map<string, Edn>;
 
@@ -111,7 +111,7 @@ class EdnReader {
     this.at++;
     while (!this.#closes('}')) {
       const key = this.value(depth + 1);
-      const name = key instanceof Keyword ? key.name : canonicalEdn(key);
+      const name = key instanceof EdnKeyword ? key.name : canonicalEdn(key);
       if (this.#closes('}')) throw new EdnError(`the map key ${name} has no value`, this.at);
       map.set(name, this.value(depth + 1));
     }
@@ -193,33 +193,33 @@ class EdnReader {
 function atomOf(atom: string): Edn {
   if (atom === 'nil') return null;
   if (atom === 'true' || atom === 'false') return atom === 'true';
-  if (atom.startsWith(':')) return new Keyword(atom.slice(1));
+  if (atom.startsWith(':')) return new EdnKeyword(atom.slice(1));
   if (/^[+-]?\d+N?$/.test(atom)) return integerOf(atom);
   if (/^[+-]?\d+(\.\d*)?([eE][+-]?\d+)?M?$/.test(atom)) return decimalOf(atom);
-  return /^[+-]?\d+\/\d+$/.test(atom) ? new Numeral(atom) : atom;
+  return /^[+-]?\d+\/\d+$/.test(atom) ? new EdnNumeral(atom) : atom;
 }
 
-function integerOf(atom: string): number | Numeral {
+function integerOf(atom: string): number | EdnNumeral {
   const value = Number.parseInt(atom, 10);
-  return Number.isSafeInteger(value) ? value : new Numeral(BigInt(atom.replace(/^\+|N$/g, '')).toString());
+  return Number.isSafeInteger(value) ? value : new EdnNumeral(BigInt(atom.replace(/^\+|N$/g, '')).toString());
 }
 
 /**
  * Parses a decimal. `1.0` must differ from 1, and numbers above 2^53 would be rounded to the same value as
  * their neighbours.
  */
-function decimalOf(atom: string): number | Numeral {
+function decimalOf(atom: string): number | EdnNumeral {
   const value = Number.parseFloat(atom);
-  if (atom.endsWith('M') || Math.abs(value) > Number.MAX_SAFE_INTEGER) return new Numeral(atom);
-  return Number.isInteger(value) ? new Numeral(`${value}.0`) : value;
+  if (atom.endsWith('M') || Math.abs(value) > Number.MAX_SAFE_INTEGER) return new EdnNumeral(atom);
+  return Number.isInteger(value) ? new EdnNumeral(`${value}.0`) : value;
 }
 
 /** Serializes a value on one line, keeping the order of its elements. */
 export function writeEdn(value: Edn): string {
   if (value === null) return 'nil';
   if (typeof value === 'string') return ednString(value);
-  if (value instanceof Keyword) return `:${value.name}`;
-  if (value instanceof Numeral) return value.text;
+  if (value instanceof EdnKeyword) return `:${value.name}`;
+  if (value instanceof EdnNumeral) return value.text;
   if (value instanceof EdnSet) return `#{${value.items.map(writeEdn).join(' ')}}`;
   if (Array.isArray(value)) return `[${value.map(writeEdn).join(' ')}]`;
   if (value instanceof Map)
@@ -251,7 +251,7 @@ function keyText(key: string): string {
 }
 
 /** Converts a key of an {@link EdnMap} back to its EDN value. */
-export function keyOf(key: string): Edn {
+export function parseMapKey(key: string): Edn {
   return readEdn(keyText(key)).value;
 }
 

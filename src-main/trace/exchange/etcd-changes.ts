@@ -1,8 +1,8 @@
 /** Expresses a leader's membership changes as etcd-io/raft configuration changes. */
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
-import { flawOfFields } from './form.ts';
-import { EVENT_FORMS } from './event-forms.ts';
-import { etcdIdOf } from './etcd-words.ts';
+import { validateFields } from './form.ts';
+import { EVENT_FIELD_SCHEMAS } from './event-forms.ts';
+import { toEtcdId } from './etcd-words.ts';
 
 export interface EtcdChange {
   readonly nid: string;
@@ -10,13 +10,17 @@ export interface EtcdChange {
 }
 
 /** Returns the configuration that a log entry holds, or undefined if it is not a configuration entry. */
-export function configurationIn(
+export function parseConfigurationEntry(
   entry: { readonly id?: string; readonly data: string } | undefined,
 ): Configuration | undefined {
   if (entry === undefined || entry.id !== undefined || !entry.data.startsWith('{')) return undefined;
   try {
     const configuration: unknown = JSON.parse(entry.data);
-    const flaw = flawOfFields(EVENT_FORMS.configuration, { stage: 'adopted', index: 0, configuration });
+    const flaw = validateFields(EVENT_FIELD_SCHEMAS.configuration, {
+      stage: 'adopted',
+      index: 0,
+      configuration,
+    });
     return flaw === undefined ? (configuration as Configuration) : undefined;
   } catch {
     return undefined;
@@ -27,11 +31,11 @@ export function configurationIn(
  * Returns a change for each node that becomes a voter or learner, or is removed. Leaving a joint
  * configuration produces none.
  */
-export function changesBetween(before: Configuration | undefined, next: Configuration): EtcdChange[] {
+export function diffConfigurations(before: Configuration | undefined, next: Configuration): EtcdChange[] {
   const changes: EtcdChange[] = [];
   const add = (nodes: readonly NodeId[], action: EtcdChange['action']): void => {
     for (const node of nodes) {
-      const nid = etcdIdOf(node);
+      const nid = toEtcdId(node);
       if (nid !== undefined) changes.push({ nid, action });
     }
   };

@@ -1,10 +1,10 @@
 /** Exports a trace in the trace format of etcd-io/raft, one event per line, as its logger writes them. */
-import { EtcdLines } from './etcd-lines.ts';
+import { EtcdLineGenerator } from './etcd-lines.ts';
 import type { TraceSource } from './exporting.ts';
-import type { Output } from './output-file.ts';
+import type { ExportOutput } from './output-file.ts';
 
-export function writeEtcdFormat(from: TraceSource, output: Output): void {
-  const lines = new EtcdLines(from.header.nodes);
+export function writeEtcdFormat(from: TraceSource, output: ExportOutput): void {
+  const lines = new EtcdLineGenerator(from.header.nodes);
   const startedNs = BigInt(Date.parse(from.header.startedAt)) * 1_000_000n;
   let lastNs = startedNs - 1n;
   for (const event of from.events()) {

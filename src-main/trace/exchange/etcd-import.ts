@@ -5,27 +5,27 @@
  */
 import type { EventPayload, MessageId } from '../model/events.ts';
 import type { NodeId } from '../../consensus/replica.ts';
-import { byNumber } from '../model/reducer.ts';
+import { compareNodeIds } from '../model/reducer.ts';
 import type { LogRun } from '../model/state.ts';
 import { EtcdNode } from './etcd-node.ts';
-import type { Synced } from './etcd-node.ts';
-import { CHANGES_OF_ETCD, messageOfEtcd, nodeOfEtcd } from './etcd-words.ts';
+import type { SyncedState } from './etcd-node.ts';
+import { CHANGES_FROM_ETCD, fromEtcdMessage, fromEtcdId } from './etcd-words.ts';
 import type { EtcdLine, EtcdMessage } from './etcd-words.ts';
 import { readEtcdLine } from './etcd-line.ts';
-import { importedHeader } from './imported-header.ts';
+import { createImportedHeader } from './imported-header.ts';
 import type { ImportedRun, ImportJob } from './importing.ts';
 import { parseJsonLine } from './json-line.ts';
 import { readLines } from './lines.ts';
-import { ExchangeRefused } from './output-file.ts';
+import { ExchangeError } from './output-file.ts';
 import { SourceClock } from './source-clock.ts';
 import type { ExternalFormat } from '../model/format-coverage.ts';
 
 const ETCD_REMEDY = 'Record the trace again with a TraceLogger that writes one event per line.';
 const LINE_BYTES_MAX = 4 * 1024 * 1024;
 /** The limit on messages that were sent but not yet received. Beyond it, the oldest are treated as lost. */
-const UNDER_WAY_MAX = 500_000;
+const IN_FLIGHT_MAX = 500_000;
 
-const ETCD: Source = {
+const ETCD: TraceProducer = {
   format: 'etcd-ndjson',
   what: 'etcd-io/raft event',
   remedy: ETCD_REMEDY,
@@ -41,7 +41,7 @@ const ETCD: Source = {
 };
 
 /** Describes the tool that wrote the lines. */
-export interface Source {
+export interface TraceProducer {
   readonly format: ExternalFormat;
   readonly what: string;
   readonly remedy: string;
@@ -62,12 +62,12 @@ export function importEtcd(job: ImportJob): ImportedRun {
 }
 
 /** A message that was sent but not yet received. */
-interface UnderWay {
+interface InFlightMessage {
   readonly id: MessageId | undefined;
   /** The terms of its entries in the sender's log. */
   readonly runs: readonly LogRun[];
   /** What the sender must have synced before it sent this reply. */
-  readonly synced: Synced | undefined;
+  readonly synced: SyncedState | undefined;
   readonly incarnation: number;
 }
 
@@ -79,7 +79,7 @@ interface Starting {
 
 export class EtcdImport {
   readonly #job: ImportJob;
-  readonly #source: Source;
+  readonly #source: TraceProducer;
   readonly #clock: SourceClock;
   readonly #nodes = new Map<NodeId, EtcdNode>();
   readonly #starting = new Map<NodeId, Starting>();
@@ -89,11 +89,11 @@ export class EtcdImport {
    */
   readonly #expected = new Map<NodeId, Starting['tell']>();
   /** The in-flight messages, grouped by contents, oldest first. */
-  readonly #underWay = new Map<string, UnderWay[]>();
+  readonly #inFlight = new Map<string, InFlightMessage[]>();
   #unsent = 0;
   #lines = 0;
 
-  constructor(job: ImportJob, source: Source) {
+  constructor(job: ImportJob, source: TraceProducer) {
     this.#job = job;
     this.#source = source;
     this.#clock = new SourceClock(job.spools);
@@ -102,8 +102,8 @@ export class EtcdImport {
   take(line: EtcdLine, logged: unknown): void {
     this.#lines++;
     this.#clock.line(logged);
-    const id = nodeOfEtcd(line.nid);
-    for (const named of line.other?.names ?? []) this.#expect(nodeOfEtcd(named));
+    const id = fromEtcdId(line.nid);
+    for (const named of line.other?.names ?? []) this.#expect(fromEtcdId(named));
     const node = this.#nodes.get(id) ?? new EtcdNode(id);
     if (line.name === 'InitState' || !this.#nodes.has(id)) this.#begin(node, line);
     this.#nodes.set(id, node);
@@ -120,17 +120,17 @@ export class EtcdImport {
 
   finish(): ImportedRun {
     const { format, what, remedy, unknown, workedOut } = this.#source;
-    if (this.#lines === 0) throw new ExchangeRefused(`${this.#job.file} contains no ${what}s. ${remedy}`);
+    if (this.#lines === 0) throw new ExchangeError(`${this.#job.file} contains no ${what}s. ${remedy}`);
     for (const [id, { line, tell }] of this.#starting) tell(this.#nodeOf(id).startUnloaded(line));
     for (const [id, node] of this.#nodes) this.#recordAll(id, node.end());
     this.#job.spools.close();
     const times = this.#clock.timed
       ? 'taken from the lines'
       : 'none: the lines have no timestamps, so they are placed 1 ms apart';
-    const header = importedHeader(this.#job, {
+    const header = createImportedHeader(this.#job, {
       format,
       protocol: 'raft',
-      nodes: [...this.#nodes.keys()].sort(byNumber),
+      nodes: [...this.#nodes.keys()].sort(compareNodeIds),
       startedAt: this.#clock.startedAt,
       lines: this.#lines,
       hasTimestamps: this.#clock.timed,
@@ -194,8 +194,8 @@ export class EtcdImport {
 
   #send(node: EtcdNode, message: EtcdMessage): void {
     const runs = runsIn(message, node);
-    const { type, body } = messageOfEtcd(message, runs);
-    const to = nodeOfEtcd(message.to);
+    const { type, body } = fromEtcdMessage(message, runs);
+    const to = fromEtcdId(message.to);
     // A message from a node to itself does not cross a link.
     const id =
       to === node.id
@@ -208,12 +208,12 @@ export class EtcdImport {
       incarnation: this.#clock.incarnationOf(node.id),
     };
     const key = keyOf(message);
-    const waiting = this.#underWay.get(key);
-    if (waiting === undefined) this.#underWay.set(key, [sent]);
+    const waiting = this.#inFlight.get(key);
+    if (waiting === undefined) this.#inFlight.set(key, [sent]);
     else waiting.push(sent);
-    if (this.#underWay.size <= UNDER_WAY_MAX) return;
-    const oldest = this.#underWay.keys().next();
-    if (!oldest.done) this.#underWay.delete(oldest.value);
+    if (this.#inFlight.size <= IN_FLIGHT_MAX) return;
+    const oldest = this.#inFlight.keys().next();
+    if (!oldest.done) this.#inFlight.delete(oldest.value);
   }
 
   /**
@@ -224,29 +224,29 @@ export class EtcdImport {
     // The line is logged before the message is processed.
     this.#recordAll(node.id, node.changes(line));
     const key = keyOf(message);
-    const waiting = this.#underWay.get(key);
+    const waiting = this.#inFlight.get(key);
     const sent = waiting?.shift();
-    if (waiting?.length === 0) this.#underWay.delete(key);
-    const from = nodeOfEtcd(message.from);
+    if (waiting?.length === 0) this.#inFlight.delete(key);
+    const from = fromEtcdId(message.from);
     if (sent !== undefined) this.#noteSynced(from, sent);
-    const { type } = messageOfEtcd(message, []);
+    const { type } = fromEtcdMessage(message, []);
     const id = sent?.id ?? `${from}/0/${++this.#unsent}`;
-    if (from === node.id) node.hearsItself();
+    if (from === node.id) node.noteSelfMessage();
     else this.#record(node.id, { kind: 'deliver', message: id, from, type, term: message.term }, id);
     const tally = type === 'RequestVoteReply' ? node.tally(from, message.term, !message.reject) : undefined;
     if (tally !== undefined) this.#record(node.id, tally, from === node.id ? null : id);
     if (type === 'AppendEntries' || type === 'InstallSnapshot')
-      node.isOffered(message, sent?.runs ?? runsIn(message, this.#nodeOf(from)));
+      node.receiveOffer(message, sent?.runs ?? runsIn(message, this.#nodeOf(from)));
   }
 
   /**
    * A reply is sent only after its sender has synced, so its arrival proves what was on the sender's disk.
    */
-  #noteSynced(from: NodeId, { synced, incarnation }: UnderWay): void {
+  #noteSynced(from: NodeId, { synced, incarnation }: InFlightMessage): void {
     const sender = this.#nodes.get(from);
     if (sender === undefined || synced === undefined || incarnation !== this.#clock.incarnationOf(from))
       return;
-    const known = sender.hasSynced(synced);
+    const known = sender.recordSync(synced);
     if (known !== undefined) this.#record(from, known);
   }
 
@@ -255,7 +255,7 @@ export class EtcdImport {
     if (!Array.isArray(changes)) return;
     const wanted = changes.map((change: unknown) => {
       const { nid, action } = (change ?? {}) as { nid?: unknown; action?: unknown };
-      return { kind: CHANGES_OF_ETCD[String(action)] ?? 'add-voter', node: nodeOfEtcd(String(nid)) };
+      return { kind: CHANGES_FROM_ETCD[String(action)] ?? 'add-voter', node: fromEtcdId(String(nid)) };
     });
     const command = { kind: 'change-membership', changes: wanted };
     this.#record(id, { kind: 'operator', command, origin: 'etcd' });

@@ -2,8 +2,8 @@
 import { z } from 'zod';
 import { ETCD_EVENTS } from './etcd-words.ts';
 import type { EtcdLine } from './etcd-words.ts';
-import { refused } from './json-line.ts';
-import type { Fields } from './json-line.ts';
+import { createLineError } from './json-line.ts';
+import type { JsonFields } from './json-line.ts';
 
 const node = z.string().regex(/^\d{1,20}$/, 'must be a node number in a string');
 const natural = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
@@ -42,13 +42,13 @@ const lineSchema = z.object({
  *
  * @throws ExchangeRefused with the name of the invalid field.
  */
-export function readEtcdLine(file: string, number: number, fields: Fields): EtcdLine {
+export function readEtcdLine(file: string, number: number, fields: JsonFields): EtcdLine {
   const inner = 'event' in fields ? fields['event'] : fields;
   const read = lineSchema.safeParse(inner);
   if (read.success) return { ...read.data, prop: read.data.prop ?? undefined };
   const issue = read.error.issues[0];
   const field = ['event', ...(issue?.path ?? [])].join('.');
-  throw refused(
+  throw createLineError(
     file,
     number,
     `${field} is not valid in an etcd-io/raft trace: ${issue?.message ?? 'unexpected format'}`,

@@ -7,17 +7,17 @@ import type { MessageId, TraceEvent } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
 import { initialState, reduce } from '../model/reducer.ts';
 import type { ClusterState, NodeState } from '../model/state.ts';
-import { changesBetween, configurationIn } from './etcd-changes.ts';
-import { answerToItself, etcdMessage } from './etcd-messages.ts';
-import { ETCD_NONE, ETCD_ROLES, etcdIdOf } from './etcd-words.ts';
+import { diffConfigurations, parseConfigurationEntry } from './etcd-changes.ts';
+import { createSelfReply, toEtcdMessage } from './etcd-messages.ts';
+import { ETCD_NONE, ETCD_ROLES, toEtcdId } from './etcd-words.ts';
 import type { EtcdConf, EtcdLine, EtcdMessage } from './etcd-words.ts';
 
-type Said<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
+type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
 /** The limit on messages that were sent but not yet received. Beyond it, the oldest are treated as lost. */
-const UNDER_WAY_MAX = 200_000;
+const IN_FLIGHT_MAX = 200_000;
 
-interface UnderWay {
+interface InFlightMessage {
   readonly from: Writer;
   readonly message: EtcdMessage;
   /** The number of `Ready` lines that the sender had logged before sending. */
@@ -35,16 +35,16 @@ interface Writer {
   /** True if the node has entered a new term but the line for it has not been generated yet. */
   entersTerm: boolean;
   /** True for a candidate that has not voted for itself yet. */
-  stands: boolean;
+  awaitsOwnVote: boolean;
   readies: number;
   /** The node's replies to itself that are waiting for a disk sync. */
-  readonly own: UnderWay[];
+  readonly own: InFlightMessage[];
 }
 
-export class EtcdLines {
+export class EtcdLineGenerator {
   readonly #state: ClusterState;
   readonly #writers = new Map<NodeId, Writer>();
-  readonly #underWay = new Map<MessageId, UnderWay>();
+  readonly #inFlight = new Map<MessageId, InFlightMessage>();
 
   constructor(nodes: readonly NodeId[]) {
     this.#state = initialState(nodes);
@@ -55,8 +55,8 @@ export class EtcdLines {
     const before = this.#writers.get(event.source);
     const lines: EtcdLine[] = [];
     // A node that votes for itself is a candidate, whose `BecomeCandidate` line reports the new term.
-    const stands = event.kind === 'vote' && event.candidate === event.source;
-    if (before?.entersTerm === true && !stands) {
+    const isOwnVote = event.kind === 'vote' && event.candidate === event.source;
+    if (before?.entersTerm === true && !isOwnVote) {
       before.entersTerm = false;
       if (event.kind !== 'role') lines.push(lineOf(before, 'BecomeFollower'));
     }
@@ -64,10 +64,10 @@ export class EtcdLines {
     const writer = before ?? this.#writer(event.source);
     if (writer === undefined) return lines;
     if (event.kind === 'node-started') return [...lines, ...this.#start(writer, event)];
-    return [...lines, ...this.#told(writer, event)];
+    return [...lines, ...this.#linesFor(writer, event)];
   }
 
-  #told(writer: Writer, event: TraceEvent): EtcdLine[] {
+  #linesFor(writer: Writer, event: TraceEvent): EtcdLine[] {
     switch (event.kind) {
       case 'term':
         writer.entersTerm = true;
@@ -75,17 +75,17 @@ export class EtcdLines {
       case 'role':
         return this.#changeRole(writer, event.from, event.to);
       case 'vote':
-        return event.candidate === event.source ? this.#stand(writer) : [];
+        return event.candidate === event.source ? this.#becomeCandidate(writer) : [];
       case 'tally':
         return event.voter === event.source && event.pre !== true
-          ? this.#hearItself(writer, 'MsgVoteResp', 0)
+          ? this.#deliverOwnReplies(writer, 'MsgVoteResp', 0)
           : [];
       case 'append':
         return writer.node.role === 'leader' ? this.#create(writer, event) : [];
       case 'persist-begun':
         return [ready(writer)];
       case 'persist-completed':
-        return this.#hearItself(writer, 'MsgAppResp', event.lastIndex);
+        return this.#deliverOwnReplies(writer, 'MsgAppResp', event.lastIndex);
       case 'commit':
         return writer.node.role === 'leader' ? [lineOf(writer, 'Commit')] : [];
       case 'configuration':
@@ -97,7 +97,7 @@ export class EtcdLines {
       case 'deliver':
         return this.#receive(writer, event.message);
       case 'drop':
-        this.#underWay.delete(event.message);
+        this.#inFlight.delete(event.message);
         return [];
       default:
         return [];
@@ -106,9 +106,17 @@ export class EtcdLines {
 
   #writer(source: string): Writer | undefined {
     const node = this.#state.nodes.find(({ id }) => id === source);
-    const nid = etcdIdOf(source);
+    const nid = toEtcdId(source);
     if (node === undefined || nid === undefined) return undefined;
-    const writer = { nid, node, applied: undefined, entersTerm: false, stands: false, readies: 0, own: [] };
+    const writer = {
+      nid,
+      node,
+      applied: undefined,
+      entersTerm: false,
+      awaitsOwnVote: false,
+      readies: 0,
+      own: [],
+    };
     this.#writers.set(source, writer);
     return writer;
   }
@@ -117,13 +125,13 @@ export class EtcdLines {
    * Generates the lines for a node start. Messages are sent with the next `Ready`, so any from the previous
    * incarnation need one first.
    */
-  #start(writer: Writer, { configuration }: Said<'node-started'>): EtcdLine[] {
-    const left = [...this.#underWay.values()].some(
+  #start(writer: Writer, { configuration }: EventOfKind<'node-started'>): EtcdLine[] {
+    const left = [...this.#inFlight.values()].some(
       (one) => one.from === writer && one.readies === writer.readies,
     );
     const lines = left ? [ready(writer)] : [];
     writer.own.length = 0;
-    writer.stands = false;
+    writer.awaitsOwnVote = false;
     writer.applied ??= configuration;
     // etcd has no disk id. Without one, a replaced disk would look like data loss.
     const { storageId } = writer.node;
@@ -133,17 +141,17 @@ export class EtcdLines {
   #changeRole(writer: Writer, from: Role, to: Role): EtcdLine[] {
     if (to === 'leader') return [lineOf(writer, 'BecomeLeader')];
     if (to === 'candidate') {
-      writer.stands = true;
-      return writer.node.votedFor === writer.node.id ? this.#stand(writer) : [];
+      writer.awaitsOwnVote = true;
+      return writer.node.votedFor === writer.node.id ? this.#becomeCandidate(writer) : [];
     }
     // etcd does not distinguish learners from followers, and has no event for becoming a pre-candidate.
     const wasFollower = from === 'follower' || from === 'learner';
     return to === 'pre-candidate' || wasFollower ? [] : [lineOf(writer, 'BecomeFollower')];
   }
 
-  #stand(writer: Writer): EtcdLine[] {
-    if (!writer.stands) return [];
-    writer.stands = false;
+  #becomeCandidate(writer: Writer): EtcdLine[] {
+    if (!writer.awaitsOwnVote) return [];
+    writer.awaitsOwnVote = false;
     return [lineOf(writer, 'BecomeCandidate'), answerItself(writer, 'MsgVoteResp', 0)];
   }
 
@@ -151,12 +159,12 @@ export class EtcdLines {
    * Generates the lines for new entries. etcd logs a line before it appends an entry, and acknowledges the
    * entry to itself afterwards.
    */
-  #create(writer: Writer, { first, last, entries }: Said<'append'>): EtcdLine[] {
+  #create(writer: Writer, { first, last, entries }: EventOfKind<'append'>): EtcdLine[] {
     const lines: EtcdLine[] = [];
     let configuration = writer.node.configuration?.configuration;
     for (let index = first; index <= last; index++) {
-      const next = configurationIn(entries?.[index - first]);
-      const changes = next === undefined ? undefined : changesBetween(configuration, next);
+      const next = parseConfigurationEntry(entries?.[index - first]);
+      const changes = next === undefined ? undefined : diffConfigurations(configuration, next);
       configuration = next ?? configuration;
       if (changes === undefined) lines.push({ ...lineOf(writer, 'Replicate'), log: first - 1 });
       // Leaving a joint configuration changes no member, and etcd logs nothing for it.
@@ -167,7 +175,7 @@ export class EtcdLines {
   }
 
   /** Delivers a node's replies to itself once its disk holds what they acknowledge. */
-  #hearItself(writer: Writer, type: 'MsgVoteResp' | 'MsgAppResp', upTo: number): EtcdLine[] {
+  #deliverOwnReplies(writer: Writer, type: 'MsgVoteResp' | 'MsgAppResp', upTo: number): EtcdLine[] {
     const lines: EtcdLine[] = [];
     for (let at = 0; at < writer.own.length; at++) {
       const waiting = writer.own[at];
@@ -178,24 +186,24 @@ export class EtcdLines {
     return lines;
   }
 
-  #send(writer: Writer, event: Said<'send'>): EtcdLine[] {
-    const message = etcdMessage(event);
+  #send(writer: Writer, event: EventOfKind<'send'>): EtcdLine[] {
+    const message = toEtcdMessage(event);
     if (message === undefined) return [];
-    this.#underWay.set(eventId(event), { from: writer, message, readies: writer.readies });
-    if (this.#underWay.size > UNDER_WAY_MAX) this.#underWay.delete(this.#underWay.keys().next().value ?? '');
+    this.#inFlight.set(eventId(event), { from: writer, message, readies: writer.readies });
+    if (this.#inFlight.size > IN_FLIGHT_MAX) this.#inFlight.delete(this.#inFlight.keys().next().value ?? '');
     return [lineOf(writer, `Send${eventName(message.type)}`, { msg: message })];
   }
 
   #receive(writer: Writer, id: MessageId): EtcdLine[] {
-    const sent = this.#underWay.get(id);
+    const sent = this.#inFlight.get(id);
     if (sent === undefined) return [];
-    this.#underWay.delete(id);
+    this.#inFlight.delete(id);
     return take(writer, sent);
   }
 }
 
 /** Generates the lines for a received message. It cannot arrive before the `Ready` that sends it. */
-function take(writer: Writer, { from, message, readies }: UnderWay): EtcdLine[] {
+function take(writer: Writer, { from, message, readies }: InFlightMessage): EtcdLine[] {
   const lines = readies === from.readies ? [ready(from)] : [];
   return [...lines, lineOf(writer, `Receive${eventName(message.type)}`, { msg: message })];
 }
@@ -206,7 +214,7 @@ function ready(writer: Writer): EtcdLine {
 }
 
 function answerItself(writer: Writer, type: 'MsgVoteResp' | 'MsgAppResp', index: number): EtcdLine {
-  const message = answerToItself(type, writer.nid, writer.node.term, index);
+  const message = createSelfReply(type, writer.nid, writer.node.term, index);
   writer.own.push({ from: writer, message, readies: writer.readies });
   return lineOf(writer, `Send${eventName(type)}`, { msg: message });
 }
@@ -228,7 +236,7 @@ function lineOf({ nid, node, applied }: Writer, name: string, more: Partial<Etcd
   return {
     name,
     nid,
-    state: { term, vote: (votedFor && etcdIdOf(votedFor)) ?? ETCD_NONE, commit },
+    state: { term, vote: (votedFor && toEtcdId(votedFor)) ?? ETCD_NONE, commit },
     role: ETCD_ROLES[role],
     log: lastIndex,
     conf,
@@ -242,7 +250,7 @@ function confOf(configuration: Configuration | undefined): EtcdConf {
 }
 
 function idsOf(nodes: readonly string[]): string[] {
-  return nodes.map(etcdIdOf).filter((id) => id !== undefined);
+  return nodes.map(toEtcdId).filter((id) => id !== undefined);
 }
 
 function eventName(type: string): string {

@@ -1,8 +1,8 @@
 /** Tracks the active configuration of a node in an etcd trace, and emits events when it changes. */
 import type { Configuration, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { EventPayload } from '../model/events.ts';
-import { byNumber } from '../model/reducer.ts';
-import { nodeOfEtcd } from './etcd-words.ts';
+import { compareNodeIds } from '../model/reducer.ts';
+import { fromEtcdId } from './etcd-words.ts';
 import type { EtcdConf, EtcdLine } from './etcd-words.ts';
 
 /** A configuration with a string key for comparisons. */
@@ -94,7 +94,7 @@ export class EtcdMembers {
  */
 function knownOf(conf: EtcdConf | undefined): Known | undefined {
   if (conf === undefined || conf[0].length === 0) return undefined;
-  const [voters, outgoing] = conf.map((ids) => ids.map(nodeOfEtcd).sort(byNumber));
+  const [voters, outgoing] = conf.map((ids) => ids.map(fromEtcdId).sort(compareNodeIds));
   const configuration = {
     voters: voters ?? [],
     outgoing: outgoing ?? [],

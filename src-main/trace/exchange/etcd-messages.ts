@@ -4,7 +4,7 @@
  */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { TraceEvent } from '../model/events.ts';
-import { ETCD_NONE, etcdIdOf } from './etcd-words.ts';
+import { ETCD_NONE, toEtcdId } from './etcd-words.ts';
 import type { EtcdMessage } from './etcd-words.ts';
 
 type Send = Extract<TraceEvent, { kind: 'send' }>;
@@ -14,9 +14,9 @@ interface Body {
 }
 
 /** Converts a sent message. Returns undefined if etcd does not trace that type. */
-export function etcdMessage({ source, to, type, term, body }: Send): EtcdMessage | undefined {
-  const from = etcdIdOf(source);
-  const target = etcdIdOf(to);
+export function toEtcdMessage({ source, to, type, term, body }: Send): EtcdMessage | undefined {
+  const from = toEtcdId(source);
+  const target = toEtcdId(to);
   if (from === undefined || target === undefined) return undefined;
   const fields = body as Body;
   const message = (name: string, more: Partial<EtcdMessage>): EtcdMessage => ({
@@ -74,7 +74,7 @@ export function etcdMessage({ source, to, type, term, body }: Send): EtcdMessage
  * Builds a node's reply to itself. In etcd, a candidate answers its own vote request and a leader
  * acknowledges its own entries, so its disk counts like any other.
  */
-export function answerToItself(
+export function createSelfReply(
   type: 'MsgVoteResp' | 'MsgAppResp',
   node: string,
   term: Term,

@@ -6,7 +6,7 @@ import type { EventPayload } from '../model/events.ts';
 import type { LogRun } from '../model/state.ts';
 import { EtcdLog, UNKNOWN_TERM } from './etcd-log.ts';
 import { EtcdMembers } from './etcd-members.ts';
-import { ETCD_NONE, ROLES_OF_ETCD, etcdIdOf, nodeOfEtcd, reasonOf } from './etcd-words.ts';
+import { ETCD_NONE, ROLES_FROM_ETCD, toEtcdId, fromEtcdId, etcdEventName } from './etcd-words.ts';
 import type { EtcdLine, EtcdMessage } from './etcd-words.ts';
 
 /** Entries or a snapshot that the node received from a leader and may have stored since. */
@@ -19,7 +19,7 @@ interface Offer {
 }
 
 /** The contents of a node's disk when it sent a reply. */
-export interface Synced {
+export interface SyncedState {
   readonly term: Term;
   readonly votedFor: NodeId | null;
   readonly lastIndex: LogIndex;
@@ -44,7 +44,7 @@ export class EtcdNode {
   /** The leader that last sent entries. The node may not have entered that term yet. */
   #ledBy: { term: Term; leader: NodeId } | undefined;
   #cuts = 0;
-  #synced: Omit<Synced, 'cuts'> = { term: 0, votedFor: null, lastIndex: 0 };
+  #synced: Omit<SyncedState, 'cuts'> = { term: 0, votedFor: null, lastIndex: 0 };
   /** True if the leader has received its own acknowledgements, which show what is on its disk. */
   #hearsItself = false;
 
@@ -59,7 +59,7 @@ export class EtcdNode {
   startUnloaded(line: EtcdLine): EventPayload {
     const { term, votedFor } = this.#synced;
     if (line.log === 0) return this.start(line);
-    const vote = (votedFor === null ? undefined : etcdIdOf(votedFor)) ?? ETCD_NONE;
+    const vote = (votedFor === null ? undefined : toEtcdId(votedFor)) ?? ETCD_NONE;
     return this.start({ ...line, state: { ...line.state, term, vote } });
   }
 
@@ -102,11 +102,11 @@ export class EtcdNode {
    * Returns what must be on disk before the node sends this message, or undefined if the message needs no
    * sync.
    */
-  syncsBefore({ type, term, to, index, reject }: EtcdMessage): Synced | undefined {
+  syncsBefore({ type, term, to, index, reject }: EtcdMessage): SyncedState | undefined {
     if (reject) return undefined;
     const cuts = this.#cuts;
     // A vote is logged before it appears in the node's state.
-    if (type === 'MsgVoteResp') return { term, votedFor: nodeOfEtcd(to), lastIndex: 0, cuts };
+    if (type === 'MsgVoteResp') return { term, votedFor: fromEtcdId(to), lastIndex: 0, cuts };
     const votedFor = term === this.term ? this.#votedFor : null;
     return type === 'MsgAppResp' ? { term, votedFor, lastIndex: index, cuts } : undefined;
   }
@@ -115,12 +115,17 @@ export class EtcdNode {
    * Records the disk contents that a delivered reply proves. Returns an event, or undefined if they were
    * already known.
    */
-  hasSynced({ term: answeredIn, votedFor: told, lastIndex, cuts }: Synced): EventPayload | undefined {
+  recordSync({
+    term: answeredIn,
+    votedFor: reported,
+    lastIndex,
+    cuts,
+  }: SyncedState): EventPayload | undefined {
     const known = this.#synced;
     // A reply from an earlier term may arrive late, and still carries information about the log.
     const term = Math.max(answeredIn, known.term);
     // A reply that was sent before the vote may arrive after it.
-    const votedFor = (answeredIn < term ? null : told) ?? (term === known.term ? known.votedFor : null);
+    const votedFor = (answeredIn < term ? null : reported) ?? (term === known.term ? known.votedFor : null);
     // A reply about entries that have since been replaced says nothing about the current ones.
     const answered = cuts === this.#cuts ? Math.min(lastIndex, this.log.last) : 0;
     const reached = Math.max(known.lastIndex, answered);
@@ -138,15 +143,15 @@ export class EtcdNode {
   }
 
   /** Records that the node received a message from itself. */
-  hearsItself(): void {
+  noteSelfMessage(): void {
     this.#hearsItself = true;
   }
 
   /** Records a received message with entries or a snapshot. `runs` gives the terms of the entries. */
-  isOffered({ type, from, term, index, entries }: EtcdMessage, runs: readonly LogRun[]): void {
+  receiveOffer({ type, from, term, index, entries }: EtcdMessage, runs: readonly LogRun[]): void {
     // Ignore a leader from an earlier term.
     if (term < this.term) return;
-    const leader = nodeOfEtcd(from);
+    const leader = fromEtcdId(from);
     this.#ledBy = { term, leader };
     if (type === 'MsgSnap') this.#offers.push({ after: entries, last: entries, runs, snapshotFrom: leader });
     else if (entries > 0) this.#offers.push({ after: index, last: index + entries, runs });
@@ -167,7 +172,7 @@ export class EtcdNode {
 
   /** Returns events for everything that changed since the node's previous line. */
   changes(line: EtcdLine): EventPayload[] {
-    const reason = reasonOf(line);
+    const reason = etcdEventName(line);
     const events: EventPayload[] = [];
     const { term, commit } = line.state;
     // Entries added since the previous line were created in the term that the node has led so far.
@@ -210,13 +215,13 @@ export class EtcdNode {
 
   #changeRole(line: EtcdLine, events: EventPayload[]): void {
     const { term } = line.state;
-    const told = ROLES_OF_ETCD[line.role] ?? 'follower';
+    const reported = ROLES_FROM_ETCD[line.role] ?? 'follower';
     // etcd reports learners as followers.
-    const role = told === 'follower' && !this.#members.votes(this.id) ? 'learner' : told;
+    const role = reported === 'follower' && !this.#members.votes(this.id) ? 'learner' : reported;
     // A candidate that starts another election gets a role event even though its role is unchanged.
     const again = line.name === 'BecomeCandidate' && role === 'candidate';
     if (role === this.#role && !again) return;
-    events.push({ kind: 'role', from: this.#role, to: role, term, reason: reasonOf(line) });
+    events.push({ kind: 'role', from: this.#role, to: role, term, reason: etcdEventName(line) });
     this.#role = role;
     this.#hearsItself = false;
     if (role === 'candidate') this.#votes = new Set();
@@ -232,7 +237,7 @@ export class EtcdNode {
   #commitTo(commit: LogIndex, events: EventPayload[]): void {
     if (this.#role === 'leader' && !this.#hearsItself) {
       const { term } = this;
-      const synced = this.hasSynced({ term, votedFor: this.#votedFor, lastIndex: commit, cuts: this.#cuts });
+      const synced = this.recordSync({ term, votedFor: this.#votedFor, lastIndex: commit, cuts: this.#cuts });
       if (synced !== undefined) events.push(synced);
     }
     events.push({ kind: 'commit', from: this.#commit, to: commit, hash: 0 });
@@ -240,7 +245,7 @@ export class EtcdNode {
   }
 
   /** Applies the offers that the node's reply, log length or commit index shows it has stored. */
-  #takeOver(line: EtcdLine, events: EventPayload[]): void {
+  #applyOffers(line: EtcdLine, events: EventPayload[]): void {
     if (this.#offers.length === 0) return;
     const { log, msg, name } = line;
     const answer = name === 'SendAppendEntriesResponse' && msg?.type === 'MsgAppResp' ? msg : undefined;
@@ -271,7 +276,7 @@ export class EtcdNode {
       return;
     }
     if (missing === undefined) return;
-    this.#truncate(missing, reasonOf(line), events);
+    this.#truncate(missing, etcdEventName(line), events);
     for (const run of runs)
       this.#append(Math.max(run.first, missing), Math.min(run.last, log), run.term, events);
   }
@@ -279,8 +284,8 @@ export class EtcdNode {
   /** Adjusts the log to the length in the line, using the terms from messages where they are known. */
   #changeLog(line: EtcdLine, events: EventPayload[]): void {
     const { log } = line;
-    this.#takeOver(line, events);
-    this.#truncate(log + 1, reasonOf(line), events);
+    this.#applyOffers(line, events);
+    this.#truncate(log + 1, etcdEventName(line), events);
     // In term 1 every entry must have term 1, because no entry has term 0 or a term later than the node's.
     this.#append(this.log.last + 1, log, this.term === 1 ? 1 : UNKNOWN_TERM, events);
   }
@@ -303,6 +308,6 @@ export class EtcdNode {
 }
 
 function voteOf({ state, other }: EtcdLine): NodeId | null {
-  if (other !== undefined) return other.votedFor === undefined ? null : nodeOfEtcd(other.votedFor);
-  return state.vote === ETCD_NONE ? null : nodeOfEtcd(state.vote);
+  if (other !== undefined) return other.votedFor === undefined ? null : fromEtcdId(other.votedFor);
+  return state.vote === ETCD_NONE ? null : fromEtcdId(state.vote);
 }

@@ -4,37 +4,37 @@
  * key. Revisions are used only to find the value that a condition refers to.
  */
 import path from 'node:path';
-import { Keyword } from './edn.ts';
+import { EdnKeyword } from './edn.ts';
 import type { Edn } from './edn.ts';
-import { answersOf, readRecord } from './etcd-record.ts';
+import { returnedPairs, readEtcdRecord } from './etcd-record.ts';
 import type { EtcdCondition, EtcdRecord, KeyRange, RangeAnswer, TxnStep } from './etcd-record.ts';
 import type { HistoryOp } from './history-line.ts';
-import { refused } from './json-line.ts';
-import { jsonRecords } from './json-records.ts';
-import type { Line } from './lines.ts';
-import { ExchangeRefused } from './output-file.ts';
+import { createLineError } from './json-line.ts';
+import { splitJsonRecords } from './json-records.ts';
+import type { NumberedLine } from './lines.ts';
+import { ExchangeError } from './output-file.ts';
 
 const RECORDS_MAX = 2_000_000;
 const REMEDY =
   'Specify an operations.json from an etcd robustness test report, or the folder that contains those of all clients.';
-const READ = new Keyword('r');
-const WRITE = new Keyword('w');
+const READ = new EdnKeyword('r');
+const WRITE = new EdnKeyword('w');
 
 export interface TimedOp {
   readonly op: HistoryOp;
-  readonly line: Line;
+  readonly line: NumberedLine;
   /** Identifies the operation across all files, because operations are not returned in line order. */
   readonly id: string;
 }
 
 interface Placed {
   readonly file: string;
-  readonly line: Line;
+  readonly line: NumberedLine;
   readonly record: EtcdRecord;
 }
 
 /** The certain or possible effect of a request on keys, as transaction steps. */
-interface Deed {
+interface RequestEffect {
   readonly asked: readonly Edn[];
   readonly gave: readonly Edn[];
   readonly isCertain: boolean;
@@ -47,14 +47,18 @@ interface Deed {
  */
 export function* readEtcdOperations(
   files: readonly string[],
-  linesOf: (file: string) => Iterable<Line>,
+  linesOf: (file: string) => Iterable<NumberedLine>,
 ): Generator<TimedOp> {
   const placed: Placed[] = [];
   for (const file of files)
-    for (const line of jsonRecords(file, linesOf(file), REMEDY)) {
-      placed.push({ file, line: { number: line.number, text: '' }, record: readRecord(file, line, REMEDY) });
+    for (const line of splitJsonRecords(file, linesOf(file), REMEDY)) {
+      placed.push({
+        file,
+        line: { number: line.number, text: '' },
+        record: readEtcdRecord(file, line, REMEDY),
+      });
       if (placed.length > RECORDS_MAX)
-        throw refused(
+        throw createLineError(
           file,
           line.number,
           `the history has more than ${RECORDS_MAX} operations`,
@@ -62,15 +66,15 @@ export function* readEtcdOperations(
         );
     }
   const store = new KnownStore(placed.map(({ record }) => record));
-  if (files.length === 1) demandWhole(placed, store);
-  const told: (TimedOp & { readonly atNs: number; readonly ends: boolean })[] = [];
+  if (files.length === 1) requireAllWriters(placed, store);
+  const timedOps: (TimedOp & { readonly atNs: number; readonly ends: boolean })[] = [];
   let others = placed.reduce((most, { record }) => Math.max(most, record.client), 0);
   for (const { file, line, record } of placed) {
     const place = `${files.length === 1 ? '' : `${path.basename(path.dirname(file))}, `}line ${line.number}`;
     const { client, request, callNs, returnNs, answer } = record;
     const op = { f: request.type, key: undefined, seconds: undefined, map: undefined, error: undefined };
     const isStale = (request.range?.revision ?? 0) > 0 ? ({ isStale: true } as const) : {};
-    store.deedsOf(record).forEach(({ asked, gave, isCertain }, at) => {
+    store.effectsOf(record).forEach(({ asked, gave, isCertain }, at) => {
       const process = String(at === 0 ? client : ++others);
       const type = answer.isRefused ? 'fail' : isCertain ? 'ok' : 'info';
       const error = answer.error === '' ? undefined : answer.error;
@@ -84,25 +88,25 @@ export function* readEtcdOperations(
       };
       const ended: HistoryOp = { ...begun, type, value: [...gave], timeNs: returnNs, error };
       const id = at === 0 ? place : `${place} (${at + 1})`;
-      told.push(
+      timedOps.push(
         { op: begun, line, id, atNs: callNs, ends: false },
         { op: ended, line, id, atNs: returnNs, ends: true },
       );
     });
   }
-  told.sort((a, b) => a.atNs - b.atNs || Number(a.ends) - Number(b.ends));
-  yield* told;
+  timedOps.sort((a, b) => a.atNs - b.atNs || Number(a.ends) - Number(b.ends));
+  yield* timedOps;
 }
 
 /**
  * Rejects a single file that reads values it never wrote. Each client has its own file, so another client
  * probably wrote them.
  */
-function demandWhole(placed: readonly Placed[], store: KnownStore): void {
+function requireAllWriters(placed: readonly Placed[], store: KnownStore): void {
   for (const { file, line, record } of placed)
-    for (const { key, value } of answersOf(record))
+    for (const { key, value } of returnedPairs(record))
       if (!store.isPut(key, value))
-        throw new ExchangeRefused(
+        throw new ExchangeError(
           `${file}, line ${line.number}: the operation reads ${value} from ${key}, but no operation in this file wrote that value. Other clients have their own files, so specify the folder that contains client-1, client-2 and so on.`,
         );
 }
@@ -118,7 +122,7 @@ class KnownStore {
   constructor(records: readonly EtcdRecord[]) {
     const keys = new Set<string>();
     for (const record of records) {
-      for (const { key } of answersOf(record)) keys.add(key);
+      for (const { key } of returnedPairs(record)) keys.add(key);
       const { txn } = record.request;
       for (const { put, deletes } of [...(txn?.onSuccess ?? []), ...(txn?.onFailure ?? [])]) {
         if (deletes !== undefined) keys.add(deletes);
@@ -141,7 +145,7 @@ class KnownStore {
    * Returns the effects of a record. The first is the request itself, and the others are independent possible
    * effects.
    */
-  deedsOf({ request, answer }: EtcdRecord): readonly Deed[] {
+  effectsOf({ request, answer }: EtcdRecord): readonly RequestEffect[] {
     const { range, txn, revokes } = request;
     const isCertain = answer.error === '' && !answer.isRefused && !answer.isLost;
     if (range !== undefined) {
@@ -168,7 +172,7 @@ class KnownStore {
     const nothing = { asked: [], gave: [], isCertain };
     // The record does not say which keys were still attached to the lease.
     const freed = answer.isRefused ? [] : [...(this.#leased.get(revokes ?? 0) ?? [])];
-    return [nothing, ...freed.map((key) => perhaps([WRITE, key, null]))];
+    return [nothing, ...freed.map((key) => uncertainEffect([WRITE, key, null]))];
   }
 
   #stepsOf({ put, deletes, range }: TxnStep, result: RangeAnswer | undefined): readonly Edn[] {
@@ -202,7 +206,7 @@ class KnownStore {
   }
 }
 
-function perhaps(step: Edn): Deed {
+function uncertainEffect(step: Edn): RequestEffect {
   return { asked: [step], gave: [step], isCertain: false };
 }
 

@@ -2,8 +2,8 @@
  * Parses and validates one record from etcd's robustness tests: a request, its response and both timestamps.
  */
 import { z } from 'zod';
-import { parseJsonLine, refused } from './json-line.ts';
-import type { Line } from './lines.ts';
+import { parseJsonLine, createLineError } from './json-line.ts';
+import type { NumberedLine } from './lines.ts';
 
 export interface KeyRange {
   readonly start: string;
@@ -130,13 +130,13 @@ const recordSchema = z.object({
 const clientSchema = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 
 /** @throws ExchangeRefused with the line and field at fault. */
-export function readRecord(file: string, line: Line, remedy: string): EtcdRecord {
+export function readEtcdRecord(file: string, line: NumberedLine, remedy: string): EtcdRecord {
   const fields = parseJsonLine(file, line, remedy);
   const read = recordSchema.safeParse(fields);
   const client = clientSchema.safeParse(fields['ClientId'] ?? fields['ClientID']);
   const issue = read.success ? client.error?.issues[0] : read.error.issues[0];
   if (!read.success || !client.success)
-    throw refused(
+    throw createLineError(
       file,
       line.number,
       `${issue?.path.join('.') || 'ClientId'} does not match the format of etcd’s robustness tests: ${issue?.message ?? 'unexpected format'}`,
@@ -144,7 +144,7 @@ export function readRecord(file: string, line: Line, remedy: string): EtcdRecord
     );
   const { Input, Output, Call: callNs, Return: returnNs } = read.data;
   if (returnNs < callNs)
-    throw refused(
+    throw createLineError(
       file,
       line.number,
       `the operation returns at ${returnNs} ns, before it was called at ${callNs} ns`,
@@ -181,7 +181,7 @@ export function readRecord(file: string, line: Line, remedy: string): EtcdRecord
 }
 
 /** Returns the key-value pairs in the response, except for reads at an old revision. */
-export function answersOf({ request, answer }: EtcdRecord): RangeAnswer['found'] {
+export function returnedPairs({ request, answer }: EtcdRecord): RangeAnswer['found'] {
   const ranges =
     (request.range?.revision ?? 0) > 0 ? [] : [answer.range ?? [], answer.txn?.results ?? []].flat();
   return ranges.flatMap(({ found }) => found);

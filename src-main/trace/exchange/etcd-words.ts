@@ -18,7 +18,7 @@ export const ETCD_ROLES: Readonly<Record<Role, string>> = {
   leader: 'StateLeader',
 };
 
-export const ROLES_OF_ETCD: Readonly<Record<string, Role>> = {
+export const ROLES_FROM_ETCD: Readonly<Record<string, Role>> = {
   StateFollower: 'follower',
   StatePreCandidate: 'pre-candidate',
   StateCandidate: 'candidate',
@@ -55,13 +55,13 @@ export interface EtcdLine {
   readonly msg?: EtcdMessage | undefined;
   readonly prop?: Readonly<Record<string, unknown>> | undefined;
   /** Set if the line was translated from another tool's trace. */
-  readonly other?: OtherTool;
+  readonly other?: TranslatedLineInfo;
 }
 
 /** Information from another tool's trace that etcd's format cannot express. */
-export interface OtherTool {
+export interface TranslatedLineInfo {
   /** The tool's own name for the event. */
-  readonly said: string;
+  readonly originalName: string;
   /** The node that this node voted for in its current term, if known. */
   readonly votedFor: string | undefined;
   /** The nodes that the line mentions, which must have started by then. */
@@ -71,8 +71,8 @@ export interface OtherTool {
 }
 
 /** Returns the event name of a line, for use as the reason of derived events. */
-export function reasonOf({ name, other }: EtcdLine): string {
-  return other?.said ?? name;
+export function etcdEventName({ name, other }: EtcdLine): string {
+  return other?.originalName ?? name;
 }
 
 /** The valid event names. Only one etcd version logs `Bootstrap` and `Advance`. */
@@ -101,18 +101,18 @@ export const ETCD_EVENTS: ReadonlySet<string> = new Set([
 ]);
 
 /** Maps etcd's membership changes to the lab's. */
-export const CHANGES_OF_ETCD: Readonly<Record<string, 'add-voter' | 'add-learner' | 'remove'>> = {
+export const CHANGES_FROM_ETCD: Readonly<Record<string, 'add-voter' | 'add-learner' | 'remove'>> = {
   AddNewServer: 'add-voter',
   AddLearner: 'add-learner',
   RemoveServer: 'remove',
 };
 
-export function nodeOfEtcd(id: string): NodeId {
+export function fromEtcdId(id: string): NodeId {
   return `n${id}`;
 }
 
 /** Returns etcd's id for a node, or undefined if its name is not `n` followed by a number. */
-export function etcdIdOf(node: NodeId): string | undefined {
+export function toEtcdId(node: NodeId): string | undefined {
   return /^n([1-9]\d*)$/.exec(node)?.[1];
 }
 
@@ -121,7 +121,10 @@ export function etcdIdOf(node: NodeId): string | undefined {
  *
  * @param runs The terms of its entries in the sender's log.
  */
-export function messageOfEtcd(message: EtcdMessage, runs: readonly LogRun[]): { type: string; body: object } {
+export function fromEtcdMessage(
+  message: EtcdMessage,
+  runs: readonly LogRun[],
+): { type: string; body: object } {
   const { type, entries, logTerm, index, commit, reject, rejectHint } = message;
   switch (type) {
     case 'MsgApp':

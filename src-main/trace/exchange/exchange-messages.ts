@@ -41,7 +41,7 @@ export interface ImportOptions extends ImportedFile {
   readonly now: string;
 }
 
-export interface Progress {
+export interface ExchangeProgress {
   /** The `reading` phase counts bytes of the file, and the other phases count events. */
   readonly phase: 'reading' | 'recording' | 'writing';
   readonly done: number;
@@ -68,7 +68,7 @@ export type ToExchange =
   | { readonly kind: 'import'; readonly options: ImportOptions };
 
 export type FromExchange =
-  | { readonly kind: 'progress'; readonly progress: Progress }
+  | { readonly kind: 'progress'; readonly progress: ExchangeProgress }
   | { readonly kind: 'exported'; readonly outcome: ExportOutcome }
   | { readonly kind: 'imported'; readonly outcome: ImportOutcome }
   /** `usage` is true if the input or the request is at fault, rather than the machine. */

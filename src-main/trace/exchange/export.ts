@@ -1,35 +1,35 @@
 /** Exports a trace to another format. It streams row by row, so traces of any length can be exported. */
-import { CSV_MARK } from '../model/csv.ts';
+import { CSV_BOM } from '../model/csv.ts';
 import { protocolName } from '../model/protocols.ts';
-import { TraceRefused } from '../reader/trace-refused.ts';
-import { reasonOf } from '../../runtime/reason.ts';
+import { TraceOpenError } from '../reader/trace-refused.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import { TraceConnection } from '../reader/connection.ts';
-import { forgottenToNs } from '../reader/forgotten.ts';
-import { info } from '../reader/queries/overview.ts';
-import { nodesOf } from '../reader/queries/state-at.ts';
-import { csvWriter, needsMark } from './csv-format.ts';
+import { discardedUntilNs } from '../reader/forgotten.ts';
+import { queryInfo } from '../reader/queries/overview.ts';
+import { readInitialNodes } from '../reader/queries/state-at.ts';
+import { createCsvWriter, needsByteOrderMark } from './csv-format.ts';
 import { writeEtcdFormat } from './etcd-format.ts';
-import { traceSource } from './exporting.ts';
-import type { Writer } from './exporting.ts';
-import { canTellOf } from '../model/exchange-formats.ts';
+import { createTraceSource } from './exporting.ts';
+import type { ExportWriter } from './exporting.ts';
+import { formatSupportsProtocol } from '../model/exchange-formats.ts';
 import type { TextFormat } from '../model/exchange-formats.ts';
 import { writeHistory, writeHistoryLog } from './history-format.ts';
 import {
-  ExchangeRefused,
-  refuseExisting,
-  refuseItself,
-  writeFileWhole,
+  ExchangeError,
+  rejectExistingFile,
+  rejectSourceAsOutput,
+  writeExportAtomically,
   writeStandardOutput,
 } from './output-file.ts';
-import type { Output } from './output-file.ts';
-import { writeOwnFormat } from './own-format.ts';
+import type { ExportOutput } from './output-file.ts';
+import { writeNativeFormat } from './own-format.ts';
 import { writePerfetto } from './perfetto-format.ts';
-import type { ExportOptions, ExportOutcome, Progress } from './exchange-messages.ts';
+import type { ExportOptions, ExportOutcome, ExchangeProgress } from './exchange-messages.ts';
 import { Redaction } from './redaction.ts';
 import { writeShiViz } from './shiviz-format.ts';
 
-const WRITERS: Record<Exclude<TextFormat, 'csv'>, Writer> = {
-  ndjson: writeOwnFormat,
+const WRITERS: Record<Exclude<TextFormat, 'csv'>, ExportWriter> = {
+  ndjson: writeNativeFormat,
   'etcd-ndjson': writeEtcdFormat,
   perfetto: writePerfetto,
   shiviz: writeShiViz,
@@ -50,45 +50,45 @@ const WHOLE_ONLY: ReadonlySet<TextFormat> = new Set<TextFormat>([
  */
 export function exportTrace(
   options: ExportOptions & { readonly format: TextFormat },
-  progress: (at: Progress) => void,
+  progress: (at: ExchangeProgress) => void,
 ): ExportOutcome {
   const { traceFile, foreign = false, format, title, table, redact, out, part, force, freshId } = options;
   if (out !== '-') {
-    refuseExisting(out, force);
-    refuseItself(out, traceFile);
+    rejectExistingFile(out, force);
+    rejectSourceAsOutput(out, traceFile);
   }
   const trace = new TraceConnection(traceFile, { foreign });
   try {
     // Use one transaction, so that a trace that is still being recorded is exported as a consistent snapshot.
     return trace.database.transaction(() => {
-      if (WHOLE_ONLY.has(format) && forgottenToNs(trace.database) > 0)
-        throw new ExchangeRefused(
+      if (WHOLE_ONLY.has(format) && discardedUntilNs(trace.database) > 0)
+        throw new ExchangeError(
           `${traceFile} contains only time windows of its run, but ${format} needs the whole run. Share the trace file itself, or export it as csv, perfetto or shiviz.`,
         );
-      const { protocol } = info(trace);
-      if (!canTellOf(format, protocol))
-        throw new ExchangeRefused(
+      const { protocol } = queryInfo(trace);
+      if (!formatSupportsProtocol(format, protocol))
+        throw new ExchangeError(
           `${traceFile} is a ${protocolName(protocol)} run, but ${format} supports only Raft. Export it as ndjson, csv, perfetto or shiviz.`,
         );
-      const writer = format === 'csv' ? csvWriter(table) : WRITERS[format];
-      const redaction = redact ? new Redaction(nodesOf(trace)) : undefined;
-      const from = traceSource(trace, redaction, { redactedId: freshId, title }, (done, total) =>
+      const writer = format === 'csv' ? createCsvWriter(table) : WRITERS[format];
+      const redaction = redact ? new Redaction(readInitialNodes(trace)) : undefined;
+      const from = createTraceSource(trace, redaction, { redactedId: freshId, title }, (done, total) =>
         progress({ phase: 'writing', done, total }),
       );
       // Piped output needs no byte order mark, and redacted output is ASCII except for node names.
-      const isMarked = format === 'csv' && out !== '-' && !redact && needsMark(trace, table);
-      const work = (output: Output): Output => {
-        if (isMarked) output.write(CSV_MARK);
+      const isMarked = format === 'csv' && out !== '-' && !redact && needsByteOrderMark(trace, table);
+      const work = (output: ExportOutput): ExportOutput => {
+        if (isMarked) output.write(CSV_BOM);
         writer(from, output);
         return output;
       };
-      const output = out === '-' ? writeStandardOutput(work) : writeFileWhole(out, part, force, work);
+      const output = out === '-' ? writeStandardOutput(work) : writeExportAtomically(out, part, force, work);
       return { bytes: output.bytes, events: from.info.events };
     })();
   } catch (error) {
-    if (error instanceof ExchangeRefused || error instanceof TraceRefused) throw error;
-    const why = reasonOf(error);
-    throw new ExchangeRefused(`Cannot export ${traceFile}: ${why}.`, { cause: error });
+    if (error instanceof ExchangeError || error instanceof TraceOpenError) throw error;
+    const why = getErrorMessage(error);
+    throw new ExchangeError(`Cannot export ${traceFile}: ${why}.`, { cause: error });
   } finally {
     trace.close();
   }

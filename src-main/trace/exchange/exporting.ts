@@ -4,10 +4,10 @@ import type { TraceEvent } from '../model/events.ts';
 import type { TraceInfo, TraceStatus } from '../model/queries.ts';
 import type { RunHeader } from '../trace-messages.ts';
 import type { TraceConnection } from '../reader/connection.ts';
-import { info } from '../reader/queries/overview.ts';
-import { nodesOf } from '../reader/queries/state-at.ts';
+import { queryInfo } from '../reader/queries/overview.ts';
+import { readInitialNodes } from '../reader/queries/state-at.ts';
 import { readAllEvents } from '../reader/rows.ts';
-import type { Output } from './output-file.ts';
+import type { ExportOutput } from './output-file.ts';
 import type { Redaction } from './redaction.ts';
 
 export interface TraceSource {
@@ -24,7 +24,7 @@ export interface TraceSource {
 }
 
 /** A function that writes a trace in one format. */
-export type Writer = (source: TraceSource, output: Output) => void;
+export type ExportWriter = (source: TraceSource, output: ExportOutput) => void;
 
 const PROGRESS_EVENTS = 20_000;
 
@@ -32,15 +32,15 @@ const PROGRESS_EVENTS = 20_000;
  * Creates the input for an export. `redactedId` is the run id for a redacted export. `title` is the run's
  * current title, if it was renamed.
  */
-export function traceSource(
+export function createTraceSource(
   trace: TraceConnection,
   redaction: Redaction | undefined,
   { redactedId, title: newTitle }: { readonly redactedId: string; readonly title?: string | undefined },
   progress: (done: number, total: number) => void,
 ): TraceSource {
-  const known = info(trace);
+  const known = queryInfo(trace);
   const { runId, title, protocol, profile, options, seed, startedAt, scenario, versions, machine } = known;
-  const nodes = nodesOf(trace);
+  const nodes = readInitialNodes(trace);
   const header = {
     runId,
     title: newTitle ?? title,

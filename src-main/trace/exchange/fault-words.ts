@@ -5,7 +5,7 @@ import type { Edn } from './edn.ts';
 type FaultEvent = Extract<TraceEvent, { kind: 'fault-started' | 'fault-ended' }>;
 type Started = Extract<FaultEvent, { kind: 'fault-started' }>;
 
-interface Deed {
+interface NemesisAction {
   readonly f: string;
   /** The affected nodes, or links such as `n1>n2`. */
   readonly value: Edn;
@@ -16,24 +16,24 @@ interface Deed {
   readonly more: readonly (readonly [string, Edn])[];
 }
 
-export class FaultWords {
-  readonly #lasting = new Map<string, Started>();
+export class NemesisTranslator {
+  readonly #active = new Map<string, Started>();
 
   /** Translates a fault event. Returns undefined for the end of a fault that never started. */
-  of(event: FaultEvent): Deed | undefined {
+  of(event: FaultEvent): NemesisAction | undefined {
     const { fault } = event;
-    const started = event.kind === 'fault-started' ? event : this.#lasting.get(fault);
+    const started = event.kind === 'fault-started' ? event : this.#active.get(fault);
     if (started === undefined) return undefined;
     const isEnd = event.kind === 'fault-ended';
-    if (isEnd) this.#lasting.delete(fault);
-    else this.#lasting.set(fault, event);
+    if (isEnd) this.#active.delete(fault);
+    else this.#active.set(fault, event);
     const { type, targets, parameters } = started;
-    const told =
+    const parameterFields =
       isEnd || Object.keys(parameters).length === 0 ? [] : [['parameters', ednOf(parameters)] as const];
     return {
       f: isEnd ? endOf(type) : beginningOf(type),
       value: targets.length === 0 ? null : [...targets],
-      more: [['fault', fault], ...told],
+      more: [['fault', fault], ...parameterFields],
     };
   }
 }

@@ -2,15 +2,15 @@
 import { EdnError, readEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
 import type { HistoryOp } from './history-line.ts';
-import { HistoryClock, opOf } from './history-map.ts';
-import type { Notation } from './history-map.ts';
-import { refused } from './json-line.ts';
-import type { Line } from './lines.ts';
-import { ExchangeRefused } from './output-file.ts';
+import { HistoryClock, parseOperationMap } from './history-map.ts';
+import type { HistoryNotation } from './history-map.ts';
+import { createLineError } from './json-line.ts';
+import type { NumberedLine } from './lines.ts';
+import { ExchangeError } from './output-file.ts';
 
 const REMEDY =
   'Each line of a history must be a map such as {:process 0, :type :invoke, :f :read, :value nil}.';
-const EDN: Notation = { word: (name) => `:${name}`, remedy: REMEDY };
+const EDN: HistoryNotation = { word: (name) => `:${name}`, remedy: REMEDY };
 /** A map that is still open after this many lines is treated as an error. */
 const MAP_LINES_MAX = 64;
 
@@ -18,7 +18,7 @@ const MAP_LINES_MAX = 64;
  * Invalid EDN. `isUnfinished` means that the text ends in the middle of a value, which may continue on the
  * next line.
  */
-class NoEdn extends ExchangeRefused {
+class InvalidEdnError extends ExchangeError {
   readonly isUnfinished: boolean;
 
   constructor(message: string, isUnfinished: boolean) {
@@ -34,9 +34,11 @@ class NoEdn extends ExchangeRefused {
  */
 export function* readEdnOps(
   file: string,
-  lines: Iterable<Line>,
-): Generator<{ readonly op: HistoryOp; readonly line: Line }> {
-  let begun: { readonly line: Line; readonly error: ExchangeRefused; readonly lines: number } | undefined;
+  lines: Iterable<NumberedLine>,
+): Generator<{ readonly op: HistoryOp; readonly line: NumberedLine }> {
+  let begun:
+    | { readonly line: NumberedLine; readonly error: ExchangeError; readonly lines: number }
+    | undefined;
   const clock = new HistoryClock();
   for (const next of lines) {
     const line = begun === undefined ? next : { ...begun.line, text: `${begun.line.text}\n${next.text}` };
@@ -44,7 +46,7 @@ export function* readEdnOps(
       for (const op of readEdnLine(file, line, clock)) yield { op, line };
       begun = undefined;
     } catch (error) {
-      if (!(error instanceof NoEdn)) throw error;
+      if (!(error instanceof InvalidEdnError)) throw error;
       if (!error.isUnfinished || (begun?.lines ?? 0) >= MAP_LINES_MAX) throw begun?.error ?? error;
       begun = { line, error: begun?.error ?? error, lines: (begun?.lines ?? 0) + 1 };
     }
@@ -55,7 +57,7 @@ export function* readEdnOps(
 /**
  * Parses the operations on a line. Returns none for a line that only opens or closes the enclosing vector.
  */
-function readEdnLine(file: string, line: Line, clock: HistoryClock): HistoryOp[] {
+function readEdnLine(file: string, line: NumberedLine, clock: HistoryClock): HistoryOp[] {
   const { text } = line;
   const ops: HistoryOp[] = [];
   let at = 0;
@@ -68,23 +70,29 @@ function readEdnLine(file: string, line: Line, clock: HistoryClock): HistoryOp[]
       value = read.value;
       at = read.end;
     } catch (error) {
-      const refusal = badEdn(file, line, error, 0);
-      if (!(error instanceof EdnError) || !(refusal instanceof ExchangeRefused)) throw refusal;
-      throw new NoEdn(refusal.message, error.at >= text.length);
+      const refusal = toEdnLineError(file, line, error, 0);
+      if (!(error instanceof EdnError) || !(refusal instanceof ExchangeError)) throw refusal;
+      throw new InvalidEdnError(refusal.message, error.at >= text.length);
     }
-    if (!(value instanceof Map)) throw refused(file, line.number, 'found a value that is not a map', REMEDY);
-    ops.push(opOf(file, line, value, clock, EDN));
+    if (!(value instanceof Map))
+      throw createLineError(file, line.number, 'found a value that is not a map', REMEDY);
+    ops.push(parseOperationMap(file, line, value, clock, EDN));
   }
 }
 
 /** Converts an {@link EdnError} to an error with the line and column. Returns other errors unchanged. */
-export function badEdn(
+export function toEdnLineError(
   file: string,
-  { number }: Line,
+  { number }: NumberedLine,
   error: unknown,
   shift: number,
   remedy = REMEDY,
 ): unknown {
   if (!(error instanceof EdnError)) return error;
-  return refused(file, number, `invalid EDN at column ${error.at + shift + 1}: ${error.message}`, remedy);
+  return createLineError(
+    file,
+    number,
+    `invalid EDN at column ${error.at + shift + 1}: ${error.message}`,
+    remedy,
+  );
 }

@@ -3,9 +3,9 @@
  * requested and when it is done, and only the second entry names the chosen nodes. The start/stop pairs are
  * those of Jepsen's `nemesis` and `nemesis.combined`.
  */
-import { EdnSet, keyOf, Keyword, Numeral } from './edn.ts';
+import { EdnSet, parseMapKey, EdnKeyword, EdnNumeral } from './edn.ts';
 import type { Edn } from './edn.ts';
-import { plain } from './history-line.ts';
+import { ednToPlainText } from './history-line.ts';
 import type { HistoryOp } from './history-line.ts';
 
 /** A nemesis operation and its position in the history. */
@@ -14,7 +14,7 @@ export interface NemesisOp {
   readonly at: number;
 }
 
-export type FaultMoment =
+export type FaultTransition =
   | {
       readonly kind: 'fault-started';
       readonly fault: string;
@@ -25,12 +25,12 @@ export type FaultMoment =
   | { readonly kind: 'fault-ended'; readonly fault: string };
 
 /** A request to the nemesis, and its confirmation. */
-interface Deed {
+interface NemesisAction {
   readonly asked: NemesisOp;
   done: NemesisOp | undefined;
 }
 
-interface Lasting {
+interface ActiveFault {
   readonly fault: string;
   /** The targets that are still affected, or undefined if the history does not name them. */
   readonly left: Set<string> | undefined;
@@ -39,32 +39,32 @@ interface Lasting {
 const TARGETS_MAX = 1_000;
 const TEXT_LENGTH_MAX = 65_536;
 /** The faults that end as soon as the nemesis completes the action. */
-const MOMENTARY: ReadonlySet<string> = new Set(['strobe-clock', 'bitflip', 'truncate']);
+const INSTANT_FAULTS: ReadonlySet<string> = new Set(['strobe-clock', 'bitflip', 'truncate']);
 /** Matches a node or link name, but not a phrase such as `fully connected`. */
 const NODE = /^[\w.:>-]{1,256}$/;
 const FAULT_ID = /^[A-Za-z][A-Za-z0-9_-]{0,31}$/;
 
 /** Returns the fault starts and ends, keyed by position in the history. */
-export function faultsOf(ops: readonly NemesisOp[]): ReadonlyMap<number, readonly FaultMoment[]> {
+export function deriveFaults(ops: readonly NemesisOp[]): ReadonlyMap<number, readonly FaultTransition[]> {
   const names = new Set(ops.map(({ op }) => op.f));
   const faults = new Faults(new Set(ops.flatMap(({ op }) => idOf(op) ?? [])));
-  for (const { asked, done } of deedsOf(ops)) {
-    const targets = (done && targetsOf(done.op.value)) ?? targetsOf(asked.op.value);
+  for (const { asked, done } of pairRequests(ops)) {
+    const targets = (done && parseFaultTargets(done.op.value)) ?? parseFaultTargets(asked.op.value);
     const { begins, ends } = meaningOf(asked.op, names);
     // Processes are restarted individually. Other faults end as a whole, unless the request names specific
     // targets.
     if (ends !== undefined)
-      faults.end(ends, /^(?:kill|pause)/.test(ends) ? targets : targetsOf(asked.op.value), asked);
+      faults.end(ends, /^(?:kill|pause)/.test(ends) ? targets : parseFaultTargets(asked.op.value), asked);
     if (begins === undefined) continue;
     const fault = faults.begin(begins, targets, asked);
-    if (fault !== undefined && MOMENTARY.has(begins)) faults.end(begins, undefined, done ?? asked);
+    if (fault !== undefined && INSTANT_FAULTS.has(begins)) faults.end(begins, undefined, done ?? asked);
   }
   return faults.moments;
 }
 
-function deedsOf(ops: readonly NemesisOp[]): readonly Deed[] {
-  const deeds: Deed[] = [];
-  const open = new Map<string, Deed>();
+function pairRequests(ops: readonly NemesisOp[]): readonly NemesisAction[] {
+  const deeds: NemesisAction[] = [];
+  const open = new Map<string, NemesisAction>();
   for (const next of ops) {
     const { process, type } = next.op;
     const begun = open.get(process);
@@ -83,8 +83,8 @@ function deedsOf(ops: readonly NemesisOp[]): readonly Deed[] {
 /** True if `done` confirms `asked`. If the request names nodes, the confirmation must not name any others. */
 function isSame(asked: HistoryOp, done: HistoryOp): boolean {
   if (asked.f !== done.f || idOf(asked) !== idOf(done)) return false;
-  const wanted = asked.type === 'invoke' ? undefined : targetsOf(asked.value);
-  const reached = targetsOf(done.value);
+  const wanted = asked.type === 'invoke' ? undefined : parseFaultTargets(asked.value);
+  const reached = parseFaultTargets(done.value);
   return wanted === undefined || reached === undefined || reached.every((target) => wanted.includes(target));
 }
 
@@ -93,7 +93,7 @@ function meaningOf(
   { f, process }: HistoryOp,
   names: ReadonlySet<string>,
 ): { readonly begins?: string; readonly ends?: string } {
-  if (MOMENTARY.has(f)) return { begins: f };
+  if (INSTANT_FAULTS.has(f)) return { begins: f };
   if (f === 'bump-clock') return { begins: 'clock' };
   if (f === 'reset-clock') return { ends: 'clock' };
   const [, does, of = ''] = /^(start|restart|stop|kill|pause|resume|heal)(-.+)?$/.exec(f) ?? [];
@@ -119,8 +119,8 @@ function meaningOf(
 }
 
 class Faults {
-  readonly moments = new Map<number, FaultMoment[]>();
-  readonly #lasting = new Map<string, Lasting[]>();
+  readonly moments = new Map<number, FaultTransition[]>();
+  readonly #active = new Map<string, ActiveFault[]>();
   readonly #taken: Set<string>;
   #count = 0;
 
@@ -130,14 +130,14 @@ class Faults {
 
   /** Starts a fault and returns its id. Returns undefined if the operation only repeats an active fault. */
   begin(type: string, targets: readonly string[] | undefined, { op, at }: NemesisOp): string | undefined {
-    const lasting = this.#lasting.get(type) ?? [];
+    const active = this.#active.get(type) ?? [];
     const id = idOf(op);
-    const isKnown = lasting.some(
+    const isKnown = active.some(
       ({ left }) => targets === undefined || targets.every((target) => left?.has(target) !== false),
     );
     if (id === undefined && isKnown) return undefined;
     const fault = id ?? this.#freshId();
-    this.#lasting.set(type, [...lasting, { fault, left: targets && new Set(targets) }]);
+    this.#active.set(type, [...active, { fault, left: targets && new Set(targets) }]);
     this.#add(at, {
       kind: 'fault-started',
       fault,
@@ -150,17 +150,17 @@ class Faults {
 
   end(type: string, targets: readonly string[] | undefined, { op, at }: NemesisOp): void {
     const id = idOf(op);
-    const lasting = this.#lasting.get(type) ?? [];
+    const active = this.#active.get(type) ?? [];
     const isOfSome =
-      id === undefined && lasting.some(({ left }) => targets?.some((target) => left?.has(target)));
-    const staying = lasting.filter(({ fault, left }) => {
+      id === undefined && active.some(({ left }) => targets?.some((target) => left?.has(target)));
+    const staying = active.filter(({ fault, left }) => {
       if (id !== undefined && fault !== id) return true;
       for (const target of targets ?? []) left?.delete(target);
       if (isOfSome && left !== undefined && left.size > 0) return true;
       this.#add(at, { kind: 'fault-ended', fault });
       return false;
     });
-    this.#lasting.set(type, staying);
+    this.#active.set(type, staying);
   }
 
   #freshId(): string {
@@ -170,7 +170,7 @@ class Faults {
     return id;
   }
 
-  #add(at: number, moment: FaultMoment): void {
+  #add(at: number, moment: FaultTransition): void {
     const here = this.moments.get(at);
     if (here === undefined) this.moments.set(at, [moment]);
     else here.push(moment);
@@ -193,22 +193,23 @@ function wordOf(type: string): string {
  * map, or a partition's map of blocked senders. Returns undefined if the choice was left to the nemesis, as
  * with `:majority`.
  */
-export function targetsOf(value: Edn): readonly string[] | undefined {
+export function parseFaultTargets(value: Edn): readonly string[] | undefined {
   if (typeof value === 'string') return NODE.test(value) ? [value] : undefined;
-  if (value instanceof EdnSet) return targetsOf([...value.items]);
-  if (value instanceof Map) return targetsOf([...value.keys()].map(keyOf));
+  if (value instanceof EdnSet) return parseFaultTargets([...value.items]);
+  if (value instanceof Map) return parseFaultTargets([...value.keys()].map(parseMapKey));
   if (!Array.isArray(value) || value.length === 0 || value.length > TARGETS_MAX) return undefined;
   const [first, second] = value;
-  if (first instanceof Keyword && first.name === 'isolated' && second instanceof Map) return linksOf(second);
+  if (first instanceof EdnKeyword && first.name === 'isolated' && second instanceof Map)
+    return linksOf(second);
   // A pair of the nodes and the action applied to them.
-  if (value.length === 2 && second instanceof Map) return targetsOf(first ?? null);
+  if (value.length === 2 && second instanceof Map) return parseFaultTargets(first ?? null);
   const names = value.flatMap((name) => (typeof name === 'string' && NODE.test(name) ? [name] : []));
   return names.length === value.length ? names : undefined;
 }
 
 function linksOf(deaf: ReadonlyMap<string, Edn>): readonly string[] | undefined {
   const links = [...deaf].flatMap(([receiver, senders]) =>
-    (targetsOf(senders) ?? []).map((sender) => `${sender}>${plain(keyOf(receiver))}`),
+    (parseFaultTargets(senders) ?? []).map((sender) => `${sender}>${ednToPlainText(parseMapKey(receiver))}`),
   );
   return links.length === 0 || links.length > TARGETS_MAX ? undefined : links;
 }
@@ -217,12 +218,12 @@ function linksOf(deaf: ReadonlyMap<string, Edn>): readonly string[] | undefined 
 function parametersOf({ value, map }: HistoryOp, targets: readonly string[] | undefined): object {
   const parameters = map?.get('parameters');
   if (parameters instanceof Map) return jsonOf(parameters) as object;
-  const isTold =
+  const isOnlyTargets =
     value === null ||
     (isNames(value) &&
       targets !== undefined &&
-      targetsOf(value)?.every((target) => targets.includes(target)));
-  return isTold ? {} : { value: plain(value).slice(0, TEXT_LENGTH_MAX) };
+      parseFaultTargets(value)?.every((target) => targets.includes(target)));
+  return isOnlyTargets ? {} : { value: ednToPlainText(value).slice(0, TEXT_LENGTH_MAX) };
 }
 
 function isNames(value: Edn): boolean {
@@ -231,10 +232,12 @@ function isNames(value: Edn): boolean {
 }
 
 function jsonOf(value: Edn): unknown {
-  if (value instanceof Keyword) return value.name;
-  if (value instanceof Numeral) return Number.parseFloat(value.text);
+  if (value instanceof EdnKeyword) return value.name;
+  if (value instanceof EdnNumeral) return Number.parseFloat(value.text);
   if (value instanceof EdnSet) return value.items.map(jsonOf);
   if (Array.isArray(value)) return value.map(jsonOf);
   if (!(value instanceof Map)) return value;
-  return Object.fromEntries([...value].map(([key, item]) => [plain(keyOf(key)), jsonOf(item)]));
+  return Object.fromEntries(
+    [...value].map(([key, item]) => [ednToPlainText(parseMapKey(key)), jsonOf(item)]),
+  );
 }

@@ -7,12 +7,12 @@
 import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
 import type { TraceEvent } from '../model/events.ts';
 import { InheritedEntries } from '../inherited-entries.ts';
-import { Keyword, readEdn, writeEdn } from './edn.ts';
+import { EdnKeyword, readEdn, writeEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
 import type { TraceSource } from './exporting.ts';
-import { FaultWords } from './fault-words.ts';
+import { NemesisTranslator } from './fault-words.ts';
 import { COMPARED_UNEQUAL } from './history-line.ts';
-import { ExchangeRefused, type Output } from './output-file.ts';
+import { ExchangeError, type ExportOutput } from './output-file.ts';
 
 type Invoke = Extract<TraceEvent, { kind: 'invoke' }>;
 type Complete = Extract<TraceEvent, { kind: 'complete' }>;
@@ -21,7 +21,7 @@ type Asked = Pick<Invoke, 'call' | 'key' | 'value' | 'expected' | 'written'>;
 
 interface Op {
   /** A process number, or `:nemesis`. */
-  readonly process: number | Keyword;
+  readonly process: number | EdnKeyword;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   readonly f: string;
   readonly value: Edn;
@@ -42,16 +42,16 @@ const FUNCTIONS: Readonly<Record<string, string>> = {
   cas: 'cas',
   delete: 'delete',
 };
-const NEMESIS = new Keyword('nemesis');
+const NEMESIS = new EdnKeyword('nemesis');
 const TYPES = { ok: 'ok', fail: 'fail', unknown: 'info' } as const;
 
-export function writeHistory(from: TraceSource, output: Output): void {
+export function writeHistory(from: TraceSource, output: ExportOutput): void {
   let index = 0;
   for (const { process, type, f, value, timeNs, error, more = [] } of historyOf(from)) {
     const map = new Map<string, Edn>([
-      ['type', new Keyword(type)],
+      ['type', new EdnKeyword(type)],
       ['process', process],
-      ['f', new Keyword(f)],
+      ['f', new EdnKeyword(f)],
       ['value', value],
       ['time', timeNs],
       ['index', index++],
@@ -62,7 +62,7 @@ export function writeHistory(from: TraceSource, output: Output): void {
   }
 }
 
-export function writeHistoryLog(from: TraceSource, output: Output): void {
+export function writeHistoryLog(from: TraceSource, output: ExportOutput): void {
   for (const op of historyOf(from)) {
     const { process, type, f, value } = op;
     const error = type === 'fail' && f === 'cas' ? whyFailed(op) : op.error;
@@ -82,15 +82,15 @@ function whyFailed({ isApplied, error }: Op): string {
 function* historyOf(from: TraceSource): Generator<Op> {
   const processes = new Processes();
   const open = new Map<string, { process: number; invoke: Invoke }>();
-  const faults = new FaultWords();
-  const before = new StoreBefore(from);
+  const faults = new NemesisTranslator();
+  const before = new InitialStoreWrites(from);
   for (const event of from.events()) {
     if (event.kind === 'invoke') yield* before.take(processes, event.atNs);
     else before.feed(event);
     if (event.kind === 'fault-started' || event.kind === 'fault-ended') {
-      const deed = faults.of(event);
-      if (deed === undefined) continue;
-      const op = { process: NEMESIS, type: 'info', ...deed, timeNs: event.atNs, error: undefined } as const;
+      const action = faults.of(event);
+      if (action === undefined) continue;
+      const op = { process: NEMESIS, type: 'info', ...action, timeNs: event.atNs, error: undefined } as const;
       // A nemesis logs each action twice: when it is requested and when it is done.
       yield op;
       yield op;
@@ -133,7 +133,7 @@ function answeredValue(invoke: Invoke, { outcome, value = null, written }: Compl
 }
 
 /** Generates the writes that produce the initial state of a forked run, whose store does not start empty. */
-class StoreBefore {
+class InitialStoreWrites {
   readonly #sessions: boolean;
   #inherited: InheritedEntries | undefined = new InheritedEntries();
 
@@ -153,9 +153,9 @@ class StoreBefore {
     const inherited = this.#inherited;
     this.#inherited = undefined;
     if (inherited?.committed === undefined) return;
-    const found = inherited.foundBefore(inherited.committed, this.#sessions);
+    const found = inherited.initialState(inherited.committed, this.#sessions);
     if (found === undefined)
-      throw new ExchangeRefused(
+      throw new ExchangeError(
         'The trace of this forked run does not contain its initial state, so its history could not be checked. Export it as ndjson, or export the originally recorded trace.',
       );
     const process = processes.take(BEFORE);

@@ -5,27 +5,27 @@
 import { commandText } from '../../runtime/started-as.ts';
 import type { EventId, EventPayload } from '../model/events.ts';
 import type { HistoryFormat } from '../model/exchange-formats.ts';
-import { canonicalEdn, Keyword } from './edn.ts';
+import { canonicalEdn, EdnKeyword } from './edn.ts';
 import type { Edn } from './edn.ts';
-import { faultsOf } from './history-faults.ts';
-import type { FaultMoment, NemesisOp } from './history-faults.ts';
+import { deriveFaults } from './history-faults.ts';
+import type { FaultTransition, NemesisOp } from './history-faults.ts';
 import {
   COMPARED_UNEQUAL,
-  comparedUnequal,
+  isCasMismatch,
   isPair,
   isTransaction,
-  namesKey,
-  plain,
-  withKey,
+  hasKeyInValue,
+  ednToPlainText,
+  extractKey,
 } from './history-line.ts';
 import type { HistoryOp } from './history-line.ts';
 import { readHistoryOps } from './history-source.ts';
-import { importedHeader } from './imported-header.ts';
+import { createImportedHeader } from './imported-header.ts';
 import type { ImportedRun, ImportJob } from './importing.ts';
-import { refused } from './json-line.ts';
-import type { Line } from './lines.ts';
-import { ExchangeRefused } from './output-file.ts';
-import { isClient, ProcessOrder } from './process-order.ts';
+import { createLineError } from './json-line.ts';
+import type { NumberedLine } from './lines.ts';
+import { ExchangeError } from './output-file.ts';
+import { isClientOp, InvocationMatcher } from './process-order.ts';
 import { SourceClock } from './source-clock.ts';
 
 const TEXT_LENGTH_MAX = 65_536;
@@ -66,7 +66,7 @@ interface Survey {
   /** True if values are `[key value]` pairs. */
   readonly hasKeys: boolean;
   /** The fault starts and ends, keyed by position in the history. */
-  readonly faults: ReadonlyMap<number, readonly FaultMoment[]>;
+  readonly faults: ReadonlyMap<number, readonly FaultTransition[]>;
 }
 
 /** @throws ExchangeRefused with the file, line and column at fault. */
@@ -91,12 +91,12 @@ function surveyOf(job: ImportJob, format: HistoryFormat): Survey {
     progress(done / 2, total),
   )) {
     const call = CALLS.get(op.f);
-    if (!isClient(op)) nemesis.push({ op, at });
+    if (!isClientOp(op)) nemesis.push({ op, at });
     // Skip deletes, whose argument is always a key, and calls on other data types, which have their own value
     // formats.
-    else if (op.type === 'invoke' && call !== undefined && call !== 'delete') hasKeys &&= namesKey(op);
+    else if (op.type === 'invoke' && call !== undefined && call !== 'delete') hasKeys &&= hasKeyInValue(op);
     if (nemesis.length > NEMESIS_MAX)
-      throw refused(
+      throw createLineError(
         file,
         line.number,
         `the history has more than ${NEMESIS_MAX} nemesis operations`,
@@ -104,7 +104,7 @@ function surveyOf(job: ImportJob, format: HistoryFormat): Survey {
       );
     at++;
   }
-  return { hasKeys, faults: faultsOf(nemesis) };
+  return { hasKeys, faults: deriveFaults(nemesis) };
 }
 
 class HistoryImport {
@@ -112,7 +112,7 @@ class HistoryImport {
   readonly #format: HistoryFormat;
   readonly #survey: Survey;
   readonly #clock: SourceClock;
-  readonly #processes: ProcessOrder<Open>;
+  readonly #processes: InvocationMatcher<Open>;
   /** The number of operations that each process has started. */
   readonly #begun = new Map<string, number>();
   #ops = 0;
@@ -122,13 +122,13 @@ class HistoryImport {
     this.#format = format;
     this.#survey = survey;
     this.#clock = new SourceClock(job.spools);
-    this.#processes = new ProcessOrder(job.file);
+    this.#processes = new InvocationMatcher(job.file);
   }
 
-  take(op: HistoryOp, { number }: Line): void {
+  take(op: HistoryOp, { number }: NumberedLine): void {
     if (op.timeNs === undefined) this.#clock.line(op.seconds);
     else this.#clock.lineAt(op.timeNs, op.seconds);
-    if (!isClient(op)) this.#nemesis(op);
+    if (!isClientOp(op)) this.#nemesis(op);
     else if (op.type === 'invoke') this.#invoke(op, number);
     else this.#complete(op, number);
     this.#ops++;
@@ -137,12 +137,12 @@ class HistoryImport {
   finish(): ImportedRun {
     const { file } = this.#job;
     if (this.#ops === 0)
-      throw new ExchangeRefused(
+      throw new ExchangeError(
         `${file} contains no history operations. Choose another file, or specify its format with "${commandText('trace import')} --format".`,
       );
     this.#clock.record('lab', { kind: 'run-stopped', reason: 'end of the history' });
     this.#job.spools.close();
-    const header = importedHeader(this.#job, {
+    const header = createImportedHeader(this.#job, {
       format: this.#format,
       protocol: 'unknown',
       nodes: [],
@@ -162,7 +162,12 @@ class HistoryImport {
   #invoke(op: HistoryOp, line: number): void {
     const { process, f, key, value } = op;
     if (this.#begun.size >= PROCESSES_MAX)
-      throw refused(this.#job.file, line, 'the history has too many processes', 'Shorten the history.');
+      throw createLineError(
+        this.#job.file,
+        line,
+        'the history has too many processes',
+        'Shorten the history.',
+      );
     const client = `c${process}`;
     const begun = (this.#begun.get(process) ?? 0) + 1;
     this.#begun.set(process, begun);
@@ -188,7 +193,7 @@ class HistoryImport {
     const { operation, event, call, isOther } = begun.note;
     const outcome = op.type === 'info' ? 'unknown' : (op.type as 'ok' | 'fail');
     const gives = outcome === 'ok' && (call === 'get' || (isOther && op.value !== null));
-    const value = gives ? { value: resultOf(this.#survey.hasKeys ? withKey(op) : op) } : {};
+    const value = gives ? { value: resultOf(this.#survey.hasKeys ? extractKey(op) : op) } : {};
     const said = this.#errorOf(op);
     const error = said === undefined ? {} : { error: said.slice(0, TEXT_LENGTH_MAX) };
     const isUnequal = this.#isUnequal(op) ? ({ isUnequal: true } as const) : {};
@@ -205,19 +210,19 @@ class HistoryImport {
    * call had no effect.
    */
   #isUnequal(op: HistoryOp): boolean {
-    return this.#format === 'jepsen' && comparedUnequal(op);
+    return this.#format === 'jepsen' && isCasMismatch(op);
   }
 
   #errorOf(op: HistoryOp): string | undefined {
     if (this.#isUnequal(op)) return COMPARED_UNEQUAL;
-    return op.error ?? (op.type !== 'ok' && op.value instanceof Keyword ? op.value.name : undefined);
+    return op.error ?? (op.type !== 'ok' && op.value instanceof EdnKeyword ? op.value.name : undefined);
   }
 
   /** Records a nemesis request and the faults derived from it. */
   #nemesis({ process, type, f, value }: HistoryOp): void {
     for (const moment of this.#survey.faults.get(this.#ops) ?? []) this.#clock.record('lab', moment);
     if (type !== 'invoke') return;
-    const said = value === null ? {} : { value: plain(value).slice(0, TEXT_LENGTH_MAX) };
+    const said = value === null ? {} : { value: ednToPlainText(value).slice(0, TEXT_LENGTH_MAX) };
     const command = { kind: f.slice(0, 60), ...said };
     this.#clock.record('lab', { kind: 'operator', command, origin: process.slice(0, 40) });
   }
@@ -232,33 +237,33 @@ function callOf(
   const step = onlyStep(written.value);
   if (step !== undefined) {
     const [does, object, value] = step;
-    const [call, at] = [CALLS.get(plain(does)), { key: plain(object) }];
+    const [call, at] = [CALLS.get(ednToPlainText(does)), { key: ednToPlainText(object) }];
     if (call === 'get') return { call, ...at };
-    return value === null ? { call: 'delete', ...at } : { call: 'put', ...at, value: cut(value) };
+    return value === null ? { call: 'delete', ...at } : { call: 'put', ...at, value: toLimitedText(value) };
   }
-  const { f, key, value } = hasKeys ? withKey(written) : written;
+  const { f, key, value } = hasKeys ? extractKey(written) : written;
   const call = CALLS.get(f);
   switch (call) {
     case 'get':
       return { call, key: key ?? ONLY_KEY };
     case 'put':
-      return { call, key: key ?? ONLY_KEY, value: cut(value) };
+      return { call, key: key ?? ONLY_KEY, value: toLimitedText(value) };
     case 'delete':
-      return { call, key: key ?? plain(value) };
+      return { call, key: key ?? ednToPlainText(value) };
     case 'cas': {
       if (!isPair(value))
-        throw refused(
+        throw createLineError(
           file,
           line,
           'the value of a cas is not a pair',
           'Write it as [old new], or [key [old new]].',
         );
       const [expected, next] = value;
-      return { call, key: key ?? ONLY_KEY, value: cut(next), expected: cut(expected) };
+      return { call, key: key ?? ONLY_KEY, value: toLimitedText(next), expected: toLimitedText(expected) };
     }
     // An operation on another data type is shown as a write, with the call's name as the key.
     case undefined:
-      return { call: 'put', key: f.slice(0, 256), value: cut(written.value) };
+      return { call: 'put', key: f.slice(0, 256), value: toLimitedText(written.value) };
   }
 }
 
@@ -269,7 +274,7 @@ function callOf(
 function onlyStep(value: Edn): readonly [does: Edn, object: Edn, value: Edn] | undefined {
   if (!isTransaction(value) || value.length !== 1) return undefined;
   const [does = null, object = null, found = null] = value[0] ?? [];
-  const call = CALLS.get(plain(does));
+  const call = CALLS.get(ednToPlainText(does));
   return call === 'get' || call === 'put' ? [does, object, found] : undefined;
 }
 
@@ -282,11 +287,11 @@ function writtenValue(edn: Edn): { readonly value?: string } {
 /**
  * Converts a value to text of limited length. `nil` becomes undefined, which means that the key has no value.
  */
-function cut(edn: Edn): string | undefined {
-  return edn === null ? undefined : plain(edn).slice(0, TEXT_LENGTH_MAX);
+function toLimitedText(edn: Edn): string | undefined {
+  return edn === null ? undefined : ednToPlainText(edn).slice(0, TEXT_LENGTH_MAX);
 }
 
 function resultOf({ value }: HistoryOp): string | null {
   const step = onlyStep(value);
-  return cut(step === undefined ? value : step[2]) ?? null;
+  return toLimitedText(step === undefined ? value : step[2]) ?? null;
 }

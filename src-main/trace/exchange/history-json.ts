@@ -2,16 +2,16 @@
  * Reads histories in the JSON format of elle-cli, with one object per operation: `{"process": 0, "type":
  * "invoke", "f": "read", "value": null}`.
  */
-import { canonicalEdn, Keyword, Numeral } from './edn.ts';
+import { canonicalEdn, EdnKeyword, EdnNumeral } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
 import type { HistoryOp } from './history-line.ts';
-import { HistoryClock, opOf } from './history-map.ts';
-import type { Notation } from './history-map.ts';
+import { HistoryClock, parseOperationMap } from './history-map.ts';
+import type { HistoryNotation } from './history-map.ts';
 import { parseJsonLine } from './json-line.ts';
-import { jsonRecords } from './json-records.ts';
-import type { Line } from './lines.ts';
+import { splitJsonRecords } from './json-records.ts';
+import type { NumberedLine } from './lines.ts';
 
-const JSON_NOTATION: Notation = {
+const JSON_NOTATION: HistoryNotation = {
   word: (name) => `"${name}"`,
   remedy:
     'Each operation in a JSON history must be an object such as {"process": 0, "type": "invoke", "f": "read", "value": null}.',
@@ -22,22 +22,22 @@ const STEPS: ReadonlySet<unknown> = new Set(['r', 'w', 'read', 'write', 'append'
 /** @throws ExchangeRefused with the line on which the invalid operation starts. */
 export function* readJsonOps(
   file: string,
-  lines: Iterable<Line>,
-): Generator<{ readonly op: HistoryOp; readonly line: Line }> {
+  lines: Iterable<NumberedLine>,
+): Generator<{ readonly op: HistoryOp; readonly line: NumberedLine }> {
   const clock = new HistoryClock();
   const { remedy } = JSON_NOTATION;
-  for (const line of jsonRecords(file, lines, remedy)) {
+  for (const line of splitJsonRecords(file, lines, remedy)) {
     const fields = parseJsonLine(file, line, remedy, { keepsNumbers: true });
     const map: EdnMap = new Map(Object.entries(fields).map(([name, value]) => [name, ednOf(value)]));
     const value = map.get('value');
     if (value !== undefined) map.set('value', withSteps(value, map.get('f')));
-    yield { op: opOf(file, line, map, clock, JSON_NOTATION), line };
+    yield { op: parseOperationMap(file, line, map, clock, JSON_NOTATION), line };
   }
 }
 
 /** Converts a JSON value to EDN. Object keys become EDN strings. */
 function ednOf(value: unknown): Edn {
-  if (value instanceof Numeral) return value;
+  if (value instanceof EdnNumeral) return value;
   if (Array.isArray(value)) return value.map(ednOf);
   if (typeof value !== 'object' || value === null) return value as Edn;
   return new Map(Object.entries(value).map(([key, item]) => [canonicalEdn(key), ednOf(item)]));
@@ -54,5 +54,5 @@ function withSteps(value: Edn, f: Edn | undefined): Edn {
     typeof step[0] === 'string' &&
     (isNamed || (step.length === 3 && STEPS.has(step[0])));
   if (!Array.isArray(value) || !value.every(isStep)) return value;
-  return value.map(([does, ...rest]) => [new Keyword(String(does)), ...rest]);
+  return value.map(([does, ...rest]) => [new EdnKeyword(String(does)), ...rest]);
 }

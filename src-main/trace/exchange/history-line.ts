@@ -1,9 +1,9 @@
 /** One operation of a history, independent of the tool and format that recorded it. */
 import { isReleasedCasMismatch } from '../model/released-reasons.ts';
-import { canonicalEdn, Keyword } from './edn.ts';
+import { canonicalEdn, EdnKeyword } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
-import { refused } from './json-line.ts';
-import type { Line } from './lines.ts';
+import { createLineError } from './json-line.ts';
+import type { NumberedLine } from './lines.ts';
 
 export interface HistoryOp {
   /** A process number, or a name such as `nemesis`. */
@@ -29,7 +29,7 @@ export interface HistoryOp {
 
 export const OP_TYPES: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
 /** The calls that must return a value. */
-const GIVING: ReadonlySet<string> = new Set(['read', 'get', 'r', 'dequeue', 'recv']);
+const VALUE_RETURNING_CALLS: ReadonlySet<string> = new Set(['read', 'get', 'r', 'dequeue', 'recv']);
 /**
  * Matches the errors for a compare-and-set mismatch from the lab, etcd and Maelstrom. Similar phrases are too
  * general: gRPC's FAILED_PRECONDITION is also returned by a node that is not the leader.
@@ -45,17 +45,17 @@ export const COMPARED_UNEQUAL = 'compared unequal';
  * True if a cas failed because of a mismatch. Jepsen's log shows that as a bare `:fail :cas [1 2]`. A cas
  * that failed for another reason names the reason, and had no effect regardless of the current value.
  */
-export function comparedUnequal({ type, f, value, error }: HistoryOp): boolean {
-  const said = value instanceof Keyword ? value.name : error;
+export function isCasMismatch({ type, f, value, error }: HistoryOp): boolean {
+  const reason = value instanceof EdnKeyword ? value.name : error;
   if (type !== 'fail' || f !== 'cas') return false;
-  return said === undefined || MISMATCH.test(said) || isReleasedCasMismatch(said);
+  return reason === undefined || MISMATCH.test(reason) || isReleasedCasMismatch(reason);
 }
 
 /**
  * True if a call's value is a pair that starts with a key, as in Jepsen's `independent` tests: `[0 nil]`, or
  * `[0 [1 2]]` for a cas.
  */
-export function namesKey({ f, value }: Pick<HistoryOp, 'f' | 'value'>): boolean {
+export function hasKeyInValue({ f, value }: Pick<HistoryOp, 'f' | 'value'>): boolean {
   return isPair(value) && !isTransaction(value) && (f !== 'cas' || isPair(value[1]));
 }
 
@@ -64,7 +64,7 @@ export function isTransaction(value: Edn): value is Edn[][] {
   return (
     Array.isArray(value) &&
     value.length > 0 &&
-    value.every((step) => Array.isArray(step) && step[0] instanceof Keyword)
+    value.every((step) => Array.isArray(step) && step[0] instanceof EdnKeyword)
   );
 }
 
@@ -72,10 +72,10 @@ export function isTransaction(value: Edn): value is Edn[][] {
  * Moves the key out of the value. Use this only if every call in the history has a key, because a register
  * may also hold pairs.
  */
-export function withKey<Op extends Pick<HistoryOp, 'key' | 'value'>>(op: Op): Op {
+export function extractKey<Op extends Pick<HistoryOp, 'key' | 'value'>>(op: Op): Op {
   const { key, value } = op;
   if (key !== undefined || !isPair(value) || isTransaction(value)) return op;
-  return { ...op, key: plain(value[0]), value: value[1] };
+  return { ...op, key: ednToPlainText(value[0]), value: value[1] };
 }
 
 export function isPair(value: Edn | undefined): value is [Edn, Edn] {
@@ -83,13 +83,23 @@ export function isPair(value: Edn | undefined): value is [Edn, Edn] {
 }
 
 /** Rejects a successful read that has no value. A missing value is not the same as nil. */
-export function demandResult(file: string, { number }: Line, { type, f }: HistoryOp, isGiven: boolean): void {
-  if (type === 'ok' && GIVING.has(f) && !isGiven)
-    throw refused(file, number, `the ${f} completed without a value`, 'Add the returned value, or nil.');
+export function requireReturnValue(
+  file: string,
+  { number }: NumberedLine,
+  { type, f }: HistoryOp,
+  isGiven: boolean,
+): void {
+  if (type === 'ok' && VALUE_RETURNING_CALLS.has(f) && !isGiven)
+    throw createLineError(
+      file,
+      number,
+      `the ${f} completed without a value`,
+      'Add the returned value, or nil.',
+    );
 }
 
 /** Formats a value as plain text: strings without quotes, and keywords without the colon. */
-export function plain(value: Edn): string {
-  if (value instanceof Keyword) return value.name;
+export function ednToPlainText(value: Edn): string {
+  if (value instanceof EdnKeyword) return value.name;
   return typeof value === 'string' ? value : canonicalEdn(value);
 }

@@ -1,12 +1,12 @@
 /** Reads the operations in a Jepsen log, as text or as JSON lines, and in Jepsen's `history.txt`. */
-import { Keyword, readEdn } from './edn.ts';
+import { EdnKeyword, readEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
-import { badEdn } from './history-edn.ts';
-import { demandResult, OP_TYPES, plain } from './history-line.ts';
+import { toEdnLineError } from './history-edn.ts';
+import { requireReturnValue, OP_TYPES, ednToPlainText } from './history-line.ts';
 import type { HistoryOp } from './history-line.ts';
-import { refused } from './json-line.ts';
-import type { Line } from './lines.ts';
-import { loggedNs } from './logged-time.ts';
+import { createLineError } from './json-line.ts';
+import type { NumberedLine } from './lines.ts';
+import { parseLogTimestamp } from './logged-time.ts';
 
 const REMEDY = 'Remove the line, or use Jepsen’s format: 3 :invoke :cas [1 2].';
 /**
@@ -38,8 +38,8 @@ export function isLogLine(text: string): boolean {
  */
 export function* readLogOps(
   file: string,
-  lines: Iterable<Line>,
-): Generator<{ readonly op: HistoryOp; readonly line: Line }> {
+  lines: Iterable<NumberedLine>,
+): Generator<{ readonly op: HistoryOp; readonly line: NumberedLine }> {
   for (const line of lines) {
     const op = readLogLine(file, line);
     if (op !== undefined) yield { op, line };
@@ -47,7 +47,7 @@ export function* readLogOps(
 }
 
 /** Parses a line, or returns undefined if it is not an operation. */
-function readLogLine(file: string, line: Line): HistoryOp | undefined {
+function readLogLine(file: string, line: NumberedLine): HistoryOp | undefined {
   const { text, seconds } = loggedIn(line.text);
   const found = LOG_LINE.exec(text);
   const { timeNs: since, process = '', rest = '' } = found?.groups ?? {};
@@ -62,19 +62,24 @@ function readLogLine(file: string, line: Line): HistoryOp | undefined {
       at = end;
     }
   } catch (error) {
-    throw badEdn(file, line, error, text.length - rest.length, REMEDY);
+    throw toEdnLineError(file, line, error, text.length - rest.length, REMEDY);
   }
   const [type, f, value] = words;
   if (
-    !(type instanceof Keyword && OP_TYPES.has(type.name)) ||
-    !(f instanceof Keyword || typeof f === 'string')
+    !(type instanceof EdnKeyword && OP_TYPES.has(type.name)) ||
+    !(f instanceof EdnKeyword || typeof f === 'string')
   )
-    throw refused(file, line.number, 'the line starts like an operation but is not a valid one', REMEDY);
+    throw createLineError(
+      file,
+      line.number,
+      'the line starts like an operation but is not a valid one',
+      REMEDY,
+    );
   const timeNs = since === undefined ? undefined : Number(since);
   const op = {
     process: process.replace(/^:/, ''),
     type: type.name as HistoryOp['type'],
-    f: f instanceof Keyword ? f.name : f,
+    f: f instanceof EdnKeyword ? f.name : f,
     key: undefined,
     value: value ?? null,
     timeNs,
@@ -83,7 +88,7 @@ function readLogLine(file: string, line: Line): HistoryOp | undefined {
     error: errorOf(rest.slice(at).trim()),
     map: undefined,
   };
-  demandResult(file, line, op, value !== undefined);
+  requireReturnValue(file, line, op, value !== undefined);
   return op;
 }
 
@@ -92,7 +97,7 @@ function errorOf(text: string): string | undefined {
   if (text === '') return undefined;
   try {
     const { value, end } = readEdn(text);
-    return end === text.length ? plain(value) : text;
+    return end === text.length ? ednToPlainText(value) : text;
   } catch {
     return text;
   }
@@ -102,7 +107,7 @@ function loggedIn(line: string): Logged {
   if (!LOGGED_JSON.test(line)) return { text: line, seconds: secondsOf(line) };
   try {
     const { message, '@timestamp': when } = JSON.parse(line) as Readonly<Record<string, unknown>>;
-    const ns = loggedNs(when);
+    const ns = parseLogTimestamp(when);
     if (typeof message === 'string')
       return { text: message.trim(), seconds: ns === undefined ? undefined : Number(ns) / 1e9 };
   } catch {

@@ -1,13 +1,13 @@
 /** Parses an operation that is written as an EDN or JSON map. */
-import { Keyword, Numeral } from './edn.ts';
+import { EdnKeyword, EdnNumeral } from './edn.ts';
 import type { Edn, EdnMap } from './edn.ts';
-import { demandResult, isTransaction, OP_TYPES, plain } from './history-line.ts';
+import { requireReturnValue, isTransaction, OP_TYPES, ednToPlainText } from './history-line.ts';
 import type { HistoryOp } from './history-line.ts';
-import { refused } from './json-line.ts';
-import type { Line } from './lines.ts';
+import { createLineError } from './json-line.ts';
+import type { NumberedLine } from './lines.ts';
 
 /** The syntax of a history format, for error messages. */
-export interface Notation {
+export interface HistoryNotation {
   /** Formats a field name or keyword, such as `:process`. */
   readonly word: (name: string) => string;
   readonly remedy: string;
@@ -25,9 +25,9 @@ export class HistoryClock {
 
   /** Returns the nanoseconds since the start, or undefined if the value is not a valid time. */
   sinceStart(time: Edn): number | undefined {
-    const isWhole = time instanceof Numeral ? /^\d+$/.test(time.text) : Number.isSafeInteger(time);
+    const isWhole = time instanceof EdnNumeral ? /^\d+$/.test(time.text) : Number.isSafeInteger(time);
     if (!isWhole) return undefined;
-    const ns = BigInt(time instanceof Numeral ? time.text : (time as number));
+    const ns = BigInt(time instanceof EdnNumeral ? time.text : (time as number));
     if (ns < 0n) return undefined;
     this.#startNs ??= ns < TEST_NS_MAX ? 0n : ns;
     const since = Number(ns - this.#startNs);
@@ -42,14 +42,14 @@ export class HistoryClock {
 }
 
 /** @throws ExchangeRefused with the line and the problem with the map. */
-export function opOf(
+export function parseOperationMap(
   file: string,
-  line: Line,
+  line: NumberedLine,
   map: EdnMap,
   clock: HistoryClock,
-  { word, remedy }: Notation,
+  { word, remedy }: HistoryNotation,
 ): HistoryOp {
-  const wrong = (what: string): Error => refused(file, line.number, what, remedy);
+  const wrong = (what: string): Error => createLineError(file, line.number, what, remedy);
   const value = map.get('value') ?? null;
   const process = map.get('process');
   const type = nameOf(map.get('type'));
@@ -69,21 +69,21 @@ export function opOf(
   if (time !== undefined && timeNs === undefined)
     throw wrong(`${word('time')} must be an integer number of nanoseconds`);
   const op = {
-    process: plain(process),
+    process: ednToPlainText(process),
     type: type as HistoryOp['type'],
     f,
-    key: map.has('key') ? plain(map.get('key') ?? null) : undefined,
+    key: map.has('key') ? ednToPlainText(map.get('key') ?? null) : undefined,
     value,
     timeNs,
     seconds: clock.startSeconds,
-    error: error === undefined ? undefined : plain(error),
+    error: error === undefined ? undefined : ednToPlainText(error),
     map,
   };
-  demandResult(file, line, op, map.has('value'));
+  requireReturnValue(file, line, op, map.has('value'));
   return op;
 }
 
 function nameOf(value: Edn | undefined): string | undefined {
-  if (value instanceof Keyword) return value.name;
+  if (value instanceof EdnKeyword) return value.name;
   return typeof value === 'string' ? value : undefined;
 }

@@ -6,10 +6,10 @@ import { readJsonOps } from './history-json.ts';
 import type { HistoryOp } from './history-line.ts';
 import { readLogOps } from './history-log.ts';
 import { readLines } from './lines.ts';
-import type { Line, LineReading } from './lines.ts';
+import type { NumberedLine, ReadLinesOptions } from './lines.ts';
 import { findHistory, isFolder } from './store-folder.ts';
 
-export interface Given {
+export interface HistoryFiles {
   /** The history files. There are several only if each client wrote its own. */
   readonly files: readonly [string, ...string[]];
   /** For a folder, a description of the files that were selected. Undefined for a file. */
@@ -26,7 +26,7 @@ const LINE_BYTES_MAX = 64 * 1024 * 1024;
 const ONE_OF_CLIENTS = /^(?<folder>|.*[\\/])client-\d+[\\/]operations\.json$/s;
 
 /** @throws ExchangeRefused if a folder contains no history. */
-export function givenBy(named: string): Given {
+export function resolveHistoryFiles(named: string): HistoryFiles {
   const folder = isFolder(named) ? named : ONE_OF_CLIENTS.exec(named)?.groups?.['folder'];
   if (folder === undefined) return { files: [named], taken: undefined };
   const { files, name, runs } = findHistory(folder === '' ? '.' : folder);
@@ -42,11 +42,11 @@ export function givenBy(named: string): Given {
  * @throws ExchangeRefused with the file, the line and a suggested fix.
  */
 export function readHistoryOps(
-  [file, ...others]: Given['files'],
+  [file, ...others]: HistoryFiles['files'],
   format: HistoryFormat,
-  progress?: LineReading['progress'],
-): Iterable<{ readonly op: HistoryOp; readonly line: Line; readonly id?: string }> {
-  const linesOf = (one: string): Iterable<Line> =>
+  progress?: ReadLinesOptions['progress'],
+): Iterable<{ readonly op: HistoryOp; readonly line: NumberedLine; readonly id?: string }> {
+  const linesOf = (one: string): Iterable<NumberedLine> =>
     readLines(one, { lineBytesMax: LINE_BYTES_MAX, ...(progress && { progress }) });
   switch (format) {
     case 'jepsen':

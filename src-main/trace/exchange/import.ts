@@ -5,20 +5,20 @@ import { importEtcd } from './etcd-import.ts';
 import type { ImportFormat } from '../model/exchange-formats.ts';
 import { importCcf } from './ccf-import.ts';
 import { importHistory } from './history-import.ts';
-import { givenBy, type Given } from './history-source.ts';
-import { makeTrace } from './importing.ts';
+import { resolveHistoryFiles, type HistoryFiles } from './history-source.ts';
+import { recordImportedTrace } from './importing.ts';
 import type { ImportedRun, ImportJob } from './importing.ts';
-import { ExchangeRefused, NotOneRun, refuseExisting } from './output-file.ts';
-import { importOwnFormat } from './own-import.ts';
-import type { ImportOptions, ImportOutcome, Progress } from './exchange-messages.ts';
-import { formatOf } from './recognition.ts';
-import { ReplayRefused } from './replayed-spools.ts';
+import { ExchangeError, UnrelatedFilesError, rejectExistingFile } from './output-file.ts';
+import { importNativeFormat } from './own-import.ts';
+import type { ImportOptions, ImportOutcome, ExchangeProgress } from './exchange-messages.ts';
+import { detectImportFormat } from './recognition.ts';
+import { SpoolReplayError } from './replayed-spools.ts';
 import { importServerLogs } from './server-logs/server-logs-import.ts';
-import { removeUnfinished, unpackedFolderOf } from './unfinished.ts';
-import { unpacked, type UnpackedFile } from './unpacked.ts';
+import { removePartialOutput, unpackedFolderOf } from './unfinished.ts';
+import { decompressInputs, type UnpackedFile } from './unpacked.ts';
 
 const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
-  ndjson: importOwnFormat,
+  ndjson: importNativeFormat,
   'etcd-ndjson': importEtcd,
   'ccf-ndjson': importCcf,
   maelstrom: (job) => importHistory(job, 'maelstrom'),
@@ -32,11 +32,11 @@ const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
 /** @throws ExchangeRefused with the file, the line and a suggested fix. No partial output is left behind. */
 export async function importTrace(
   options: ImportOptions,
-  progress: (at: Progress) => void,
+  progress: (at: ExchangeProgress) => void,
 ): Promise<ImportOutcome> {
   const { more = [], out, part, force } = options;
-  refuseExisting(out, force);
-  const { files, taken } = givenBy(options.file);
+  rejectExistingFile(out, force);
+  const { files, taken } = resolveHistoryFiles(options.file);
   const [first, ...others] = files;
   const given = [
     { file: first, name: taken?.name ?? options.name ?? basename(first) },
@@ -44,15 +44,15 @@ export async function importTrace(
     ...more.map((one) => ({ name: basename(one.file), ...one })),
   ];
   try {
-    const outcome = await importFiles(await unpacked(given, part), options, taken, progress);
-    refuseExisting(out, force);
+    const outcome = await importFiles(await decompressInputs(given, part), options, taken, progress);
+    rejectExistingFile(out, force);
     renameSync(part, out);
     rmSync(unpackedFolderOf(part), { recursive: true, force: true });
     return outcome;
   } catch (error) {
-    removeUnfinished(part);
-    if (error instanceof ReplayRefused)
-      throw new ExchangeRefused(`${options.file}: ${error.message}.`, { cause: error });
+    removePartialOutput(part);
+    if (error instanceof SpoolReplayError)
+      throw new ExchangeError(`${options.file}: ${error.message}.`, { cause: error });
     throw error;
   }
 }
@@ -61,24 +61,24 @@ export async function importTrace(
 async function importFiles(
   [first, ...others]: readonly UnpackedFile[],
   { format: asked, more = [], part, freshId, labVersion, now }: ImportOptions,
-  taken: Given['taken'],
-  progress: (at: Progress) => void,
+  taken: HistoryFiles['taken'],
+  progress: (at: ExchangeProgress) => void,
 ): Promise<ImportOutcome> {
-  if (first === undefined) throw new ExchangeRefused('No file was given. Specify a file to import.');
+  if (first === undefined) throw new ExchangeError('No file was given. Specify a file to import.');
   const { file, name } = first;
-  const format = formatOf(file, asked === 'auto' ? undefined : asked);
+  const format = detectImportFormat(file, asked === 'auto' ? undefined : asked);
   if (more.length > 0 && format !== 'server-logs')
-    throw new NotOneRun(
+    throw new UnrelatedFilesError(
       `${name} is in ${format} format, which is imported one file at a time. Only the server logs of a cluster can be imported together.`,
     );
   const read = (done: number, total: number): void => progress({ phase: 'reading', done, total });
-  const { run, events, gaps } = await makeTrace(
+  const { run, events, gaps } = await recordImportedTrace(
     part,
     (spools) =>
       READERS[format]({ file, name, more: others, spools, freshId, labVersion, now, progress: read }),
     (done, total) => progress({ phase: 'recording', done, total }),
   );
-  const { header, status, notes: told = [] } = run;
-  const notes = taken === undefined ? told : [taken.text, ...told];
+  const { header, status, notes: importNotes = [] } = run;
+  const notes = taken === undefined ? importNotes : [taken.text, ...importNotes];
   return { runId: header.runId, format, events, gaps, status, ...(notes.length > 0 ? { notes } : {}) };
 }

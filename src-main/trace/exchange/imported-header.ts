@@ -4,7 +4,7 @@ import { formatCoverage, type ExternalFormat } from '../model/format-coverage.ts
 import type { RunHeader } from '../trace-messages.ts';
 import type { ImportJob } from './importing.ts';
 
-export interface Origin {
+export interface ImportOrigin {
   readonly format: ExternalFormat;
   readonly protocol: string;
   readonly nodes: NodeId[];
@@ -17,7 +17,7 @@ export interface Origin {
   readonly notes: object;
 }
 
-export function importedHeader(job: ImportJob, origin: Origin): RunHeader {
+export function createImportedHeader(job: ImportJob, origin: ImportOrigin): RunHeader {
   const { format, protocol, nodes, startedAt, lines, hasTimestamps, notes } = origin;
   return {
     runId: job.freshId,

@@ -1,12 +1,12 @@
 /** The input of every importer, and the step that builds a trace from its events. */
 import { mkdirSync, rmSync } from 'node:fs';
-import { reasonOf } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import type { RunHeader } from '../trace-messages.ts';
 import { TraceRecording } from '../recorder/recording.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { ExchangeRefused } from './output-file.ts';
-import type { NotedRow, NotedTable } from './own-format.ts';
+import { ExchangeError } from './output-file.ts';
+import type { AnnotationRow, AnnotationTable } from './own-format.ts';
 import { ReplayedSpools } from './replayed-spools.ts';
 import { spoolFolderOf } from './unfinished.ts';
 
@@ -29,7 +29,7 @@ export interface ImportedRun {
   readonly header: RunHeader;
   readonly status: 'complete' | 'truncated';
   readonly reason: string | null;
-  readonly noted: readonly { readonly table: NotedTable; readonly row: NotedRow }[];
+  readonly noted: readonly { readonly table: AnnotationTable; readonly row: AnnotationRow }[];
   /** Notes for the user. */
   readonly notes?: readonly string[];
 }
@@ -39,7 +39,7 @@ export interface ImportedRun {
  *
  * @throws Any error from `read`, and ExchangeRefused if the trace cannot be created.
  */
-export async function makeTrace(
+export async function recordImportedTrace(
   part: string,
   read: (spools: ReplayedSpools) => ImportedRun,
   recorded: (done: number, total: number) => void,
@@ -71,8 +71,8 @@ function makeFolder(folder: string): void {
   try {
     mkdirSync(folder);
   } catch (error) {
-    const why = reasonOf(error);
-    throw new ExchangeRefused(`Cannot create the trace (${why}). Choose a writable folder with free space.`, {
+    const why = getErrorMessage(error);
+    throw new ExchangeError(`Cannot create the trace (${why}). Choose a writable folder with free space.`, {
       cause: error,
     });
   }
@@ -89,7 +89,7 @@ function insertNoted(file: string, { noted }: ImportedRun): void {
   }
 }
 
-function insertRow(database: SqliteDatabase, table: NotedTable, row: NotedRow): void {
+function insertRow(database: SqliteDatabase, table: AnnotationTable, row: AnnotationRow): void {
   const known = database.prepare(`SELECT name FROM pragma_table_info('${table}')`).pluck().all() as string[];
   const columns = known.filter((column) => column !== 'key' && row[column] !== undefined);
   try {
@@ -97,8 +97,8 @@ function insertRow(database: SqliteDatabase, table: NotedTable, row: NotedRow): 
       .prepare(`INSERT INTO ${table} (${columns.join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`)
       .run(columns.map((column) => row[column]));
   } catch (error) {
-    const why = reasonOf(error);
-    throw new ExchangeRefused(`Cannot import a ${table} (${why}). Export the original trace again.`, {
+    const why = getErrorMessage(error);
+    throw new ExchangeError(`Cannot import a ${table} (${why}). Export the original trace again.`, {
       cause: error,
     });
   }

@@ -2,11 +2,11 @@
  * Parses one line of untrusted JSON. Rejects excessive nesting, and field names that are special in
  * JavaScript.
  */
-import { Numeral } from './edn.ts';
-import type { Line } from './lines.ts';
-import { ExchangeRefused } from './output-file.ts';
+import { EdnNumeral } from './edn.ts';
+import type { NumberedLine } from './lines.ts';
+import { ExchangeError } from './output-file.ts';
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type JsonFields = Readonly<Record<string, unknown>>;
 
 const DEPTH_MAX = 64;
 const RESERVED: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
@@ -17,17 +17,17 @@ const MAYBE_RESERVED = /"(?:__proto__|constructor|prototype)"\s*:|\\u00[0-9a-f]{
 const MAYBE_LONG = /(?:^|[^\d.])\d{16}/;
 
 /**
- * @param keepsNumbers Returns integers beyond 2^53 as a `Numeral`.
+ * @param keepsNumbers Returns integers beyond 2^53 as a `EdnNumeral`.
  * @throws ExchangeRefused with the line, the column if known, and the remedy.
  */
 export function parseJsonLine(
   file: string,
-  { number, text }: Line,
+  { number, text }: NumberedLine,
   remedy: string,
   { keepsNumbers = false }: { readonly keepsNumbers?: boolean } = {},
-): Fields {
+): JsonFields {
   if (depthExceeds(text, DEPTH_MAX))
-    throw refused(file, number, `the JSON is nested more than ${DEPTH_MAX} levels deep`, remedy);
+    throw createLineError(file, number, `the JSON is nested more than ${DEPTH_MAX} levels deep`, remedy);
   let value: unknown;
   try {
     if (keepsNumbers && MAYBE_LONG.test(text)) value = JSON.parse(text, keepNumber);
@@ -36,16 +36,21 @@ export function parseJsonLine(
     const { message } = error as Error;
     const column = /position (\d+)/.exec(message)?.[1];
     const where = column === undefined ? '' : ` (column ${Number(column) + 1})`;
-    throw refused(file, number, error instanceof ReservedName ? message : `invalid JSON${where}`, remedy);
+    throw createLineError(
+      file,
+      number,
+      error instanceof ReservedName ? message : `invalid JSON${where}`,
+      remedy,
+    );
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw refused(file, number, 'expected a JSON object', remedy);
-  return value as Fields;
+    throw createLineError(file, number, 'expected a JSON object', remedy);
+  return value as JsonFields;
 }
 
 /** Creates an error for a line of a file. `what` is a clause that follows "line 7:". */
-export function refused(file: string, line: number, what: string, remedy: string): ExchangeRefused {
-  return new ExchangeRefused(`${file}, line ${line}: ${what}. ${remedy}`);
+export function createLineError(file: string, line: number, what: string, remedy: string): ExchangeError {
+  return new ExchangeError(`${file}, line ${line}: ${what}. ${remedy}`);
 }
 
 class ReservedName extends Error {}
@@ -63,7 +68,7 @@ function keepNumber(
 ): unknown {
   const { source = '' } = context ?? {};
   const isRounded = typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(source);
-  return refuseReserved.call(this, name, isRounded ? new Numeral(source) : value);
+  return refuseReserved.call(this, name, isRounded ? new EdnNumeral(source) : value);
 }
 
 function depthExceeds(text: string, depthMax: number): boolean {

@@ -2,8 +2,8 @@
  * Splits a file into JSON objects, which are either consecutive or in one array. An object may span several
  * lines.
  */
-import { refused } from './json-line.ts';
-import type { Line } from './lines.ts';
+import { createLineError } from './json-line.ts';
+import type { NumberedLine } from './lines.ts';
 
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
@@ -21,7 +21,11 @@ const RECORD_LENGTH_MAX = 16 * 1024 * 1024;
  *
  * @throws ExchangeRefused for other text between the objects, or for an unterminated object.
  */
-export function* jsonRecords(file: string, lines: Iterable<Line>, remedy: string): Generator<Line> {
+export function* splitJsonRecords(
+  file: string,
+  lines: Iterable<NumberedLine>,
+  remedy: string,
+): Generator<NumberedLine> {
   let begun: { readonly number: number; text: string } | undefined;
   let depth = 0;
   for (const { number, text } of lines) {
@@ -43,7 +47,7 @@ export function* jsonRecords(file: string, lines: Iterable<Line>, remedy: string
         depth = 1;
         from = at;
       } else if (!isBetween(character))
-        throw refused(file, number, `expected a JSON object at column ${at + 1}`, remedy);
+        throw createLineError(file, number, `expected a JSON object at column ${at + 1}`, remedy);
     }
     if (depth === 0) continue;
     begun = { number: begun?.number ?? number, text: `${begun?.text ?? ''}${text.slice(from)}\n` };
@@ -51,7 +55,7 @@ export function* jsonRecords(file: string, lines: Iterable<Line>, remedy: string
     if (isQuoted || begun.text.length > RECORD_LENGTH_MAX) break;
   }
   if (begun !== undefined)
-    throw refused(file, begun.number, 'the object that starts here is never closed', remedy);
+    throw createLineError(file, begun.number, 'the object that starts here is never closed', remedy);
 }
 
 function isBetween(character: number): boolean {

@@ -1,16 +1,16 @@
 /** Reads an untrusted text file line by line, with size limits. */
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
-import { decodeText, encodingOf, NotText, type TextEncoding } from '../model/text.ts';
-import { ExchangeRefused } from './output-file.ts';
+import { decodeText, detectEncoding, TextDecodingError, type TextEncoding } from '../model/text.ts';
+import { ExchangeError } from './output-file.ts';
 
-export interface Line {
+export interface NumberedLine {
   /** The line number, starting at 1. */
   readonly number: number;
   readonly text: string;
 }
 
-export interface LineReading {
+export interface ReadLinesOptions {
   readonly lineBytesMax: number;
   /** Called as the file is read. */
   readonly progress?: (bytesRead: number, bytesTotal: number) => void;
@@ -27,7 +27,10 @@ const ESCAPE = '\u001b';
  *
  * @throws ExchangeRefused if the file cannot be read, is not text, or has a line that is too long.
  */
-export function* readLines(file: string, { lineBytesMax, progress }: LineReading): Generator<Line> {
+export function* readLines(
+  file: string,
+  { lineBytesMax, progress }: ReadLinesOptions,
+): Generator<NumberedLine> {
   const fd = openToRead(file);
   try {
     const total = fstatSync(fd).size;
@@ -65,13 +68,13 @@ function* wholeLines(file: string, fd: number): Generator<WholeLines> {
   let buffer = Buffer.allocUnsafe(CHUNK_BYTES);
   let held = readSync(fd, buffer);
   let readBytes = held;
-  const { encoding, markBytes } = refusing(file, () => encodingOf(buffer.subarray(0, held)));
+  const { encoding, markBytes } = refusing(file, () => detectEncoding(buffer.subarray(0, held)));
   let from = markBytes;
   let lineEnd: number | undefined;
   for (let isLast = held === 0; ;) {
     const bytes = buffer.subarray(from, held);
     lineEnd ??= lineEndIn(bytes, encoding, isLast);
-    const to = isLast ? held : from + behindLast(lineEnd ?? LINE_FEED, bytes, encoding);
+    const to = isLast ? held : from + offsetAfterLast(lineEnd ?? LINE_FEED, bytes, encoding);
     const restBytes = held - to;
     yield {
       bytes: buffer.subarray(from, to),
@@ -93,14 +96,14 @@ function* wholeLines(file: string, fd: number): Generator<WholeLines> {
 
 /** Detects the line terminator. Returns undefined if no line has ended yet. */
 function lineEndIn(bytes: Uint8Array, encoding: TextEncoding, isWhole: boolean): number | undefined {
-  if (behindLast(LINE_FEED, bytes, encoding) > 0) return LINE_FEED;
-  const behind = behindLast(CARRIAGE_RETURN, bytes, encoding);
+  if (offsetAfterLast(LINE_FEED, bytes, encoding) > 0) return LINE_FEED;
+  const behind = offsetAfterLast(CARRIAGE_RETURN, bytes, encoding);
   // A carriage return at the very end of the chunk may still be followed by a line feed.
   return behind > 0 && (isWhole || behind < bytes.length - 1) ? CARRIAGE_RETURN : undefined;
 }
 
 /** Returns the offset after the last occurrence of the character, or 0 if there is none. */
-function behindLast(character: number, bytes: Uint8Array, encoding: TextEncoding): number {
+function offsetAfterLast(character: number, bytes: Uint8Array, encoding: TextEncoding): number {
   if (encoding === 'utf-8') return bytes.lastIndexOf(character) + 1;
   const low = encoding === 'utf-16le' ? 0 : 1;
   for (let at = bytes.length - (bytes.length % 2) - 2; at >= 0; at -= 2)
@@ -118,14 +121,14 @@ function refusing<T>(file: string, read: () => T): T {
   try {
     return read();
   } catch (error) {
-    if (!(error instanceof NotText)) throw error;
+    if (!(error instanceof TextDecodingError)) throw error;
     const place = error.line === undefined ? file : `${file}, line ${error.line}:`;
-    throw new ExchangeRefused(`${place} ${error.message}.`);
+    throw new ExchangeError(`${place} ${error.message}.`);
   }
 }
 
-function tooLong(file: string, number: number, lineBytesMax: number): ExchangeRefused {
-  return new ExchangeRefused(
+function tooLong(file: string, number: number, lineBytesMax: number): ExchangeError {
+  return new ExchangeError(
     `${file}, line ${number}: the line is longer than the limit of ${lineBytesMax / 2 ** 20} MiB for this format. Export the file again from its source.`,
   );
 }
@@ -137,7 +140,7 @@ function openToRead(file: string): number {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const why = code === 'ENOENT' ? 'The file does not exist.' : `The file cannot be read (${message}).`;
-    throw new ExchangeRefused(`${file}: ${why} Check its path and permissions.`);
+    throw new ExchangeError(`${file}: ${why} Check its path and permissions.`);
   }
-  throw new ExchangeRefused(`${file} is not a regular file. Specify a file to import.`);
+  throw new ExchangeError(`${file} is not a regular file. Specify a file to import.`);
 }

@@ -18,7 +18,7 @@ const DATE = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d+))?(Z|[+-]\d\d:?\
  * Returns nanoseconds since 1970, or undefined if the value is not a time. A date without an offset is
  * treated as UTC.
  */
-export function loggedNs(value: unknown): bigint | undefined {
+export function parseLogTimestamp(value: unknown): bigint | undefined {
   // A Unix time in a double has only microsecond precision.
   if (typeof value === 'number') return value > 0 ? countedNs(value.toFixed(6)) : undefined;
   if (typeof value !== 'string') return undefined;

@@ -1,21 +1,21 @@
 /** The entry point of the import/export process. It can be killed safely at any time. */
-import { TraceRefused } from '../reader/trace-refused.ts';
-import { answerOnce, type ToLab } from '../../runtime/forked.ts';
+import { TraceOpenError } from '../reader/trace-refused.ts';
+import { handleSingleRequest, type LabChannel } from '../../runtime/forked.ts';
 import { exportTrace } from './export.ts';
 import { importTrace } from './import.ts';
-import { ExchangeRefused, NotOneRun } from './output-file.ts';
+import { ExchangeError, UnrelatedFilesError } from './output-file.ts';
 import { copyTrace } from './trace-copy.ts';
-import type { FromExchange, Progress, ToExchange } from './exchange-messages.ts';
+import type { FromExchange, ExchangeProgress, ToExchange } from './exchange-messages.ts';
 
 const PROGRESS_MS = 100;
 
-answerOnce<ToExchange, FromExchange>(run, (reason, error) => {
-  const usage = error instanceof ExchangeRefused || error instanceof TraceRefused;
-  return { kind: 'failed', error: reason, usage, isApart: error instanceof NotOneRun };
+handleSingleRequest<ToExchange, FromExchange>(run, (reason, error) => {
+  const usage = error instanceof ExchangeError || error instanceof TraceOpenError;
+  return { kind: 'failed', error: reason, usage, isApart: error instanceof UnrelatedFilesError };
 });
 
-async function run(message: ToExchange, lab: ToLab<FromExchange>): Promise<FromExchange> {
-  const progress = seldom((at) => lab.say({ kind: 'progress', progress: at }));
+async function run(message: ToExchange, lab: LabChannel<FromExchange>): Promise<FromExchange> {
+  const progress = throttleProgress((at) => lab.say({ kind: 'progress', progress: at }));
   if (message.kind === 'export') {
     const { options } = message;
     const { format } = options;
@@ -26,11 +26,11 @@ async function run(message: ToExchange, lab: ToLab<FromExchange>): Promise<FromE
   return { kind: 'imported', outcome: await importTrace(message.options, progress) };
 }
 
-function seldom(tell: (at: Progress) => void): (at: Progress) => void {
-  let toldMs = -Infinity;
+function throttleProgress(report: (at: ExchangeProgress) => void): (at: ExchangeProgress) => void {
+  let reportedMs = -Infinity;
   return (at) => {
-    if (performance.now() - toldMs < PROGRESS_MS) return;
-    toldMs = performance.now();
-    tell(at);
+    if (performance.now() - reportedMs < PROGRESS_MS) return;
+    reportedMs = performance.now();
+    report(at);
   };
 }

@@ -1,26 +1,26 @@
 /** Writes export files atomically, so that a partial file never appears under the final name. */
 import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
-import { reasonOf } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 
 /** An import or export request that cannot be fulfilled. The message tells the user what to do. */
-export class ExchangeRefused extends Error {}
+export class ExchangeError extends Error {}
 
 /** Thrown when several input files do not belong to the same run. */
-export class NotOneRun extends ExchangeRefused {}
+export class UnrelatedFilesError extends ExchangeError {}
 
 const BUFFER_CHARACTERS = 256 * 1024;
 const FULL_PIPE_MS = 2;
 
 /** A destination for exported text. */
-export interface Output {
+export interface ExportOutput {
   write(text: string): void;
   readonly bytes: number;
 }
 
 /** @throws ExchangeRefused if the file exists and `force` is not set. */
-export function refuseExisting(file: string, force: boolean): void {
+export function rejectExistingFile(file: string, force: boolean): void {
   if (!force && existsSync(file))
-    throw new ExchangeRefused(`${file} already exists. Choose another name, or overwrite it with --force.`);
+    throw new ExchangeError(`${file} already exists. Choose another name, or overwrite it with --force.`);
 }
 
 /**
@@ -28,12 +28,12 @@ export function refuseExisting(file: string, force: boolean): void {
  *
  * @throws ExchangeRefused if `out` is that trace.
  */
-export function refuseItself(out: string, traceFile: string): void {
+export function rejectSourceAsOutput(out: string, traceFile: string): void {
   const [there, trace] = [out, traceFile].map((file) =>
     statSync(file, { bigint: true, throwIfNoEntry: false }),
   );
   if (there !== undefined && there.ino === trace?.ino && there.dev === trace.dev)
-    throw new ExchangeRefused(`${out} is the trace being exported. Choose another name.`);
+    throw new ExchangeError(`${out} is the trace being exported. Choose another name.`);
 }
 
 /**
@@ -42,18 +42,18 @@ export function refuseItself(out: string, traceFile: string): void {
  *
  * @throws Any error from `work`, and ExchangeRefused if the file cannot be written.
  */
-export function writeFileWhole<T>(
+export function writeExportAtomically<T>(
   file: string,
   part: string,
   force: boolean,
-  work: (output: Output) => T,
+  work: (output: ExportOutput) => T,
 ): T {
-  refuseExisting(file, force);
+  rejectExistingFile(file, force);
   const output = openPart(part, file);
   try {
     const result = work(output);
     output.finish();
-    refuseExisting(file, force);
+    rejectExistingFile(file, force);
     renameSync(part, file);
     return result;
   } catch (error) {
@@ -64,7 +64,7 @@ export function writeFileWhole<T>(
 }
 
 /** Lets `work` write to standard output, whose reader may be slow or may close the pipe early. */
-export function writeStandardOutput<T>(work: (output: Output) => T): T {
+export function writeStandardOutput<T>(work: (output: ExportOutput) => T): T {
   const output = new BufferedOutput(1, 'standard output');
   const result = work(output);
   output.flush();
@@ -79,12 +79,12 @@ function openPart(part: string, file: string): BufferedOutput {
   }
 }
 
-function cannotWrite(file: string, error: unknown): ExchangeRefused {
-  const why = reasonOf(error);
-  return new ExchangeRefused(`Cannot write ${file} (${why}). Choose a writable folder with free space.`);
+function cannotWrite(file: string, error: unknown): ExchangeError {
+  const why = getErrorMessage(error);
+  return new ExchangeError(`Cannot write ${file} (${why}). Choose a writable folder with free space.`);
 }
 
-class BufferedOutput implements Output {
+class BufferedOutput implements ExportOutput {
   bytes = 0;
   readonly #fd: number;
   readonly #file: string;

@@ -8,25 +8,25 @@ import type { EventPayload, TraceEvent } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
 import { isSourceName } from './form.ts';
 import type { TraceSource } from './exporting.ts';
-import type { Output } from './output-file.ts';
+import type { ExportOutput } from './output-file.ts';
 import type { Redaction } from './redaction.ts';
 
-export const OWN_FORMAT = 'quorum-lab/trace';
+export const NATIVE_FORMAT = 'quorum-lab/trace';
 /** Version 2 adds the coverage, and the events and fields of trace version 6. */
-export const OWN_VERSION = 2;
+export const NATIVE_FORMAT_VERSION = 2;
 
 /** The tables whose rows cannot be derived from the events. */
-export const NOTED_TABLES = ['finding', 'bookmark'] as const;
-export type NotedTable = (typeof NOTED_TABLES)[number];
+export const ANNOTATION_TABLES = ['finding', 'bookmark'] as const;
+export type AnnotationTable = (typeof ANNOTATION_TABLES)[number];
 
-/** A row of one of the {@link NOTED_TABLES}, without its integer key. */
-export type NotedRow = Readonly<Record<string, string | number | null>>;
+/** A row of one of the {@link ANNOTATION_TABLES}, without its integer key. */
+export type AnnotationRow = Readonly<Record<string, string | number | null>>;
 
 const text = z.string().max(65_536);
 const source = z.string().refine(isSourceName, 'must be a node name');
 
-export const headerSchema = z.strictObject({
-  format: z.literal(OWN_FORMAT),
+export const nativeHeaderSchema = z.strictObject({
+  format: z.literal(NATIVE_FORMAT),
   version: z.number().int().min(1),
   run: z.strictObject({
     runId: z.string().regex(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, 'must be a UUID'),
@@ -48,13 +48,13 @@ export const headerSchema = z.strictObject({
   events: z.number().int().min(0),
   redacted: z.boolean(),
 });
-export type OwnHeader = z.infer<typeof headerSchema>;
+export type NativeHeader = z.infer<typeof nativeHeaderSchema>;
 
-export function writeOwnFormat(from: TraceSource, output: Output): void {
+export function writeNativeFormat(from: TraceSource, output: ExportOutput): void {
   const { header: run, status, reason, info, redaction } = from;
-  const header: OwnHeader = {
-    format: OWN_FORMAT,
-    version: OWN_VERSION,
+  const header: NativeHeader = {
+    format: NATIVE_FORMAT,
+    version: NATIVE_FORMAT_VERSION,
     run: { ...run, options: { ...run.options } },
     status,
     reason,
@@ -67,10 +67,10 @@ export function writeOwnFormat(from: TraceSource, output: Output): void {
     events++;
     output.write(`${eventLine(event)}\n`);
   }
-  for (const table of NOTED_TABLES) {
-    for (const row of notedRows(from, table)) output.write(`${JSON.stringify({ table, row })}\n`);
+  for (const table of ANNOTATION_TABLES) {
+    for (const row of annotationRows(from, table)) output.write(`${JSON.stringify({ table, row })}\n`);
   }
-  output.write(`${JSON.stringify({ end: OWN_FORMAT, events })}\n`);
+  output.write(`${JSON.stringify({ end: NATIVE_FORMAT, events })}\n`);
 }
 
 /** Formats an event. The payload is nested under `event`, exactly as it was recorded. */
@@ -79,9 +79,12 @@ function eventLine({ source, incarnation, seq, atNs, step, cause, ...payload }: 
   return JSON.stringify({ ...head, event: payload as EventPayload });
 }
 
-function* notedRows({ trace, redaction }: TraceSource, table: NotedTable): Generator<NotedRow> {
+function* annotationRows(
+  { trace, redaction }: TraceSource,
+  table: AnnotationTable,
+): Generator<AnnotationRow> {
   const rows = trace.statement(`SELECT * FROM ${table} ORDER BY key`).iterate();
-  for (const row of rows as Iterable<NotedRow>) {
+  for (const row of rows as Iterable<AnnotationRow>) {
     const { key: _key, ...columns } = row;
     yield redaction === undefined ? columns : redactedRow(columns, redaction);
   }
@@ -93,7 +96,7 @@ function* notedRows({ trace, redaction }: TraceSource, table: NotedTable): Gener
  */
 const KEPT_COLUMNS: ReadonlySet<string> = new Set(['rule', 'id', 'created_at']);
 
-function redactedRow(row: NotedRow, redaction: Redaction): NotedRow {
+function redactedRow(row: AnnotationRow, redaction: Redaction): AnnotationRow {
   return Object.fromEntries(
     Object.entries(row).map(([column, value]) => {
       if (typeof value !== 'string' || KEPT_COLUMNS.has(column)) return [column, value];

@@ -5,29 +5,29 @@
  */
 import { createHash } from 'node:crypto';
 import type { NodeId, Term } from '../../consensus/replica.ts';
-import { certaintyOf, measureText, type RunMeasure } from '../model/certainty.ts';
+import { measureCertainty, formatMeasure, type RunMeasure } from '../model/certainty.ts';
 import { coverageNotes } from '../model/coverage.ts';
 import { describeEvent } from '../model/describe.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { eventId, isNode } from '../model/events.ts';
 import { leaderlessMs } from '../model/leaderless-stretches.ts';
-import { cellOf, type ProtocolWords } from '../model/protocol-words.ts';
-import { wordsOf } from '../model/protocols.ts';
+import { termToCell, type ProtocolVocabulary } from '../model/protocol-words.ts';
+import { getVocabulary } from '../model/protocols.ts';
 import { initialState, reduce } from '../model/reducer.ts';
-import { appliedOf } from '../model/state.ts';
+import { getAppliedIndex } from '../model/state.ts';
 import type { NodeState } from '../model/state.ts';
 import { formatMilliseconds } from '../model/time-format.ts';
-import { elections } from '../reader/queries/overview.ts';
-import { carriedEntries } from './carried-entries.ts';
+import { queryElections } from '../reader/queries/overview.ts';
+import { formatCarriedEntries } from './carried-entries.ts';
 import type { TraceSource } from './exporting.ts';
-import type { Output } from './output-file.ts';
+import type { ExportOutput } from './output-file.ts';
 
 const CLUSTER = 1;
 /** Offsets of thread ids from the process id. Thread ids must be unique across all processes. */
 const ROLE = 0;
 const MESSAGES = 1;
 
-interface Known {
+interface NodeTrack {
   readonly pid: number;
   /** The role or status that the node's track shows. Undefined before the node starts. */
   shown: string | undefined;
@@ -36,7 +36,7 @@ interface Known {
   applied: number;
 }
 
-export function writePerfetto(from: TraceSource, output: Output): void {
+export function writePerfetto(from: TraceSource, output: ExportOutput): void {
   const { runId, title, startedAt, coverage } = from.header;
   const limits = coverageNotes(coverage).length > 0 ? { coverage } : {};
   output.write('{"displayTimeUnit":"ns","otherData":');
@@ -52,38 +52,40 @@ export function writePerfetto(from: TraceSource, output: Output): void {
 
 class TraceEvents {
   readonly #from: TraceSource;
-  readonly #output: Output;
+  readonly #output: ExportOutput;
   readonly #words;
   readonly #state;
-  readonly #known = new Map<NodeId, Known>();
+  readonly #known = new Map<NodeId, NodeTrack>();
   /** The type of each active fault, by fault id. */
   readonly #faultTypes = new Map<string, string>();
 
-  constructor(from: TraceSource, output: Output) {
+  constructor(from: TraceSource, output: ExportOutput) {
     this.#from = from;
     this.#output = output;
-    this.#words = wordsOf(from.header.protocol);
+    this.#words = getVocabulary(from.header.protocol);
     this.#state = initialState(from.header.nodes);
     for (const node of from.nodes) this.#knownOf(node);
   }
 
   elections(): void {
-    for (const election of elections(this.#from.trace).elections) {
+    for (const election of queryElections(this.#from.trace).elections) {
       const { number, term, leader, startedNs, candidates, splitVotes } = election;
       const endNs = startedNs + Math.round(leaderlessMs(election) * 1e6);
       const name = `election of ${this.#words.named(term)}`;
       const shown = (node: NodeId): NodeId => this.#from.redaction?.node(node) ?? node;
       const { coverage } = this.#from.header;
-      const isExact = (measure: RunMeasure): boolean => certaintyOf(measure, coverage) === 'exact';
+      const isExact = (measure: RunMeasure): boolean => measureCertainty(measure, coverage) === 'exact';
       const args = {
         leader: shown(leader),
         [fieldOf(this.#words.candidates)]: candidates.map(shown).join(' '),
         [fieldOf(this.#words.splitVotes)]: isExact('splitVotes')
           ? splitVotes
-          : measureText('splitVotes', coverage, splitVotes),
+          : formatMeasure('splitVotes', coverage, splitVotes),
         ...(isExact('leaderless')
           ? {}
-          : { leaderless: measureText('leaderless', coverage, leaderlessMs(election), formatMilliseconds) }),
+          : {
+              leaderless: formatMeasure('leaderless', coverage, leaderlessMs(election), formatMilliseconds),
+            }),
       };
       this.#async('b', 'election', `e${number}`, name, startedNs, args);
       this.#async('e', 'election', `e${number}`, name, endNs);
@@ -96,7 +98,7 @@ class TraceEvents {
       case 'send':
         this.#message(event, `${event.type} to ${event.to}`, eventId(event), 'flow_out', {
           ...this.#numbered(event.term),
-          [this.#words.entries]: carriedEntries(event.body),
+          [this.#words.entries]: formatCarriedEntries(event.body),
         });
         break;
       case 'deliver':
@@ -165,7 +167,7 @@ class TraceEvents {
     }
     for (const counter of ['term', 'commit', 'applied'] as const) {
       if (node[counter] === known[counter]) continue;
-      if (counter === 'applied' && appliedOf(node) === null) continue;
+      if (counter === 'applied' && getAppliedIndex(node) === null) continue;
       known[counter] = node[counter];
       const name = counter === 'applied' ? counter : this.#words[counter];
       this.#write({ name, ph: 'C', pid: known.pid, ts: atNs, args: { value: node[counter] } });
@@ -174,10 +176,10 @@ class TraceEvents {
 
   /** Returns the term as an argument, such as `{ term: 5 }` or `{ ballot: '5.n2' }`. */
   #numbered(term: Term): object {
-    return { [this.#words.term]: cellOf(this.#words, term) };
+    return { [this.#words.term]: termToCell(this.#words, term) };
   }
 
-  #slice(ph: 'B' | 'E', { pid }: Known, name: string, atNs: Nanoseconds, args?: object): void {
+  #slice(ph: 'B' | 'E', { pid }: NodeTrack, name: string, atNs: Nanoseconds, args?: object): void {
     this.#write({ name, cat: 'role', ph, pid, tid: pid + ROLE, ts: atNs, args });
   }
 
@@ -205,7 +207,7 @@ class TraceEvents {
     this.#faultTypes.delete(fault);
   }
 
-  #knownOf(id: NodeId): Known {
+  #knownOf(id: NodeId): NodeTrack {
     let known = this.#known.get(id);
     if (known === undefined) {
       known = { pid: (this.#known.size + 1) * 10, shown: undefined, term: 0, commit: 0, applied: 0 };
@@ -242,7 +244,7 @@ function microseconds(atNs: Nanoseconds): string {
   return `${Math.floor(atNs / 1_000)}.${String(atNs % 1_000).padStart(3, '0')}`;
 }
 
-function shownAs({ status, role }: NodeState, { roles }: ProtocolWords): string | undefined {
+function shownAs({ status, role }: NodeState, { roles }: ProtocolVocabulary): string | undefined {
   if (status === 'absent') return undefined;
   return status === 'running' ? roles[role] : status;
 }

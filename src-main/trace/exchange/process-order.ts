@@ -1,22 +1,22 @@
 /** Pairs each invocation in a history with its completion. A process runs one operation at a time. */
 import type { HistoryOp } from './history-line.ts';
-import { refused } from './json-line.ts';
-import type { ExchangeRefused } from './output-file.ts';
+import { createLineError } from './json-line.ts';
+import type { ExchangeError } from './output-file.ts';
 
-export interface Begun<Note> {
+export interface OpenInvocation<Note> {
   readonly op: HistoryOp;
   readonly line: number;
   readonly note: Note;
 }
 
 /** True for a client operation. Clients have numbers, whereas the nemesis has a name. */
-export function isClient({ process }: HistoryOp): boolean {
+export function isClientOp({ process }: HistoryOp): boolean {
   return /^-?\d{1,15}$/.test(process);
 }
 
-export class ProcessOrder<Note> {
+export class InvocationMatcher<Note> {
   readonly #file: string;
-  readonly #open = new Map<string, Begun<Note>>();
+  readonly #open = new Map<string, OpenInvocation<Note>>();
   /** The line on which each process's last call completed. */
   readonly #ended = new Map<string, number>();
   /** The last timestamp of each process. */
@@ -27,7 +27,7 @@ export class ProcessOrder<Note> {
   }
 
   /** The calls that have not completed. */
-  get open(): Iterable<Begun<Note>> {
+  get open(): Iterable<OpenInvocation<Note>> {
     return this.#open.values();
   }
 
@@ -37,7 +37,7 @@ export class ProcessOrder<Note> {
    * @throws ExchangeRefused if the process already has a call in flight.
    */
   begin(op: HistoryOp, line: number, note: Note): void {
-    this.#demandTime(op, line);
+    this.#requireMonotonicTime(op, line);
     const { process } = op;
     const begun = this.#open.get(process);
     if (begun !== undefined)
@@ -54,8 +54,8 @@ export class ProcessOrder<Note> {
    *
    * @throws ExchangeRefused if any other completion has no matching invocation.
    */
-  end(op: HistoryOp, line: number): Begun<Note> | undefined {
-    this.#demandTime(op, line);
+  end(op: HistoryOp, line: number): OpenInvocation<Note> | undefined {
+    this.#requireMonotonicTime(op, line);
     const { process, f, type } = op;
     const begun = this.#open.get(process);
     if (begun === undefined) {
@@ -79,7 +79,7 @@ export class ProcessOrder<Note> {
   }
 
   /** Requires time to be monotonic within each process. Different processes may use different clocks. */
-  #demandTime({ process, timeNs }: HistoryOp, line: number): void {
+  #requireMonotonicTime({ process, timeNs }: HistoryOp, line: number): void {
     if (timeNs === undefined) return;
     const before = this.#times.get(process);
     if (before !== undefined && timeNs < before.timeNs)
@@ -90,8 +90,8 @@ export class ProcessOrder<Note> {
     this.#times.set(process, { timeNs, line });
   }
 
-  #wrong(line: number, what: string): ExchangeRefused {
-    return refused(
+  #wrong(line: number, what: string): ExchangeError {
+    return createLineError(
       this.#file,
       line,
       what,

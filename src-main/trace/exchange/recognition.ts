@@ -4,11 +4,11 @@ import { IMPORT_FORMATS, isHistoryFormat } from '../model/exchange-formats.ts';
 import type { HistoryFormat, ImportFormat } from '../model/exchange-formats.ts';
 import { isLogLine } from './history-log.ts';
 import { readLines } from './lines.ts';
-import { ExchangeRefused } from './output-file.ts';
-import { OWN_FORMAT } from './own-format.ts';
-import { systemOf } from './server-logs/log-system.ts';
+import { ExchangeError } from './output-file.ts';
+import { NATIVE_FORMAT } from './own-format.ts';
+import { detectLogSystem } from './server-logs/log-system.ts';
 
-interface Signs {
+interface FormatSignature {
   readonly format: ImportFormat;
   /**
    * Patterns that must all match. They can match different lines, because objects and maps may span several.
@@ -17,8 +17,8 @@ interface Signs {
 }
 
 /** The patterns allow for other programs writing fields in a different order and with extra spaces. */
-const SIGNS: readonly Signs[] = [
-  { format: 'ndjson', marks: [new RegExp(String.raw`^\{.*"format"\s*:\s*"${OWN_FORMAT}"`)] },
+const SIGNATURES: readonly FormatSignature[] = [
+  { format: 'ndjson', marks: [new RegExp(String.raw`^\{.*"format"\s*:\s*"${NATIVE_FORMAT}"`)] },
   { format: 'etcd-ndjson', marks: [/"nid"\s*:/, /"name"\s*:/, /"state"\s*:/] },
   { format: 'ccf-ndjson', marks: [/"function"\s*:/, /"leadership_state"\s*:/] },
   { format: 'etcd-operations', marks: [/"ClientI[dD]"\s*:/, /"Input"\s*:/, /"Output"\s*:/] },
@@ -38,7 +38,7 @@ const LOGGED_BY_JEPSEN = /\b(?:INFO|WARN|ERROR)\b.*\bjepsen\.[a-z]|"logger_name"
 const CHECKED_BY_JEPSEN = /^[\s{(].*:valid\?\s|^:valid\?\s/;
 
 /** The maximum number of lines to examine. */
-const LOOKED_AT_MAX = 2_000;
+const LINES_EXAMINED_MAX = 2_000;
 const LINE_BYTES_MAX = 64 * 1024 * 1024;
 /**
  * The number of characters to examine per line. One line may hold a whole history, but its start reveals the
@@ -56,7 +56,7 @@ const TRACES =
  * Chooses between the detected and the specified format. The user's choice wins among text formats, which can
  * look alike. If either is JSON, the detected format wins.
  */
-function decided<Format extends ImportFormat>(
+function chooseFormat<Format extends ImportFormat>(
   shown: Format | undefined,
   named: Format | undefined,
 ): Format | undefined {
@@ -69,28 +69,28 @@ function decided<Format extends ImportFormat>(
  *
  * @throws ExchangeRefused with the list of supported formats.
  */
-export function formatOf(file: string, named: ImportFormat | undefined): ImportFormat {
-  const format = decided(recognised(file), named);
+export function detectImportFormat(file: string, named: ImportFormat | undefined): ImportFormat {
+  const format = chooseFormat(detectFromContents(file), named);
   if (format !== undefined) return format;
-  throw new ExchangeRefused(
+  throw new ExchangeError(
     `${file} is not a trace or a file in a supported format (${IMPORT_FORMATS.join(', ')}). You can import ${TRACES}, ${HISTORIES}, or a Jepsen or Maelstrom output folder. If the file is one of these, specify its format with "${commandText('trace import')} --format".`,
   );
 }
 
 /**
- * Like {@link formatOf}, but accepts only client histories.
+ * Like {@link detectImportFormat}, but accepts only client histories.
  *
  * @throws ExchangeRefused also if the file is a trace of nodes.
  */
-export function historyFormatOf(file: string, named: HistoryFormat | undefined): HistoryFormat {
-  const shown = recognised(file);
+export function detectHistoryFormat(file: string, named: HistoryFormat | undefined): HistoryFormat {
+  const shown = detectFromContents(file);
   if (shown !== undefined && !isHistoryFormat(shown))
-    throw new ExchangeRefused(
+    throw new ExchangeError(
       `${file} is a trace, not a client history. Import it with "${commandText('trace import')}", then check it with "${commandText('check')}".`,
     );
-  const format = decided(shown, named);
+  const format = chooseFormat(shown, named);
   if (format !== undefined) return format;
-  throw new ExchangeRefused(
+  throw new ExchangeError(
     `${file} is not a history in a supported format. You can check ${HISTORIES}, or a Jepsen or Maelstrom output folder. If the file is one of these, specify its format with --format.`,
   );
 }
@@ -100,23 +100,23 @@ export function historyFormatOf(file: string, named: HistoryFormat | undefined):
  *
  * @throws ExchangeRefused if the file is not text.
  */
-function recognised(file: string): ImportFormat | undefined {
-  const signs = SIGNS.map(({ format, marks }) => ({ format, missing: new Set(marks) }));
+function detectFromContents(file: string): ImportFormat | undefined {
+  const signs = SIGNATURES.map(({ format, marks }) => ({ format, missing: new Set(marks) }));
   let lines = 0;
   for (const { text } of readLines(file, { lineBytesMax: LINE_BYTES_MAX })) {
     const head = text.slice(0, HEAD_LENGTH_MAX);
     if (isLogLine(head) || LOGGED_BY_JEPSEN.test(head)) return 'jepsen';
-    if (systemOf([head]) !== undefined) return 'server-logs';
+    if (detectLogSystem([head]) !== undefined) return 'server-logs';
     if (CHECKED_BY_JEPSEN.test(head))
-      throw new ExchangeRefused(
+      throw new ExchangeError(
         `${file} contains the results of a test, not its history. Specify the history.edn next to it, or the folder.`,
       );
     for (const { format, missing } of signs) {
       for (const mark of missing) if (mark.test(head)) missing.delete(mark);
       if (missing.size === 0) return format;
     }
-    if (++lines >= LOOKED_AT_MAX) return undefined;
+    if (++lines >= LINES_EXAMINED_MAX) return undefined;
   }
-  if (lines === 0) throw new ExchangeRefused(`${file} is empty. Copy the original file again.`);
+  if (lines === 0) throw new ExchangeError(`${file} is empty. Copy the original file again.`);
   return undefined;
 }

@@ -8,8 +8,8 @@ import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, EventPayload, TraceEvent } from '../model/events.ts';
 import type { RunHeader } from '../trace-messages.ts';
-import { EVENT_FORMS } from './event-forms.ts';
-import { flawOfFields, isEventId, redactedFields } from './form.ts';
+import { EVENT_FIELD_SCHEMAS } from './event-forms.ts';
+import { validateFields, isEventId, redactFields } from './form.ts';
 
 const HASH_DIGITS = 16;
 const SENTENCE_LENGTH_MAX = 1_000;
@@ -126,8 +126,8 @@ export class Redaction {
     const configuration = parsed(text);
     if (configuration === undefined) return this.hash(text);
     const fields = { stage: 'adopted', index: 0, configuration };
-    if (flawOfFields(EVENT_FORMS.configuration, fields) !== undefined) return this.hash(text);
-    return JSON.stringify(redactedFields(EVENT_FORMS.configuration, fields, this)['configuration']);
+    if (validateFields(EVENT_FIELD_SCHEMAS.configuration, fields) !== undefined) return this.hash(text);
+    return JSON.stringify(redactFields(EVENT_FIELD_SCHEMAS.configuration, fields, this)['configuration']);
   }
 
   /**
@@ -171,11 +171,11 @@ export class Redaction {
 
   payload(payload: EventPayload): EventPayload {
     const { kind, ...fields } = payload;
-    const forms = EVENT_FORMS[kind];
+    const forms = EVENT_FIELD_SCHEMAS[kind];
     // If a field does not match its schema, treat the whole payload as untrusted.
     const shown =
-      flawOfFields(forms, fields) === undefined
-        ? redactedFields(forms, fields, this)
+      validateFields(forms, fields) === undefined
+        ? redactFields(forms, fields, this)
         : (this.tree(fields) as Record<string, unknown>);
     return { kind, ...shown } as EventPayload;
   }

@@ -6,7 +6,7 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { EventId, Nanoseconds } from '../model/events.ts';
 import { spoolFileName } from '../trace-messages.ts';
-import { FRAME_BODY_BYTES_MAX, FRAME_HEAD_BYTES, headerText, sealFrame } from '../spool/frame.ts';
+import { FRAME_BODY_BYTES_MAX, FRAME_HEAD_BYTES, serializeSpoolHeader, sealFrame } from '../spool/frame.ts';
 
 export interface ReplayedEvent {
   readonly source: string;
@@ -36,7 +36,7 @@ interface Spool {
 }
 
 /** Thrown when events cannot be replayed. The message identifies them. */
-export class ReplayRefused extends Error {}
+export class SpoolReplayError extends Error {}
 
 export class ReplayedSpools {
   /** The number of events received, including buffered ones. */
@@ -60,7 +60,7 @@ export class ReplayedSpools {
     this.#skipGap(spool);
     if (event.seq !== spool.next) {
       if (event.seq < spool.next || spool.waiting.has(event.seq))
-        throw new ReplayRefused(`event ${idOf(event)} appears twice`);
+        throw new SpoolReplayError(`event ${idOf(event)} appears twice`);
       if (spool.waiting.size >= WAITING_MAX) throw missing(event, spool);
       spool.waiting.set(event.seq, event);
       return;
@@ -127,10 +127,12 @@ export class ReplayedSpools {
     let spool = this.#spools.get(name);
     if (spool === undefined) {
       if (this.#spools.size >= INCARNATIONS_MAX)
-        throw new ReplayRefused(`the file has more than ${INCARNATIONS_MAX} node incarnations`);
+        throw new SpoolReplayError(`the file has more than ${INCARNATIONS_MAX} node incarnations`);
       const file = join(this.#folder, name);
       spool = { file, next: 1, from: 1, pending: '', waiting: new Map(), gaps: new Map() };
-      writeFileSync(file, frameOf(headerText({ source, incarnation, originNs: 0n })), { flag: 'wx' });
+      writeFileSync(file, frameOf(serializeSpoolHeader({ source, incarnation, originNs: 0n })), {
+        flag: 'wx',
+      });
       this.#spools.set(name, spool);
     }
     return spool;
@@ -143,7 +145,7 @@ let scratch = Buffer.alloc(2 * FRAME_CHARACTERS);
 /** Encodes a frame. The result is valid only until the next call. */
 function frameOf(body: string): Buffer {
   const end = FRAME_HEAD_BYTES + Buffer.byteLength(body);
-  if (end > FRAME_BODY_BYTES_MAX) throw new ReplayRefused('an event exceeds the maximum size');
+  if (end > FRAME_BODY_BYTES_MAX) throw new SpoolReplayError('an event exceeds the maximum size');
   if (end > scratch.length) scratch = Buffer.alloc(end);
   scratch.write(body, FRAME_HEAD_BYTES);
   sealFrame(scratch, end);
@@ -154,10 +156,10 @@ function idOf({ source, incarnation, seq }: ReplayedEvent): string {
   return `${source}/${incarnation}/${seq}`;
 }
 
-function missing(event: ReplayedEvent, { next }: Spool): ReplayRefused {
+function missing(event: ReplayedEvent, { next }: Spool): SpoolReplayError {
   const { source, incarnation } = event;
   const from = `${source}/${incarnation}/${next}`;
-  return new ReplayRefused(
+  return new SpoolReplayError(
     `event ${from}${event.seq - 1 > next ? ` and those up to ${source}/${incarnation}/${event.seq - 1} are` : ' is'} missing before ${idOf(event)}`,
   );
 }

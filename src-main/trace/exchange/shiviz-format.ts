@@ -6,10 +6,10 @@
 import { describeEvent } from '../model/describe.ts';
 import type { EventKind } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
-import { wordsOf } from '../model/protocols.ts';
-import { carriedEntries } from './carried-entries.ts';
+import { getVocabulary } from '../model/protocols.ts';
+import { formatCarriedEntries } from './carried-entries.ts';
 import type { TraceSource } from './exporting.ts';
-import type { Output } from './output-file.ts';
+import type { ExportOutput } from './output-file.ts';
 import { VectorClocks } from './vector-clocks.ts';
 
 const SHIVIZ_EXPRESSION =
@@ -24,17 +24,19 @@ const LEFT_OUT: ReadonlySet<EventKind> = new Set<EventKind>([
   'progress',
 ]);
 
-export function writeShiViz(from: TraceSource, output: Output): void {
+export function writeShiViz(from: TraceSource, output: ExportOutput): void {
   const clocks = new VectorClocks();
   output.write(`${SHIVIZ_EXPRESSION}\n\n`);
   const { protocol } = from.header;
-  const { entries } = wordsOf(protocol);
+  const { entries } = getVocabulary(protocol);
   for (const event of from.events()) {
     if (LEFT_OUT.has(event.kind)) continue;
     const clock = JSON.stringify(Object.fromEntries(clocks.next(event)));
-    const said = describeEvent(event, protocol).replaceAll(/[\r\n]+/g, ' ');
-    const carried = event.kind === 'send' ? carriedEntries(event.body) : undefined;
+    const description = describeEvent(event, protocol).replaceAll(/[\r\n]+/g, ' ');
+    const carried = event.kind === 'send' ? formatCarriedEntries(event.body) : undefined;
     const about = carried === undefined ? '' : `, ${entries} ${carried}`;
-    output.write(`${event.source} ${clock} ${event.atNs} ${eventId(event)} ${event.kind} ${said}${about}\n`);
+    output.write(
+      `${event.source} ${clock} ${event.atNs} ${eventId(event)} ${event.kind} ${description}${about}\n`,
+    );
   }
 }

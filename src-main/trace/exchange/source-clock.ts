@@ -3,7 +3,7 @@
  * times or none. The order of the lines is preserved.
  */
 import type { EventId, EventPayload, Nanoseconds } from '../model/events.ts';
-import { loggedNs } from './logged-time.ts';
+import { parseLogTimestamp } from './logged-time.ts';
 import type { ReplayedEvent, ReplayedSpools } from './replayed-spools.ts';
 
 /** The interval between lines that have no timestamp. */
@@ -41,7 +41,7 @@ export class SourceClock {
    */
   line(logged: unknown): void {
     this.#lines++;
-    const ns = loggedNs(logged);
+    const ns = parseLogTimestamp(logged);
     if (ns !== undefined) {
       this.#firstNs ??= ns;
       this.timed = true;
@@ -56,7 +56,7 @@ export class SourceClock {
    */
   lineAt(atNs: Nanoseconds, startSeconds?: number): void {
     this.#lines++;
-    this.#firstNs ??= loggedNs(startSeconds);
+    this.#firstNs ??= parseLogTimestamp(startSeconds);
     this.timed = true;
     this.#moveTo(atNs);
   }

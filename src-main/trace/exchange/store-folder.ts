@@ -1,9 +1,9 @@
 /** Finds the history file in a test tool's output folder. */
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { ExchangeRefused } from './output-file.ts';
+import { ExchangeError } from './output-file.ts';
 
-export interface Found {
+export interface FoundHistory {
   /** The history files. There are several only if each client wrote its own. */
   readonly files: readonly [string, ...string[]];
   /** A display name for the run and the file, such as `etcd/20260301T000211/history.edn`. */
@@ -27,18 +27,18 @@ export function isFolder(file: string): boolean {
  *
  * @throws ExchangeRefused with the file names that were searched for.
  */
-export function findHistory(folder: string): Found {
+export function findHistory(folder: string): FoundHistory {
   // Resolve links, because `latest` points to a run folder with its own name.
   const runs = runsIn(realpathSync(folder), DEPTH_MAX);
   const newest = runs.toSorted(byTime).at(-1);
   if (newest === undefined)
-    throw new ExchangeRefused(
+    throw new ExchangeError(
       `${folder} contains no history. Expected one of ${HISTORIES.join(', ')} from a Jepsen or Maelstrom run, or client-1/operations.json and so on from an etcd robustness test report.`,
     );
   return { ...newest, runs: runs.length };
 }
 
-type Run = Omit<Found, 'runs'>;
+type Run = Omit<FoundHistory, 'runs'>;
 
 function runsIn(folder: string, depth: number): readonly Run[] {
   const entries = readdirSync(folder, { withFileTypes: true }).slice(0, ENTRIES_MAX);

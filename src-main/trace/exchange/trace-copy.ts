@@ -3,46 +3,46 @@
  * and bookmarks.
  */
 import { mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { reasonOf } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import { labVersion } from '../../runtime/version.ts';
 import { TraceConnection } from '../reader/connection.ts';
-import { forgottenToNs } from '../reader/forgotten.ts';
-import { info } from '../reader/queries/overview.ts';
-import { TraceRefused } from '../reader/trace-refused.ts';
+import { discardedUntilNs } from '../reader/forgotten.ts';
+import { queryInfo } from '../reader/queries/overview.ts';
+import { TraceOpenError } from '../reader/trace-refused.ts';
 import { syncFile } from '../recorder/trace-file.ts';
-import { foldSpools } from '../repair.ts';
+import { recoverFromSpools } from '../repair.ts';
 import { openDatabase } from '../sqlite.ts';
-import type { ExportOptions, ExportOutcome, Progress } from './exchange-messages.ts';
+import type { ExportOptions, ExportOutcome, ExchangeProgress } from './exchange-messages.ts';
 import { exportTrace } from './export.ts';
 import { importTrace } from './import.ts';
-import { ExchangeRefused, refuseExisting, refuseItself } from './output-file.ts';
-import { redactedTextOf, removeUnfinished, spoolFolderOf } from './unfinished.ts';
+import { ExchangeError, rejectExistingFile, rejectSourceAsOutput } from './output-file.ts';
+import { redactedEventsPath, removePartialOutput, spoolFolderOf } from './unfinished.ts';
 
 const STILL_RECORDED = 'exported while it was still being recorded';
 
 /** @throws ExchangeRefused or TraceRefused with a message for the user. No partial output is left behind. */
 export async function copyTrace(
   options: ExportOptions,
-  progress: (at: Progress) => void,
+  progress: (at: ExchangeProgress) => void,
 ): Promise<ExportOutcome> {
   const { traceFile, redact, out, part, force } = options;
   if (out === '-')
-    throw new ExchangeRefused(
+    throw new ExchangeError(
       'The qlab format cannot be written to standard output. Specify a file with --out.',
     );
-  refuseExisting(out, force);
-  refuseItself(out, traceFile);
+  rejectExistingFile(out, force);
+  rejectSourceAsOutput(out, traceFile);
   try {
     const events = redact ? await copyRedacted(options, progress) : await copyWhole(options);
     syncFile(part);
     const { size: bytes } = statSync(part);
-    refuseExisting(out, force);
+    rejectExistingFile(out, force);
     renameSync(part, out);
     return { bytes, events };
   } catch (error) {
-    removeUnfinished(part);
-    if (error instanceof ExchangeRefused || error instanceof TraceRefused) throw error;
-    throw new ExchangeRefused(`Cannot copy ${traceFile} to ${out}: ${reasonOf(error)}.`, {
+    removePartialOutput(part);
+    if (error instanceof ExchangeError || error instanceof TraceOpenError) throw error;
+    throw new ExchangeError(`Cannot copy ${traceFile} to ${out}: ${getErrorMessage(error)}.`, {
       cause: error,
     });
   }
@@ -72,7 +72,7 @@ async function closeCopy(part: string): Promise<number> {
   const spools = spoolFolderOf(part);
   mkdirSync(spools);
   try {
-    return (await foldSpools(part, spools, STILL_RECORDED)).events;
+    return (await recoverFromSpools(part, spools, STILL_RECORDED)).events;
   } finally {
     rmSync(spools, { recursive: true, force: true });
   }
@@ -81,10 +81,13 @@ async function closeCopy(part: string): Promise<number> {
 /**
  * Rebuilds the trace from its redacted events, so that it contains nothing that redaction has not processed.
  */
-async function copyRedacted(options: ExportOptions, progress: (at: Progress) => void): Promise<number> {
+async function copyRedacted(
+  options: ExportOptions,
+  progress: (at: ExchangeProgress) => void,
+): Promise<number> {
   const { traceFile, foreign = false, part, freshId } = options;
   refuseWindows(traceFile, foreign);
-  const text = redactedTextOf(part);
+  const text = redactedEventsPath(part);
   exportTrace({ ...options, format: 'ndjson', out: text, part: `${text}.part` }, progress);
   const made = { file: text, format: 'ndjson', out: part, part: `${part}.made`, force: false } as const;
   const now = new Date().toISOString();
@@ -96,8 +99,8 @@ async function copyRedacted(options: ExportOptions, progress: (at: Progress) => 
 function refuseWindows(traceFile: string, foreign: boolean): void {
   const trace = new TraceConnection(traceFile, { foreign });
   try {
-    if (forgottenToNs(trace.database) > 0)
-      throw new ExchangeRefused(
+    if (discardedUntilNs(trace.database) > 0)
+      throw new ExchangeError(
         `${traceFile} contains only time windows of its run, but a redacted qlab export needs the whole run. Export it without redaction, or redacted as csv, perfetto or shiviz.`,
       );
   } finally {
@@ -109,7 +112,7 @@ function storedIn(file: string): { status: string; events: number } {
   const trace = new TraceConnection(file);
   try {
     const status = trace.statement('SELECT status FROM run').pluck().get() as string;
-    return { status, events: info(trace).events };
+    return { status, events: queryInfo(trace).events };
   } finally {
     trace.close();
   }

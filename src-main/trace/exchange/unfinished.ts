@@ -16,7 +16,7 @@ export function unpackedFolderOf(part: string): string {
 }
 
 /** Returns the path of the redacted events from which a redacted trace is built. */
-export function redactedTextOf(part: string): string {
+export function redactedEventsPath(part: string): string {
   return `${part}.ndjson`;
 }
 
@@ -27,8 +27,8 @@ const SIDES = ['', ...SIDE_SUFFIXES, '.making', '.making-journal'];
  *
  * @param part The temporary path of the output file.
  */
-export function removeUnfinished(part: string): void {
-  const text = redactedTextOf(part);
+export function removePartialOutput(part: string): void {
+  const text = redactedEventsPath(part);
   rmSync(unpackedFolderOf(part), { recursive: true, force: true });
   for (const file of [part, `${part}.made`]) {
     for (const side of SIDES) rmSync(file + side, { force: true });

@@ -11,9 +11,9 @@ import {
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
-import { reasonOf } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import type { ImportedFile } from './exchange-messages.ts';
-import { ExchangeRefused } from './output-file.ts';
+import { ExchangeError } from './output-file.ts';
 import { unpackedFolderOf } from './unfinished.ts';
 
 /** The limit on decompressed size, because a small file can expand enormously. */
@@ -28,7 +28,10 @@ export type UnpackedFile = Required<ImportedFile>;
  *
  * @param part The temporary path of the trace.
  */
-export async function unpacked(files: readonly UnpackedFile[], part: string): Promise<UnpackedFile[]> {
+export async function decompressInputs(
+  files: readonly UnpackedFile[],
+  part: string,
+): Promise<UnpackedFile[]> {
   const plain: UnpackedFile[] = [];
   for (const [at, given] of files.entries()) {
     if (!isPacked(given.file)) {
@@ -76,8 +79,8 @@ async function unpack(from: string, to: string): Promise<void> {
   try {
     await pipeline(createReadStream(from), createGunzip(), counted, createWriteStream(to, { flags: 'wx' }));
   } catch (error) {
-    throw new ExchangeRefused(
-      `Cannot decompress ${from}: ${reasonOf(error)}. Decompress it yourself, or copy the original file again.`,
+    throw new ExchangeError(
+      `Cannot decompress ${from}: ${getErrorMessage(error)}. Decompress it yourself, or copy the original file again.`,
       {
         cause: error,
       },

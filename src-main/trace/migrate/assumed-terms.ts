@@ -1,7 +1,7 @@
 /** Before version 6, the importer of server logs did not mark the terms that it had to assume. */
 import type { EventPayload, SourceId } from '../model/events.ts';
 import { deriveCoverage } from '../model/format-coverage.ts';
-import { objectIn, optionsOf } from '../run-row.ts';
+import { readRunJsonColumn, readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /**
@@ -20,7 +20,10 @@ export function isTermAssumed(payload: EventPayload, source: SourceId): boolean 
 }
 
 export function markAssumedTerms(database: SqliteDatabase): void {
-  if (!hasAssumedTerms({ options: optionsOf(database), versions: objectIn(database, 'versions') })) return;
+  if (
+    !hasAssumedTerms({ options: readRunOptions(database), versions: readRunJsonColumn(database, 'versions') })
+  )
+    return;
   database.function('is_term_assumed', (body: unknown, source: unknown) =>
     Number(isTermAssumed((JSON.parse(String(body)) ?? {}) as EventPayload, String(source))),
   );

@@ -5,29 +5,29 @@
 import { randomUUID } from 'node:crypto';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds } from '../model/events.ts';
-import { MARK_KINDS } from '../model/lane-marks.ts';
+import { LANE_MARK_EVENT_KINDS } from '../model/lane-marks.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
-import { Density } from '../recorder/density.ts';
-import { Lanes } from '../recorder/lanes.ts';
-import { objectsOf } from '../schema.ts';
+import { DensityWriter } from '../recorder/density.ts';
+import { LaneTableWriter } from '../recorder/lanes.ts';
+import { indexStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { countAppended } from './from-2.ts';
-import { VERSION_3 } from './from-3.ts';
-import { VERSION_1 } from './version-1.ts';
+import { SCHEMA_V3 } from './from-3.ts';
+import { SCHEMA_V1 } from './version-1.ts';
 
-const REPLAYED: ReadonlySet<EventKind> = new Set<EventKind>([...MARK_KINDS, 'commit']);
+const REPLAYED: ReadonlySet<EventKind> = new Set<EventKind>([...LANE_MARK_EVENT_KINDS, 'commit']);
 
-export function from1(database: SqliteDatabase): void {
+export function migrateFromVersion1(database: SqliteDatabase): void {
   const bookmarks = database.prepare('SELECT at_ns, event, text FROM bookmark ORDER BY key').all();
   database.exec('DROP TABLE bookmark');
   database.exec('DELETE FROM density');
-  const known = objectsOf(VERSION_1);
-  for (const [name, statement] of objectsOf(VERSION_3)) {
+  const known = indexStatementsByName(SCHEMA_V1);
+  for (const [name, statement] of indexStatementsByName(SCHEMA_V3)) {
     if (known.get(name) !== statement) database.exec(statement);
   }
   keepBookmarks(database, bookmarks as OldBookmark[]);
-  new Lanes(database).rewrite();
-  countAnew(database);
+  new LaneTableWriter(database).rewrite();
+  recomputeDensities(database);
 }
 
 interface OldBookmark {
@@ -49,8 +49,8 @@ function keepBookmarks(database: SqliteDatabase, bookmarks: readonly OldBookmark
  * Recomputes the density tables. All reading finishes before any writing, because a connection cannot do both
  * at once.
  */
-function countAnew(database: SqliteDatabase): void {
-  const density = new Density(database);
+function recomputeDensities(database: SqliteDatabase): void {
+  const density = new DensityWriter(database);
   const kinds = database.prepare('SELECT kind, at_ns FROM event INDEXED BY event_by_kind').raw();
   for (const row of kinds.iterate()) {
     const [kind, atNs] = row as [EventKind, Nanoseconds];
@@ -66,7 +66,7 @@ function countAnew(database: SqliteDatabase): void {
   density.flush();
 }
 
-function countMessages(database: SqliteDatabase, density: Density): void {
+function countMessages(database: SqliteDatabase, density: DensityWriter): void {
   const rows = database
     .prepare('SELECT sender, receiver, rank, sent_ns, fate FROM message WHERE sent_ns IS NOT NULL')
     .raw();
@@ -77,7 +77,7 @@ function countMessages(database: SqliteDatabase, density: Density): void {
   }
 }
 
-function countOperations(database: SqliteDatabase, density: Density): void {
+function countOperations(database: SqliteDatabase, density: DensityWriter): void {
   const rows = database.prepare('SELECT invoked_ns, completed_ns, outcome FROM operation').raw();
   for (const row of rows.iterate()) {
     const [invokedNs, completedNs, outcome] = row as [

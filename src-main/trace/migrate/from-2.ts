@@ -4,10 +4,10 @@
  */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../model/events.ts';
-import { Density } from '../recorder/density.ts';
-import { objectsOf } from '../schema.ts';
+import { DensityWriter } from '../recorder/density.ts';
+import { indexStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { VERSION_3 } from './from-3.ts';
+import { SCHEMA_V3 } from './from-3.ts';
 
 const COMMIT_DENSITY = `CREATE TABLE commit_density (
     slot_ns INTEGER NOT NULL,
@@ -17,7 +17,7 @@ const COMMIT_DENSITY = `CREATE TABLE commit_density (
   ) WITHOUT ROWID`;
 
 /** The schema of version 2, exactly as every trace of that version stores it. */
-export const VERSION_2: readonly string[] = VERSION_3.map((statement) =>
+export const SCHEMA_V2: readonly string[] = SCHEMA_V3.map((statement) =>
   statement.startsWith('CREATE TABLE log_density') ? COMMIT_DENSITY : statement,
 );
 
@@ -25,13 +25,13 @@ export const VERSION_2: readonly string[] = VERSION_3.map((statement) =>
  * Copies the commit counts instead of recomputing them, because discarded time ranges have no other record of
  * them.
  */
-export function from2(database: SqliteDatabase): void {
-  database.exec(objectsOf(VERSION_3).get('log_density') ?? '');
+export function migrateFromVersion2(database: SqliteDatabase): void {
+  database.exec(indexStatementsByName(SCHEMA_V3).get('log_density') ?? '');
   database.exec(
     `INSERT INTO log_density (slot_ns, slot, appended, committed) SELECT slot_ns, slot, '{}', reached FROM commit_density`,
   );
   database.exec('DROP TABLE commit_density');
-  const density = new Density(database);
+  const density = new DensityWriter(database);
   countAppended(database, density);
   density.flush();
 }
@@ -40,7 +40,7 @@ export function from2(database: SqliteDatabase): void {
  * Adds `append` events to the density tables. It reads only `last`, because the full bodies contain the
  * entries.
  */
-export function countAppended(database: SqliteDatabase, density: Density): void {
+export function countAppended(database: SqliteDatabase, density: DensityWriter): void {
   const rows = database
     .prepare(
       `SELECT source, at_ns, body ->> '$.last' FROM event INDEXED BY event_by_kind WHERE kind = 'append'`,

@@ -4,9 +4,9 @@
  */
 import { insertCoverage } from '../coverage-rows.ts';
 import { deriveCoverage } from '../model/format-coverage.ts';
-import { ElectionRows } from '../recorder/election-rows.ts';
-import { objectIn, optionsOf } from '../run-row.ts';
-import { STATEMENTS, objectsOf } from '../schema.ts';
+import { ElectionTableWriter } from '../recorder/election-rows.ts';
+import { readRunJsonColumn, readRunOptions } from '../run-row.ts';
+import { SCHEMA_STATEMENTS, indexStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { addReasonCodes } from './reason-codes.ts';
 import { markAssumedTerms } from './assumed-terms.ts';
@@ -14,7 +14,7 @@ import { markAssumedTerms } from './assumed-terms.ts';
 const AT_NODES = ',\n    applied_ns INTEGER,\n    lifted_ns INTEGER';
 
 /** The schema of version 5, exactly as every trace of that version stores it. */
-export const VERSION_5: readonly string[] = STATEMENTS.filter(
+export const SCHEMA_V5: readonly string[] = SCHEMA_STATEMENTS.filter(
   (statement) => !statement.startsWith('CREATE TABLE coverage'),
 ).map((statement) => statement.replace(AT_NODES, ''));
 
@@ -22,15 +22,15 @@ export const VERSION_5: readonly string[] = STATEMENTS.filter(
  * Migrates a version 5 trace. Elections in discarded time ranges are not recomputed, because their events are
  * gone.
  */
-export function from5(database: SqliteDatabase): void {
-  database.exec(objectsOf(STATEMENTS).get('coverage') ?? '');
+export function migrateFromVersion5(database: SqliteDatabase): void {
+  database.exec(indexStatementsByName(SCHEMA_STATEMENTS).get('coverage') ?? '');
   insertCoverage(
     database,
-    deriveCoverage({ options: optionsOf(database), versions: objectIn(database, 'versions') }),
+    deriveCoverage({ options: readRunOptions(database), versions: readRunJsonColumn(database, 'versions') }),
   );
   markAssumedTerms(database);
   database.exec('ALTER TABLE fault RENAME TO fault_before');
-  database.exec(objectsOf(STATEMENTS).get('fault') ?? '');
+  database.exec(indexStatementsByName(SCHEMA_STATEMENTS).get('fault') ?? '');
   database.exec('INSERT INTO fault SELECT *, NULL, NULL FROM fault_before');
   database.exec('DROP TABLE fault_before');
   addReasonCodes(database);
@@ -43,10 +43,10 @@ export function from5(database: SqliteDatabase): void {
  */
 function recomputeElections(database: SqliteDatabase): void {
   try {
-    database.transaction(() => new ElectionRows(database).finish())();
+    database.transaction(() => new ElectionTableWriter(database).finish())();
   } catch (error) {
     const { code = '' } = error as { code?: string };
-    const isOfTheFile = /^SQLITE_(?!ERROR|CONSTRAINT|MISMATCH)/.test(code);
-    if (isOfTheFile) throw error;
+    const isFileError = /^SQLITE_(?!ERROR|CONSTRAINT|MISMATCH)/.test(code);
+    if (isFileError) throw error;
   }
 }

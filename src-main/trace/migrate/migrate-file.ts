@@ -5,7 +5,7 @@ import type { SqliteDatabase } from '../sqlite.ts';
 import { migrate } from './migrate.ts';
 
 /** True if the database is a trace from an earlier version, which must be migrated before it can be read. */
-export function isEarlier(database: SqliteDatabase): boolean {
+export function needsMigration(database: SqliteDatabase): boolean {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID) return false;
   const version = Number(database.pragma('user_version', { simple: true }));
   return version > 0 && version < SCHEMA_VERSION;
@@ -16,7 +16,7 @@ export function isEarlier(database: SqliteDatabase): boolean {
  *
  * @throws If the file cannot be written.
  */
-export function migrateFile(file: string): void {
+export function migrateTraceFile(file: string): void {
   const database = openDatabase(file);
   try {
     migrate(database);

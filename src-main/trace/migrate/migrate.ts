@@ -1,36 +1,36 @@
 /** Migrates a trace from an earlier version to the current one. */
-import { APPLICATION_ID, SCHEMA_VERSION, STATEMENTS, objectsOf } from '../schema.ts';
+import { APPLICATION_ID, SCHEMA_VERSION, SCHEMA_STATEMENTS, indexStatementsByName } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { from1 } from './from-1.ts';
-import { VERSION_2, from2 } from './from-2.ts';
-import { VERSION_3, from3 } from './from-3.ts';
-import { VERSION_4, from4 } from './from-4.ts';
-import { VERSION_5, from5 } from './from-5.ts';
-import { VERSION_1 } from './version-1.ts';
+import { migrateFromVersion1 } from './from-1.ts';
+import { SCHEMA_V2, migrateFromVersion2 } from './from-2.ts';
+import { SCHEMA_V3, migrateFromVersion3 } from './from-3.ts';
+import { SCHEMA_V4, migrateFromVersion4 } from './from-4.ts';
+import { SCHEMA_V5, migrateFromVersion5 } from './from-5.ts';
+import { SCHEMA_V1 } from './version-1.ts';
 
 /** The schema of each version. A file's statements must match exactly. */
 const VERSIONS: ReadonlyMap<number, readonly string[]> = new Map([
-  [1, VERSION_1],
-  [2, VERSION_2],
-  [3, VERSION_3],
-  [4, VERSION_4],
-  [5, VERSION_5],
-  [SCHEMA_VERSION, STATEMENTS],
+  [1, SCHEMA_V1],
+  [2, SCHEMA_V2],
+  [3, SCHEMA_V3],
+  [4, SCHEMA_V4],
+  [5, SCHEMA_V5],
+  [SCHEMA_VERSION, SCHEMA_STATEMENTS],
 ]);
 
 /** Maps each version to the steps that migrate it to the current one. */
 const MIGRATIONS: ReadonlyMap<number, readonly ((database: SqliteDatabase) => void)[]> = new Map([
-  [1, [from1, from3, from4, from5]],
-  [2, [from2, from3, from4, from5]],
-  [3, [from3, from4, from5]],
-  [4, [from4, from5]],
-  [5, [from5]],
+  [1, [migrateFromVersion1, migrateFromVersion3, migrateFromVersion4, migrateFromVersion5]],
+  [2, [migrateFromVersion2, migrateFromVersion3, migrateFromVersion4, migrateFromVersion5]],
+  [3, [migrateFromVersion3, migrateFromVersion4, migrateFromVersion5]],
+  [4, [migrateFromVersion4, migrateFromVersion5]],
+  [5, [migrateFromVersion5]],
 ]);
 
 /** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */
-export function schemaOf(version: number): ReadonlyMap<string, string> | undefined {
+export function schemaForVersion(version: number): ReadonlyMap<string, string> | undefined {
   const statements = VERSIONS.get(version);
-  return statements && objectsOf(statements);
+  return statements && indexStatementsByName(statements);
 }
 
 /**
@@ -45,7 +45,7 @@ export function migrate(database: SqliteDatabase): boolean {
     throw new Error('the file is not a trace');
   const version = Number(database.pragma('user_version', { simple: true }));
   if (version === SCHEMA_VERSION) return false;
-  if (schemaOf(version) === undefined) throw new Error(`unknown trace version ${version}`);
+  if (schemaForVersion(version) === undefined) throw new Error(`unknown trace version ${version}`);
   database
     .transaction(() => {
       for (const step of MIGRATIONS.get(version) ?? []) step(database);

@@ -1,5 +1,5 @@
 /** The schema of version 1, exactly as every trace of that version stores it. Never change it. */
-export const VERSION_1: readonly string[] = [
+export const SCHEMA_V1: readonly string[] = [
   `CREATE TABLE run (
     id INTEGER PRIMARY KEY CHECK (id = 1),
     run_id TEXT NOT NULL,

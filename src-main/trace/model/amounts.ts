@@ -4,7 +4,7 @@
  */
 
 /** Formats a size in bytes: `412 B`, `4.1 kB`, `0.4 MB`, `2.50 GB`. */
-export function sizeText(bytes: number): string {
+export function formatSize(bytes: number): string {
   if (Math.round(bytes) < 1_000) return `${Math.round(bytes)} B`;
   if (Math.round(bytes / 1e2) < 1_000) return `${(bytes / 1e3).toFixed(1)} kB`;
   if (Math.round(bytes / 1e5) < 10_000) return `${(bytes / 1e6).toFixed(1)} MB`;
@@ -19,13 +19,13 @@ const UNITS = [
 ] as const;
 
 /** Formats a size without trailing zeros, as a user would type it: `300 kB`, `750 MB`, `1.5 GB`. */
-export function shortSizeText(bytes: number): string {
+export function formatShortSize(bytes: number): string {
   const tenths = (unit: number): number => Math.round((bytes / unit) * 10);
   const [name, unit] = UNITS.find(([, size]) => tenths(size) < 10_000) ?? ['GB', 1e9];
   return `${tenths(unit) / 10} ${name}`;
 }
 
 /** Rounds a number to an integer and adds thousands separators: `12,031`. */
-export function grouped(value: number): string {
+export function formatInteger(value: number): string {
   return String(Math.round(value)).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }

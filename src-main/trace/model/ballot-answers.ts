@@ -6,13 +6,13 @@ import type { BallotRow } from './ballots.ts';
  * The state of an acceptor's reply. `given` means that the acceptor has promised or accepted, but the
  * proposer has not counted the reply yet. `refused` means that its latest reply was a rejection.
  */
-export type AnswerStage = 'counted' | 'given' | 'refused' | 'awaited';
+export type ReplyStage = 'counted' | 'given' | 'refused' | 'awaited';
 
 export interface BallotPhase {
   /** The number of replies that form a quorum. */
   needed: number;
   /** One item per voter. Counted replies come first, in order of arrival. */
-  answers: { node: NodeId; stage: AnswerStage }[];
+  answers: { node: NodeId; stage: ReplyStage }[];
 }
 
 export interface SlotSpan {
@@ -20,14 +20,14 @@ export interface SlotSpan {
   last: LogIndex;
 }
 
-export interface TakenUp {
+export interface RecoveredSlots {
   /** Slots in which the leader re-proposed a value from an earlier ballot. */
   again: SlotSpan[];
   /** Slots that the leader filled with no-ops because no acceptor reported a value. */
   noOps: SlotSpan[];
 }
 
-export interface BallotAnswers {
+export interface BallotProgress {
   ballot: Term;
   proposer: NodeId;
   promises: BallotPhase;
@@ -39,7 +39,7 @@ export interface BallotAnswers {
   /** The nodes that accepted the value in that slot. */
   acceptances: BallotPhase;
   /** Null until the ballot is won. */
-  takenUp: TakenUp | null;
+  takenUp: RecoveredSlots | null;
   /** The ballot's outcome. Present only in basic Paxos. */
   course?: BallotRow;
 }

@@ -10,7 +10,7 @@ import { eventId } from './events.ts';
  * How a ballot ended. `outbid`: a higher ballot preempted it. `given-up`: another value was chosen in its
  * slot. `died`: the proposer's process exited.
  */
-export type BallotEnd = 'chosen' | 'outbid' | 'given-up' | 'died';
+export type BallotOutcome = 'chosen' | 'outbid' | 'given-up' | 'died';
 
 export interface BallotRow {
   ballot: Term;
@@ -19,7 +19,7 @@ export interface BallotRow {
   begunNs: Nanoseconds;
   /** Null while the ballot is in progress. */
   endedNs: Nanoseconds | null;
-  end: BallotEnd | null;
+  end: BallotOutcome | null;
   /** The higher ballot that preempted this one. */
   by: Term | null;
   /** The proposer's backoff after it was preempted. */
@@ -45,7 +45,7 @@ export interface ProposedValue {
 }
 
 /** The number of a node's ballots that ended in a time range, by outcome. */
-export interface BallotCrowd {
+export interface BallotBucket {
   node: NodeId;
   fromNs: Nanoseconds;
   toNs: Nanoseconds;
@@ -66,7 +66,7 @@ export type Proposal = Extract<TraceEvent, { kind: 'ballot' }>;
  * Builds ballot rows from events. Pass the events in trace order, starting no later than the start of the
  * first ballot of interest.
  */
-export class BallotFold {
+export class BallotTracker {
   readonly rows: BallotRow[] = [];
   readonly #open = new Map<NodeId, BallotRow>();
   readonly #last = new Map<NodeId, BallotRow>();
@@ -123,7 +123,7 @@ export class BallotFold {
     if (row !== undefined) this.#end(row, 'died', event, "the proposer's process exited");
   }
 
-  #end(row: BallotRow, end: BallotEnd, event: TraceEvent, reason: string): void {
+  #end(row: BallotRow, end: BallotOutcome, event: TraceEvent, reason: string): void {
     this.#open.delete(row.proposer);
     Object.assign(row, { end, endedNs: event.atNs, reason, event: eventId(event) });
   }

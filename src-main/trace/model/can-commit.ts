@@ -1,8 +1,8 @@
 /** Defines whether a leader can commit. The trace, the experiments and the UI all share this definition. */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { linkName } from './faults/links.ts';
-import { stopsLink, type RecordedEffect } from './faults/stopping.ts';
-import { suffice } from './quorums.ts';
+import { blocksLink, type RecordedEffect } from './faults/stopping.ts';
+import { formsQuorum } from './quorums.ts';
 
 export interface CommitConditions {
   /** Returns the term of a running node, or undefined if the node is down, paused or unknown. */
@@ -25,12 +25,12 @@ export function canCommit(leader: NodeId, conditions: CommitConditions): boolean
   const term = conditions.termIfRunning(leader);
   if (term === undefined) return false;
   const isStopped = (link: string, types: readonly string[]): boolean =>
-    faults.some((fault) => fault.targets.includes(link) && stopsLink(fault, types));
+    faults.some((fault) => fault.targets.includes(link) && blocksLink(fault, types));
   const reaches = (node: NodeId): boolean =>
     node === leader ||
     ((conditions.termIfRunning(node) ?? Infinity) <= term &&
       !isStopped(linkName(leader, node), ENTRIES) &&
       !isStopped(linkName(node, leader), REPLIES));
-  if (configuration && configuration.voters.length > 0) return suffice(configuration, quorum, reaches);
-  return nodes.length === 0 || suffice({ voters: nodes, outgoing: [] }, quorum, reaches);
+  if (configuration && configuration.voters.length > 0) return formsQuorum(configuration, quorum, reaches);
+  return nodes.length === 0 || formsQuorum({ voters: nodes, outgoing: [] }, quorum, reaches);
 }

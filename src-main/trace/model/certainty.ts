@@ -2,24 +2,24 @@
  * Defines what each measure needs from a trace, and from that whether its value is exact, a lower bound or
  * unknown. Pure.
  */
-import type { Aspect, Coverage } from './coverage.ts';
+import type { CoverageAspect, Coverage } from './coverage.ts';
 import type { RunCosts } from './figures.ts';
 import type { ElectionRow } from './rows.ts';
 
 export type Certainty = 'exact' | 'at-least' | 'unknown';
 
-export interface MeasureNeeds {
+export interface MeasureRequirements {
   /** The value is unknown if one of these is not recorded at all. */
-  readonly some?: readonly Aspect[];
+  readonly some?: readonly CoverageAspect[];
   /** The value is unknown unless all of these are fully recorded. */
-  readonly all?: readonly Aspect[];
+  readonly all?: readonly CoverageAspect[];
   /** The value is a lower bound unless all of these are fully recorded. */
-  readonly exact?: readonly Aspect[];
+  readonly exact?: readonly CoverageAspect[];
   /** The value is a duration or a rate, so it is unknown without timestamps. */
   readonly timed?: true;
 }
 
-function countOf(aspect: Aspect): MeasureNeeds {
+function countNeeds(aspect: CoverageAspect): MeasureRequirements {
   return { some: [aspect], exact: [aspect] };
 }
 
@@ -31,19 +31,19 @@ export const MEASURE_NEEDS = {
   duration: { timed: true },
   seed: { some: ['setup'] },
   nodes: { some: ['roles'] },
-  highestTerm: countOf('terms'),
-  faults: countOf('faults'),
-  elections: countOf('roles'),
+  highestTerm: countNeeds('terms'),
+  faults: countNeeds('faults'),
+  elections: countNeeds('roles'),
   splitVotes: { some: ['roles', 'terms'], exact: ['roles', 'terms'] },
-  voters: countOf('votes'),
+  voters: countNeeds('votes'),
   leaderless: { some: ['roles'], exact: ['faults', 'commits'], timed: true },
   detection: { some: ['roles'], exact: ['faults'], timed: true },
   campaign: { some: ['roles'], timed: true },
   firstCommit: { some: ['roles'], all: ['commits'], timed: true },
   downtime: { some: ['roles'], all: ['clients'], timed: true },
-  operations: countOf('clients'),
+  operations: countNeeds('clients'),
   latency: { some: ['clients'], timed: true },
-  messages: countOf('messages'),
+  messages: countNeeds('messages'),
   messageBytes: { all: ['messageSizes'], exact: ['messages'] },
   undelivered: { all: ['messages'] },
   messageCost: { all: ['messages', 'commits'] },
@@ -51,7 +51,7 @@ export const MEASURE_NEEDS = {
   syncCost: { all: ['syncs', 'commits'] },
   roundTrips: { all: ['messages', 'clients'] },
   recoveredEntries: { all: ['roles', 'logs'] },
-} as const satisfies Record<string, MeasureNeeds>;
+} as const satisfies Record<string, MeasureRequirements>;
 export type RunMeasure = keyof typeof MEASURE_NEEDS;
 
 /** Maps each cost metric to the measure that determines its certainty. */
@@ -67,11 +67,11 @@ export const COST_MEASURES: Readonly<Record<keyof RunCosts, RunMeasure>> = {
   noOps: 'recoveredEntries',
 };
 
-export function certaintyFor(
-  { some = [], all = [], exact = [], timed }: MeasureNeeds,
+export function certaintyFromNeeds(
+  { some = [], all = [], exact = [], timed }: MeasureRequirements,
   coverage: Coverage,
 ): Certainty {
-  const isFull = (aspect: Aspect): boolean => coverage[aspect] === 'full';
+  const isFull = (aspect: CoverageAspect): boolean => coverage[aspect] === 'full';
   if (timed === true && coverage.times === 'none') return 'unknown';
   if (some.some((aspect) => coverage[aspect] === 'none') || !all.every(isFull)) return 'unknown';
   return exact.every(isFull) ? 'exact' : 'at-least';
@@ -85,8 +85,12 @@ const BOUND_MIN = 1;
  *
  * @param value The measured value, if any. A lower bound of zero is reported as unknown.
  */
-export function certaintyOf(measure: RunMeasure, coverage: Coverage, value: number | null = null): Certainty {
-  const certainty = certaintyFor(MEASURE_NEEDS[measure], coverage);
+export function measureCertainty(
+  measure: RunMeasure,
+  coverage: Coverage,
+  value: number | null = null,
+): Certainty {
+  const certainty = certaintyFromNeeds(MEASURE_NEEDS[measure], coverage);
   return certainty === 'at-least' && value !== null && value < BOUND_MIN ? 'unknown' : certainty;
 }
 
@@ -95,21 +99,21 @@ export function isDetectionKnown(
   { detectionMs }: Pick<ElectionRow, 'detectionMs'>,
   coverage: Coverage,
 ): boolean {
-  return certaintyOf('detection', coverage, detectionMs) !== 'unknown';
+  return measureCertainty('detection', coverage, detectionMs) !== 'unknown';
 }
 
 /** Qualifies a formatted value: `12 ms`, `at least 12 ms` or `unknown`. */
-export function qualified(text: string, certainty: Certainty): string {
+export function qualifyValue(text: string, certainty: Certainty): string {
   if (certainty === 'unknown') return 'unknown';
   return certainty === 'at-least' ? `at least ${text}` : text;
 }
 
 /** Formats the value of a measure with `format` and qualifies it. */
-export function measureText(
+export function formatMeasure(
   measure: RunMeasure,
   coverage: Coverage,
   value: number,
   format: (value: number) => string = String,
 ): string {
-  return qualified(format(value), certaintyOf(measure, coverage, value));
+  return qualifyValue(format(value), measureCertainty(measure, coverage, value));
 }

@@ -6,14 +6,14 @@
 /** Rows stored as one array per field. An empty list of rows has no fields. */
 export type Columns<Row> = { [Field in keyof Row]?: Row[Field][] };
 
-export function inColumns<Row extends object>(rows: readonly Row[]): Columns<Row> {
+export function rowsToColumns<Row extends object>(rows: readonly Row[]): Columns<Row> {
   const fields = Object.keys(rows[0] ?? {}) as (keyof Row)[];
   const columns: Columns<Row> = {};
   for (const field of fields) columns[field] = rows.map((row) => row[field]);
   return columns;
 }
 
-export function inRows<Row extends object>(columns: Columns<Row>): Row[] {
+export function columnsToRows<Row extends object>(columns: Columns<Row>): Row[] {
   const fields = Object.entries<unknown[]>(columns as Record<string, unknown[]>);
   const [, first = []] = fields[0] ?? [];
   return first.map((_, at) => {

@@ -2,14 +2,14 @@
 import { z } from 'zod';
 import type { Command } from './commands.ts';
 import { faultSchema } from './faults/fault-schema.ts';
-import { workloadForm } from './workload.ts';
+import { workloadRequestSchema } from './workload.ts';
 
 const node = z.string().regex(/^n[1-9]$/, 'expected a node name from n1 to n9');
 const key = z.string().min(1).max(256);
 const value = z.string().max(64 * 1024);
 const id = z.string().min(1).max(80);
 
-const asked = { node: node.optional(), only: z.boolean().optional() };
+const targetFields = { node: node.optional(), only: z.boolean().optional() };
 
 /**
  * The schema of a command. It excludes `set-options`, which only scenarios use and whose schemas are not
@@ -69,16 +69,16 @@ export const commandSchema: z.ZodType<Exclude<Command, { kind: 'set-options' }>>
       which: z.union([z.enum(['next', 'all']), z.array(id).min(1).max(200)]),
       how: z.enum(['deliver', 'drop', 'twice']),
     }),
-    workloadForm.extend({ kind: z.literal('workload') }),
-    z.strictObject({ kind: z.literal('put'), key, value, ...asked }),
+    workloadRequestSchema.extend({ kind: z.literal('workload') }),
+    z.strictObject({ kind: z.literal('put'), key, value, ...targetFields }),
     z.strictObject({
       kind: z.literal('get'),
       key,
       read: z.enum(['log', 'read-index', 'lease', 'stale']).optional(),
       stale: z.boolean().optional(),
-      ...asked,
+      ...targetFields,
     }),
-    z.strictObject({ kind: z.literal('delete'), key, ...asked }),
-    z.strictObject({ kind: z.literal('cas'), key, expected: value, value, ...asked }),
+    z.strictObject({ kind: z.literal('delete'), key, ...targetFields }),
+    z.strictObject({ kind: z.literal('cas'), key, expected: value, value, ...targetFields }),
   ],
 );

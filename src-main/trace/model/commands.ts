@@ -6,10 +6,10 @@ import type { OptionChanges } from '../../consensus/protocols.ts';
 import type { ChainHash, LogIndex, NodeId, OperationId, ReadMode } from '../../consensus/replica.ts';
 import type { EventId, FaultId, MessageId, Nanoseconds } from './events.ts';
 import type { Fault } from './faults/fault.ts';
-import type { WorkloadAsked } from './workload.ts';
+import type { WorkloadRequest } from './workload.ts';
 
 /** Like `MembershipChange` in the replica contract, but without the storage id, which the lab fills in. */
-export interface WantedChange {
+export interface RequestedMembershipChange {
   kind: 'add-voter' | 'add-learner' | 'remove';
   node: NodeId;
 }
@@ -18,13 +18,13 @@ export interface WantedChange {
  * How a read is served: through the log, with ReadIndex, under the leader's lease, or from the local state of
  * any node (possibly stale).
  */
-export type ReadHow = 'log' | ReadMode | 'stale';
+export type ClientReadMode = 'log' | ReadMode | 'stale';
 
 /**
  * Selects the node that an operation is sent to first. With `only`, the client does not retry on other nodes.
  * Stale reads always behave as if `only` were set.
  */
-export interface AskedNode {
+export interface OperationTarget {
   node?: NodeId;
   only?: boolean;
 }
@@ -50,7 +50,7 @@ export type Command =
   | { kind: 'snapshot'; node: NodeId }
   | {
       kind: 'change-membership';
-      changes: WantedChange[];
+      changes: RequestedMembershipChange[];
       /** Defaults to `auto`. See `OperatorInput` in the replica contract. */
       transition?: 'auto' | 'simple' | 'joint' | 'joint-explicit';
       /** If false, the request is sent to the leader once and the command does not wait for the result. */
@@ -96,17 +96,17 @@ export type Command =
    */
   | { kind: 'heal' }
   /** Sets the client workload. Defaults: 100 keys, 128-byte values, no reads and no rate limit. */
-  | ({ kind: 'workload' } & WorkloadAsked)
-  | ({ kind: 'put'; key: string; value: string } & AskedNode)
+  | ({ kind: 'workload' } & WorkloadRequest)
+  | ({ kind: 'put'; key: string; value: string } & OperationTarget)
   /**
    * `read` selects the read mode and defaults to the cluster's option. `stale: true` means `read: 'stale'`.
    */
-  | ({ kind: 'get'; key: string; read?: ReadHow; stale?: boolean } & AskedNode)
-  | ({ kind: 'delete'; key: string } & AskedNode)
-  | ({ kind: 'cas'; key: string; expected: string; value: string } & AskedNode);
+  | ({ kind: 'get'; key: string; read?: ClientReadMode; stale?: boolean } & OperationTarget)
+  | ({ kind: 'delete'; key: string } & OperationTarget)
+  | ({ kind: 'cas'; key: string; expected: string; value: string } & OperationTarget);
 
 /** An annotation that is recorded as an `operator` event but does not affect the cluster. */
-export type Note =
+export type RunAnnotation =
   /** A scenario starts waiting for a condition. Only later events can satisfy it. */
   | { kind: 'wait'; until: string }
   /** The run starts shutting down. Later events are excluded from all metrics. */
@@ -114,7 +114,7 @@ export type Note =
   /** From now on the `healthy` nodes stay up and connected, and must commit a new entry within `boundMs`. */
   | { kind: 'stable-phase'; healthy: NodeId[]; rest?: NodeId[]; boundMs?: number; calmMs?: number }
   /** This run was forked from another run and diverges from it here. */
-  | ({ kind: 'fork'; from: RunMoment } & ForkDetails)
+  | ({ kind: 'fork'; from: ForkPoint } & ForkDetails)
   /** The nodes in `same` started with the entries that were committed in the original run. */
   | { kind: 'fork-checked'; index: LogIndex; hash: ChainHash; same: NodeId[] }
   /** The setup of an exercise is complete, and the student now controls the cluster. */
@@ -137,10 +137,10 @@ export type Note =
   /** Input that could not be parsed as a command, possibly truncated. */
   | { kind: 'unreadable'; text: string };
 
-export type RecordedCommand = Command | Note;
+export type RecordedCommand = Command | RunAnnotation;
 
 /** The run and time that a fork started from. */
-export interface RunMoment {
+export interface ForkPoint {
   readonly runId: string;
   readonly title: string;
   readonly atNs: Nanoseconds;

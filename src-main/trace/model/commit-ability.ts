@@ -2,11 +2,11 @@
 import type { Configuration, LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import { canCommit } from './can-commit.ts';
 import type { EventKind, FaultId, TraceEvent } from './events.ts';
-import { endsOf } from './faults/links.ts';
-import { stopsMessages, type RecordedEffect } from './faults/stopping.ts';
+import { parseLinkName } from './faults/links.ts';
+import { blocksMessages, type RecordedEffect } from './faults/stopping.ts';
 
 /** The kinds of events that can change which leader can commit. All of them are infrequent. */
-export const ABILITY_KINDS = [
+export const COMMIT_ABILITY_KINDS = [
   'run-started',
   'node-started',
   'node-stopped',
@@ -45,7 +45,7 @@ interface Cut extends RecordedEffect {
  */
 const KILLING: ReadonlySet<string> = new Set(['kill', 'bit-rot', 'stale-disk', 'wiped-disk']);
 
-export class CommitAbility {
+export class CommitAbilityTracker {
   readonly #members = new Map<NodeId, Member>();
   readonly #cuts = new Map<FaultId, Cut>();
   /**
@@ -176,8 +176,8 @@ export class CommitAbility {
     const { point } = parameters as { point?: unknown };
     if (KILLING.has(type) && point === undefined) for (const node of targets) this.#end(node);
     if (type === 'stop') for (const node of targets) this.#stopping.add(node);
-    if (!stopsMessages(event)) return;
-    const atOnce = targets.filter((link) => !confirmedBy.includes(endsOf(link).to));
+    if (!blocksMessages(event)) return;
+    const atOnce = targets.filter((link) => !confirmedBy.includes(parseLinkName(link).to));
     this.#cuts.set(fault, { type, parameters, links: targets, targets: atOnce });
   }
 
@@ -185,7 +185,7 @@ export class CommitAbility {
     const cut = this.#cuts.get(fault);
     if (cut === undefined) return;
     cut.targets = cut.links.filter((link) =>
-      endsOf(link).to === receiver ? isOn : cut.targets.includes(link),
+      parseLinkName(link).to === receiver ? isOn : cut.targets.includes(link),
     );
   }
 

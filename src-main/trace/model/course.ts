@@ -9,9 +9,9 @@ import type { EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
  * Which events an outline includes. `elections` covers roles, terms, votes, membership and faults;
  * `everything` adds log events.
  */
-export type CourseScope = 'elections' | 'everything';
+export type OutlineScope = 'elections' | 'everything';
 
-export interface CourseStep {
+export interface OutlineStep {
   id: EventId;
   atNs: Nanoseconds;
   /** The comparison key. Equivalent steps have equal keys. */
@@ -45,12 +45,12 @@ const LOG_KINDS = [
 ] as const satisfies readonly EventKind[];
 
 /** Returns the kinds of events that can be steps of an outline. */
-export function courseKinds(scope: CourseScope): readonly EventKind[] {
+export function outlineEventKinds(scope: OutlineScope): readonly EventKind[] {
   return scope === 'elections' ? ELECTION_KINDS : [...ELECTION_KINDS, ...LOG_KINDS];
 }
 
 /** Returns an event's comparison key, or undefined if the event is not part of the outline. */
-export function courseKey(event: TraceEvent, scope: CourseScope): string | undefined {
+export function outlineKey(event: TraceEvent, scope: OutlineScope): string | undefined {
   return electionKey(event) ?? (scope === 'everything' ? logKey(event) : undefined);
 }
 
@@ -63,7 +63,7 @@ function electionKey(event: TraceEvent): string | undefined {
     case 'vote':
       return `vote ${event.candidate} ${event.term}`;
     case 'configuration':
-      return `configuration ${event.stage} ${event.index} ${plain(event.configuration)}`;
+      return `configuration ${event.stage} ${event.index} ${canonicalJson(event.configuration)}`;
     case 'transfer':
       return `transfer ${event.stage} ${event.to}`;
     case 'node-started':
@@ -76,7 +76,7 @@ function electionKey(event: TraceEvent): string | undefined {
     case 'process-resumed':
       return `${event.kind} ${event.node}`;
     case 'fault-started':
-      return `fault ${event.fault} ${event.type} ${event.targets.join()} ${plain(event.parameters)}`;
+      return `fault ${event.fault} ${event.type} ${event.targets.join()} ${canonicalJson(event.parameters)}`;
     case 'fault-ended':
       return `fault over ${event.fault}`;
     default:
@@ -108,7 +108,7 @@ function logKey(event: TraceEvent): string | undefined {
 }
 
 /** Serializes a value as JSON with sorted keys, so that equal values give equal strings. */
-function plain(value: unknown): string {
+function canonicalJson(value: unknown): string {
   return JSON.stringify(value, (_key, part: unknown) =>
     typeof part === 'object' && part !== null && !Array.isArray(part)
       ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
@@ -120,7 +120,7 @@ function plain(value: unknown): string {
  * Hashes a sequence of keys into 16 hex digits. Different sequences collide with a probability of about 1 in
  * 2^64.
  */
-export class CourseDigest {
+export class OutlineDigest {
   #low = 0x811c9dc5;
   #high = 0x9e3779b9;
 

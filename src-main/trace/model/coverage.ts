@@ -18,16 +18,16 @@ export const ASPECT_NAMES = {
   faults: 'faults',
   setup: 'the machine and the seed',
 } as const;
-export type Aspect = keyof typeof ASPECT_NAMES;
-export const ASPECTS = Object.keys(ASPECT_NAMES) as readonly Aspect[];
+export type CoverageAspect = keyof typeof ASPECT_NAMES;
+export const COVERAGE_ASPECTS = Object.keys(ASPECT_NAMES) as readonly CoverageAspect[];
 
 /**
  * - `full`: every occurrence is recorded, so the absence of an event means that it did not happen.
  * - `partial`: some occurrences or details are missing, so a count is a lower bound.
  * - `none`: nothing is recorded, so a count of zero means nothing.
  */
-export const EXTENTS = ['full', 'partial', 'none'] as const;
-export type Extent = (typeof EXTENTS)[number];
+export const COVERAGE_LEVELS = ['full', 'partial', 'none'] as const;
+export type CoverageLevel = (typeof COVERAGE_LEVELS)[number];
 
 /**
  * - `exact`: all timestamps come from one clock.
@@ -37,25 +37,31 @@ export type Extent = (typeof EXTENTS)[number];
 export const TIME_QUALITIES = ['exact', 'approximate', 'none'] as const;
 export type TimeQuality = (typeof TIME_QUALITIES)[number];
 
-export type Coverage = Readonly<Record<Aspect, Extent>> & { readonly times: TimeQuality };
+export type Coverage = Readonly<Record<CoverageAspect, CoverageLevel>> & { readonly times: TimeQuality };
 
 /** Returns a coverage with the given entries. All other aspects are marked as not recorded. */
-export function observing(observed: Partial<Coverage>): Coverage {
+export function partialCoverage(observed: Partial<Coverage>): Coverage {
   return { ...everyAspect('none'), times: 'none', ...observed };
 }
 
 /** The coverage of traces recorded by the lab's own nodes, real or simulated. */
 export const FULL_COVERAGE: Coverage = { ...everyAspect('full'), times: 'exact' };
 
-function everyAspect(extent: Extent): Record<Aspect, Extent> {
-  return Object.fromEntries(ASPECTS.map((aspect) => [aspect, extent])) as Record<Aspect, Extent>;
+function everyAspect(extent: CoverageLevel): Record<CoverageAspect, CoverageLevel> {
+  return Object.fromEntries(COVERAGE_ASPECTS.map((aspect) => [aspect, extent])) as Record<
+    CoverageAspect,
+    CoverageLevel
+  >;
 }
 
 /** Reads a stored coverage, which may come from an untrusted trace. A missing or invalid entry counts as not observed. */
 export function readCoverage(stored: Readonly<Record<string, unknown>>): Coverage {
-  const extents = ASPECTS.map((aspect) => [aspect, EXTENTS.find((one) => one === stored[aspect]) ?? 'none']);
+  const extents = COVERAGE_ASPECTS.map((aspect) => [
+    aspect,
+    COVERAGE_LEVELS.find((one) => one === stored[aspect]) ?? 'none',
+  ]);
   const times = TIME_QUALITIES.find((one) => one === stored['times']) ?? 'none';
-  return { ...(Object.fromEntries(extents) as Record<Aspect, Extent>), times };
+  return { ...(Object.fromEntries(extents) as Record<CoverageAspect, CoverageLevel>), times };
 }
 
 /** Whether the trace is a client history: it records operations, and nothing about the servers. */
@@ -69,7 +75,7 @@ export function isProtocolTrace({ clients, roles, terms, votes, messages, commit
 }
 
 /** Lists aspects in a sentence: `roles, terms or votes`. */
-export function aspectList(aspects: readonly Aspect[], conjunction: 'and' | 'or'): string {
+export function formatAspectList(aspects: readonly CoverageAspect[], conjunction: 'and' | 'or'): string {
   const names: string[] = aspects.map((aspect) => ASPECT_NAMES[aspect]);
   const last = names.pop() ?? '';
   return names.length === 0 ? last : `${names.join(', ')} ${conjunction} ${last}`;
@@ -83,8 +89,8 @@ const TIME_NOTES: Readonly<Record<TimeQuality, readonly string[]>> = {
 
 /** Returns sentences that describe what the trace is missing. The list is empty if coverage is full. */
 export function coverageNotes(coverage: Coverage): string[] {
-  const note = (label: string, extent: Extent): string[] => {
-    const aspects = ASPECTS.filter((aspect) => coverage[aspect] === extent);
+  const note = (label: string, extent: CoverageLevel): string[] => {
+    const aspects = COVERAGE_ASPECTS.filter((aspect) => coverage[aspect] === extent);
     return aspects.length === 0 ? [] : [`${label}: ${aspects.map((one) => ASPECT_NAMES[one]).join(', ')}.`];
   };
   return [

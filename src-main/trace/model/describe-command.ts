@@ -1,10 +1,10 @@
 /** Describes operator commands and annotations as sentences. Pure. */
 import type { TraceEvent } from './events.ts';
-import { describeRecorded } from './faults/describe-fault.ts';
-import { capital, type ProtocolWords } from './protocol-words.ts';
+import { describeRecordedFault } from './faults/describe-fault.ts';
+import { capitalize, type ProtocolVocabulary } from './protocol-words.ts';
 import { formatTimestamp } from './time-format.ts';
-import { toldCommand } from './told-command.ts';
-import { valueInWords } from './value-words.ts';
+import { parseRecordedCommand } from './told-command.ts';
+import { formatFieldValue } from './value-words.ts';
 
 /** The fields of a recorded command. They may come from an untrusted trace, so each one is checked before use. */
 type Fields = Readonly<Record<string, unknown>>;
@@ -62,7 +62,7 @@ const SUBJECTS: ReadonlyMap<string, string> = new Map([
 /** Describes an `operator` event: `You delivered all messages held for n3`. */
 export function describeOperatorEvent(
   { command, origin, source, refused }: Extract<TraceEvent, { kind: 'operator' }>,
-  words: ProtocolWords,
+  words: ProtocolVocabulary,
 ): string {
   const subject = SUBJECTS.get(origin) ?? origin;
   // A node records the input that reached it without naming itself.
@@ -72,11 +72,11 @@ export function describeOperatorEvent(
 }
 
 /** Describes a command in the imperative, without its origin or result: `Deliver all messages held for n3`. */
-export function describeCommand(command: object, words: ProtocolWords): string {
-  return capital(toAction(command, words).join(' '));
+export function describeCommand(command: object, words: ProtocolVocabulary): string {
+  return capitalize(toAction(command, words).join(' '));
 }
 
-function toAction(command: object, words: ProtocolWords): Action {
+function toAction(command: object, words: ProtocolVocabulary): Action {
   const fields = command as Fields;
   try {
     const action =
@@ -92,12 +92,12 @@ function toAction(command: object, words: ProtocolWords): Action {
   }
   const { kind, ...rest } = fields;
   const name = typeof kind === 'string' ? `the command “${kind}”` : 'an unknown command';
-  return ['run', Object.keys(rest).length === 0 ? name : `${name} (${valueInWords(rest)})`];
+  return ['run', Object.keys(rest).length === 0 ? name : `${name} (${formatFieldValue(rest)})`];
 }
 
 function nodeAction(
   { kind, node, to, options }: Fields,
-  { isLed, contest }: ProtocolWords,
+  { isLed, contest }: ProtocolVocabulary,
 ): Action | undefined {
   switch (kind) {
     case 'kill':
@@ -119,7 +119,7 @@ function nodeAction(
     case 'forget-leader':
       return ['ask', `${text(node)} to forget its leader`];
     case 'set-options':
-      return ['change', `the options of ${text(node ?? 'all nodes')}: ${valueInWords(options)}`];
+      return ['change', `the options of ${text(node ?? 'all nodes')}: ${formatFieldValue(options)}`];
     default:
       return undefined;
   }
@@ -161,7 +161,7 @@ function faultAction(fields: Fields): Action | undefined {
   switch (kind) {
     case 'inject': {
       const duration = forMs === undefined ? '' : ` for ${text(forMs)} ms`;
-      return ['inject', `a fault${duration}: ${text(describeRecorded(fault))}`];
+      return ['inject', `a fault${duration}: ${text(describeRecordedFault(fault))}`];
     }
     case 'end-fault':
       return ['heal', `fault ${text(fault)}`];
@@ -216,8 +216,8 @@ function clientAction(fields: Fields): Action | undefined {
   }
 }
 
-function runAction(fields: Fields, { entries, committed }: ProtocolWords): Action | undefined {
-  const command = toldCommand(fields);
+function runAction(fields: Fields, { entries, committed }: ProtocolVocabulary): Action | undefined {
+  const command = parseRecordedCommand(fields);
   if (command?.kind === 'fork' && command.from !== undefined)
     return ['fork', `this run from “${command.from.title}” at ${formatTimestamp(command.from.atNs)}`];
   if (command?.kind === 'fork-checked')

@@ -1,9 +1,9 @@
 /** Describes the warnings found in the logs of external servers. Pure. */
-import type { Complaint, TraceEvent } from './events.ts';
+import type { ServerWarningKind, TraceEvent } from './events.ts';
 import { formatDuration } from './time-format.ts';
 
 /** The singular and plural description of each warning. */
-const WORDS: Readonly<Record<Complaint, readonly [one: string, several: string]>> = {
+const WORDS: Readonly<Record<ServerWarningKind, readonly [one: string, several: string]>> = {
   'slow-disk': ['a slow disk write', 'slow disk writes'],
   'slow-apply': ['a request that was slow to apply', 'requests that were slow to apply'],
   'slow-heartbeat': ['a late heartbeat', 'late heartbeats'],
@@ -17,7 +17,7 @@ const WORDS: Readonly<Record<Complaint, readonly [one: string, several: string]>
   quota: ['a full database', 'database-full errors'],
 };
 
-export function describeComplaint(event: Extract<TraceEvent, { kind: 'complaint' }>): string {
+export function describeServerWarning(event: Extract<TraceEvent, { kind: 'complaint' }>): string {
   const { source, about, times, forNs, worstNs } = event;
   const [one, several] = WORDS[about];
   const what = times === 1 ? one : `${times} ${several}`;

@@ -2,14 +2,14 @@
 import { isJoint } from '../../consensus/members.ts';
 import type { TraceEvent } from './events.ts';
 import { describeMembers } from './members.ts';
-import type { ProtocolWords } from './protocol-words.ts';
+import type { ProtocolVocabulary } from './protocol-words.ts';
 
-type Said<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
+type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
 /**
  * Describes a configuration, lease, read, transfer or snapshot event. Returns undefined for any other event.
  */
-export function describeMembership(event: TraceEvent, words: ProtocolWords): string | undefined {
+export function describeMembership(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
   switch (event.kind) {
     case 'configuration':
       return describeConfiguration(event, words);
@@ -31,8 +31,8 @@ export function describeMembership(event: TraceEvent, words: ProtocolWords): str
 }
 
 function describeConfiguration(
-  { source, stage, index, configuration, via }: Said<'configuration'>,
-  { entry }: ProtocolWords,
+  { source, stage, index, configuration, via }: EventOfKind<'configuration'>,
+  { entry }: ProtocolVocabulary,
 ): string {
   const members = describeMembers(configuration);
   const kind = isJoint(configuration) ? 'joint configuration' : 'configuration';
@@ -52,8 +52,8 @@ function describeConfiguration(
 }
 
 function describeReads(
-  { source, stage, mode, ids, atIndex, round }: Said<'reads'>,
-  { entry, commitIndex }: ProtocolWords,
+  { source, stage, mode, ids, atIndex, round }: EventOfKind<'reads'>,
+  { entry, commitIndex }: ProtocolVocabulary,
 ): string {
   const one = ids.length === 1;
   const count = ids.length === 0 ? 'reads from another node' : `${ids.length} ${one ? 'read' : 'reads'}`;
@@ -66,7 +66,7 @@ function describeReads(
   return `${source} confirms ${count} using ${how}: ${may} be served once ${entry} ${atIndex} is applied`;
 }
 
-function describeTransfer({ source, stage, to, reason }: Said<'transfer'>): string {
+function describeTransfer({ source, stage, to, reason }: EventOfKind<'transfer'>): string {
   switch (stage) {
     case 'started':
       return `${source} starts transferring leadership to ${to}: ${reason}`;
@@ -77,7 +77,7 @@ function describeTransfer({ source, stage, to, reason }: Said<'transfer'>): stri
   }
 }
 
-function describeSnapshot(event: Said<'snapshot'>, { entry, entries }: ProtocolWords): string {
+function describeSnapshot(event: EventOfKind<'snapshot'>, { entry, entries }: ProtocolVocabulary): string {
   const { source, stage, index, peer, bytes, total, reason } = event;
   const size = bytes === undefined ? '' : `, ${grouped(bytes)} bytes`;
   switch (stage) {

@@ -1,12 +1,12 @@
 /** Describes the Paxos events for which Raft's terminology would be misleading. Pure. */
 import type { TraceEvent } from './events.ts';
-import type { ProtocolWords } from './protocol-words.ts';
+import type { ProtocolVocabulary } from './protocol-words.ts';
 import { formatMilliseconds } from './time-format.ts';
 
-type Said<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
+type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
 /** Describes an event in Paxos terms. Returns undefined if the description is the same as in Raft. */
-export function describePaxos(event: TraceEvent, words: ProtocolWords): string | undefined {
+export function describePaxos(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
   const { source } = event;
   const { number, reason } = words;
   switch (event.kind) {
@@ -53,7 +53,10 @@ export function describePaxos(event: TraceEvent, words: ProtocolWords): string |
   }
 }
 
-function describeRole({ source, to, from, term, reason }: Said<'role'>, words: ProtocolWords): string {
+function describeRole(
+  { source, to, from, term, reason }: EventOfKind<'role'>,
+  words: ProtocolVocabulary,
+): string {
   const ballot = `ballot ${words.number(term)}`;
   const why = words.reason(reason);
   if (to === 'leader') return `${source} becomes leader of ${ballot}: ${why}`;
@@ -69,7 +72,7 @@ function inSlot(slot: number | undefined): string {
   return slot === undefined ? '' : ` in slot ${slot}`;
 }
 
-function describeBallot(event: Said<'ballot'>, { number, reason }: ProtocolWords): string {
+function describeBallot(event: EventOfKind<'ballot'>, { number, reason }: ProtocolVocabulary): string {
   const { source, stage, slot, by, pauseMs } = event;
   const ballot = `ballot ${number(event.ballot)}`;
   const why = reason(event.reason);

@@ -1,14 +1,14 @@
 /** Turns events into one-sentence descriptions for users. Pure. */
 import { describeOperatorEvent } from './describe-command.ts';
-import { describeComplaint } from './describe-complaint.ts';
+import { describeServerWarning } from './describe-complaint.ts';
 import { describeMembership, grouped } from './describe-membership.ts';
 import { describePaxos } from './describe-paxos.ts';
-import { eventKey, type TraceEvent } from './events.ts';
+import { splitEventId, type TraceEvent } from './events.ts';
 import { describeMembers, NO_MEMBERS } from './members.ts';
-import type { ProtocolWords } from './protocol-words.ts';
-import { hasBallots, wordsOf } from './protocols.ts';
-import { termText } from './state.ts';
-import { describeRecorded } from './faults/describe-fault.ts';
+import type { ProtocolVocabulary } from './protocol-words.ts';
+import { hasBallots, getVocabulary } from './protocols.ts';
+import { formatEntryTerm } from './state.ts';
+import { describeRecordedFault } from './faults/describe-fault.ts';
 import { countOutcomes } from './rule-outcome.ts';
 import { formatDuration, formatMilliseconds, formatTimestamp } from './time-format.ts';
 
@@ -18,13 +18,13 @@ import { formatDuration, formatMilliseconds, formatTimestamp } from './time-form
  * @param protocol The protocol id from the trace header.
  */
 export function describeEvent(event: TraceEvent, protocol: string): string {
-  const words = wordsOf(protocol);
+  const words = getVocabulary(protocol);
   const text =
     (hasBallots(protocol) ? describePaxos(event, words) : undefined) ??
     describeReplica(event) ??
     describeMembership(event, words) ??
     describeNode(event, words) ??
-    describeSurroundings(event, words);
+    describeEnvironment(event, words);
   const noted = event.termAssumed === true ? `${text} (term assumed)` : text;
   return event.via === 'derived' ? `${noted} (inferred)` : noted;
 }
@@ -55,7 +55,7 @@ function describeReplica(event: TraceEvent): string | undefined {
         : `${source} is denied ${whose} in term ${event.term}: ${count}`;
     }
     case 'append':
-      return `${source} appends ${positions(event.first, event.last)} of ${termText(event.term)}`;
+      return `${source} appends ${positions(event.first, event.last)} of ${formatEntryTerm(event.term)}`;
     case 'truncate':
       return `${source} removes ${positions(event.first, event.last)} from its log: ${event.reason}`;
     case 'commit':
@@ -76,8 +76,8 @@ function describeReplica(event: TraceEvent): string | undefined {
 function describeRole({ source, to, from, term, reason }: Extract<TraceEvent, { kind: 'role' }>): string {
   if (to === 'leader') return `${source} becomes leader of term ${term}: ${reason}`;
   if (to === 'pre-candidate') {
-    const asks = from === 'pre-candidate' ? 'starts another' : 'starts a';
-    return `${source} ${asks} pre-vote for term ${term + 1}: ${reason}`;
+    const verb = from === 'pre-candidate' ? 'starts another' : 'starts a';
+    return `${source} ${verb} pre-vote for term ${term + 1}: ${reason}`;
   }
   if (to === 'candidate' && from === 'candidate')
     return `${source} starts another election, in term ${term}: ${reason}`;
@@ -99,7 +99,7 @@ const RELEASED = {
 } as const;
 
 /** Describes a node's network, disk, timer and client activity. Returns undefined for any other event. */
-function describeNode(event: TraceEvent, words: ProtocolWords): string | undefined {
+function describeNode(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
   const { source } = event;
   switch (event.kind) {
     case 'node-started':
@@ -117,27 +117,27 @@ function describeNode(event: TraceEvent, words: ProtocolWords): string | undefin
     case 'hold':
       return `${event.type} (${words.named(event.term)}) from ${event.from} is held for ${source}`;
     case 'release':
-      return `A message from ${eventKey(event.message)[0]} held for ${source} is ${RELEASED[event.how]}`;
+      return `A message from ${splitEventId(event.message)[0]} held for ${source} is ${RELEASED[event.how]}`;
     case 'drop':
-      return `${source} drops a message${eventKey(event.message)[0] === source ? '' : ` from ${eventKey(event.message)[0]}`}: ${event.reason}`;
+      return `${source} drops a message${splitEventId(event.message)[0] === source ? '' : ` from ${splitEventId(event.message)[0]}`}: ${event.reason}`;
     case 'persist-begun':
       return `${source} starts writing ${event.rows} ${event.rows === 1 ? 'row' : 'rows'} to disk`;
     case 'persist-completed':
       return describeSync(event);
     case 'apply':
-      return `${source} applies ${positions(event.from, event.to, words)}${skippedWords(event.skipped, words)}`;
+      return `${source} applies ${positions(event.from, event.to, words)}${describeSkipped(event.skipped, words)}`;
     case 'restore':
       return `${source} restores its state from the snapshot at ${words.entry} ${event.index}, ${grouped(event.bytes)} bytes`;
     case 'request':
-      return `${source} receives operation ${event.operation}${readWords(event.read)}`;
+      return `${source} receives operation ${event.operation}${describeReadMode(event.read)}`;
     case 'answer': {
-      const answers = `${source} replies to operation ${event.operation}${readWords(event.read)}`;
+      const answers = `${source} replies to operation ${event.operation}${describeReadMode(event.read)}`;
       return `${answers}: ${withReason(event.outcome, event.reason, words)}`;
     }
     case 'link':
       return `${source}'s link to ${event.peer} is ${event.state}: ${event.reason}`;
     case 'complaint':
-      return describeComplaint(event);
+      return describeServerWarning(event);
     default:
       return undefined;
   }
@@ -148,7 +148,10 @@ function describeSync(event: Extract<TraceEvent, { kind: 'persist-completed' }>)
   return event.untold === undefined ? `${held}, in ${formatDuration(event.tookNs)}` : held;
 }
 
-function describeStart(event: Extract<TraceEvent, { kind: 'node-started' }>, words: ProtocolWords): string {
+function describeStart(
+  event: Extract<TraceEvent, { kind: 'node-started' }>,
+  words: ProtocolVocabulary,
+): string {
   const { source, term, lastIndex, snapshot, configuration } = event;
   if (event.untold?.includes('disk') === true)
     return event.via === 'derived'
@@ -163,7 +166,7 @@ function describeStart(event: Extract<TraceEvent, { kind: 'node-started' }>, wor
   return `${source} starts from its disk: ${words.named(term)}, ${held}log up to ${lastIndex}${applied}`;
 }
 
-function skippedWords(skipped: readonly number[] | undefined, words: ProtocolWords): string {
+function describeSkipped(skipped: readonly number[] | undefined, words: ProtocolVocabulary): string {
   if (skipped === undefined || skipped.length === 0) return '';
   const which =
     skipped.length === 1
@@ -173,7 +176,7 @@ function skippedWords(skipped: readonly number[] | undefined, words: ProtocolWor
 }
 
 /** Returns a suffix that names the mode of a read that bypasses the log. */
-function readWords(read: 'read-index' | 'lease' | 'stale' | undefined): string {
+function describeReadMode(read: 'read-index' | 'lease' | 'stale' | undefined): string {
   switch (read) {
     case 'read-index':
       return ' (ReadIndex read)';
@@ -187,7 +190,7 @@ function readWords(read: 'read-index' | 'lease' | 'stale' | undefined): string {
 }
 
 /** Describes the actions of operators, clients and the supervisor. */
-function describeSurroundings(event: TraceEvent, words: ProtocolWords): string {
+function describeEnvironment(event: TraceEvent, words: ProtocolVocabulary): string {
   switch (event.kind) {
     case 'process-spawned':
       return `${event.node} is launched as process ${event.pid}`;
@@ -202,7 +205,7 @@ function describeSurroundings(event: TraceEvent, words: ProtocolWords): string {
     case 'operator':
       return describeOperatorEvent(event, words);
     case 'fault-started':
-      return `Fault ${event.fault} starts: ${faultWords(event)}`;
+      return `Fault ${event.fault} starts: ${describeStartedFault(event)}`;
     case 'fault-ended':
       return `Fault ${event.fault} ends`;
     case 'fault-applied':
@@ -212,7 +215,7 @@ function describeSurroundings(event: TraceEvent, words: ProtocolWords): string {
     case 'invoke':
       return `Client ${event.client} starts operation ${event.operation}: ${describeCall(event)}`;
     case 'complete':
-      return `Operation ${event.operation}${readWords(event.read)} completes: ${withReason(event.outcome, event.error, words)}${event.value === undefined ? '' : `, returning ${event.value ?? 'no value'}`}`;
+      return `Operation ${event.operation}${describeReadMode(event.read)} completes: ${withReason(event.outcome, event.error, words)}${event.value === undefined ? '' : `, returning ${event.value ?? 'no value'}`}`;
     case 'run-started':
       return `The run starts with ${event.nodes.length} ${event.nodes.length === 1 ? 'node' : 'nodes'}`;
     case 'run-stopped':
@@ -242,19 +245,27 @@ function describeVerdict({ rules }: Extract<TraceEvent, { kind: 'verdict' }>): s
   return `Result of the live checks: ${parts.join('; ')}`;
 }
 
-function faultWords({ type, targets, parameters }: Extract<TraceEvent, { kind: 'fault-started' }>): string {
+function describeStartedFault({
+  type,
+  targets,
+  parameters,
+}: Extract<TraceEvent, { kind: 'fault-started' }>): string {
   const isOnLinks = targets[0]?.includes('>') === true;
   const words =
     isOnLinks || targets.length === 1
-      ? describeRecorded({ type, ...(isOnLinks ? { links: targets } : { node: targets[0] }), ...parameters })
+      ? describeRecordedFault({
+          type,
+          ...(isOnLinks ? { links: targets } : { node: targets[0] }),
+          ...parameters,
+        })
       : undefined;
-  return words ?? `${type} on ${someOf(targets)}`;
+  return words ?? `${type} on ${abbreviateList(targets)}`;
 }
 
 const TARGETS_SHOWN = 4;
 
 /** Abbreviates a long list of targets, such as the links of a partition in a large cluster. */
-function someOf(targets: readonly string[]): string {
+function abbreviateList(targets: readonly string[]): string {
   if (targets.length <= TARGETS_SHOWN) return targets.join(', ');
   return `${targets.slice(0, TARGETS_SHOWN - 1).join(', ')} and ${targets.length - TARGETS_SHOWN + 1} more`;
 }
@@ -283,7 +294,7 @@ function describeCall(event: Extract<TraceEvent, { kind: 'invoke' }>): string {
   return `${stale === true ? 'stale ' : ''}${call} ${key}`;
 }
 
-function withReason(outcome: string, reason: string | undefined, words: ProtocolWords): string {
+function withReason(outcome: string, reason: string | undefined, words: ProtocolVocabulary): string {
   return reason === undefined ? outcome : `${outcome} (${words.reason(reason)})`;
 }
 
@@ -291,7 +302,7 @@ function withReason(outcome: string, reason: string | undefined, words: Protocol
 function positions(
   first: number,
   last: number,
-  { entry, entries }: Pick<ProtocolWords, 'entry' | 'entries'> = { entry: 'entry', entries: 'entries' },
+  { entry, entries }: Pick<ProtocolVocabulary, 'entry' | 'entries'> = { entry: 'entry', entries: 'entries' },
 ): string {
   return range(entry, entries, first, last);
 }

@@ -6,9 +6,9 @@ import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { eventId } from './events.ts';
 import type { EventHead, EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
-import { LEADERLESS_KINDS, LeaderlessClock } from './leaderless.ts';
-import { LeaderlessStretches } from './leaderless-stretches.ts';
-import { MAJORITIES, neededOf, suffice, type Quorums } from './quorums.ts';
+import { LEADERLESS_KINDS, LeaderlessTracker } from './leaderless.ts';
+import { LeaderlessPeriods } from './leaderless-stretches.ts';
+import { MAJORITY_QUORUMS, resolveQuorumSize, formsQuorum, type Quorums } from './quorums.ts';
 import type { ElectionRow, LeaderlessRow } from './rows.ts';
 
 /** The kinds of events that the election detector processes. */
@@ -31,7 +31,7 @@ interface PreCandidacy {
 }
 
 /** The period during which a node is leader in one term. */
-interface Office {
+interface Leadership {
   term: Term;
   leader: NodeId;
   electedNs: Nanoseconds;
@@ -50,7 +50,7 @@ interface Office {
 }
 
 /** Stored rows for a period whose events may have been discarded. */
-export interface Lasting {
+export interface StoredElectionRows {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
   /** Everything that started before this time is described only by these rows. */
@@ -72,15 +72,15 @@ function termsWithRivals(candidacies: readonly Candidacy[]): Set<Term> {
   return terms;
 }
 
-const NOTHING_LASTS: Lasting = { elections: [], leaderless: [], beforeNs: 0 };
+const NO_STORED_ROWS: StoredElectionRows = { elections: [], leaderless: [], beforeNs: 0 };
 
 /** True if no client was waiting for a write and the leader did not append an entry when it was elected. */
-function hadNothingToCommit({ beganWithEntry, isAwaited }: Office): boolean {
+function hadNothingToCommit({ beganWithEntry, isAwaited }: Leadership): boolean {
   return !isAwaited && beganWithEntry === false;
 }
 
 /** True if the leader is expected to commit but has not done so yet. */
-function isToCommit({ ended, firstCommitNs, beganWithEntry, isAwaited }: Office): boolean {
+function isCommitPending({ ended, firstCommitNs, beganWithEntry, isAwaited }: Leadership): boolean {
   return !ended && firstCommitNs === null && (isAwaited || beganWithEntry === true);
 }
 
@@ -88,13 +88,13 @@ function isToCommit({ ended, firstCommitNs, beganWithEntry, isAwaited }: Office)
 export class ElectionDetector {
   #candidacies: Candidacy[] = [];
   #preCandidacies: PreCandidacy[] = [];
-  readonly #offices: Office[] = [];
-  readonly #leaderless: LeaderlessClock;
+  readonly #leaderships: Leadership[] = [];
+  readonly #leaderless: LeaderlessTracker;
   readonly #quorums: Quorums;
   readonly #votes = new Map<string, NodeId[]>();
   readonly #acknowledged = new Acknowledgements();
   /** Finalized elections, which are not recomputed. */
-  readonly #lasting: Map<Term, ElectionRow>;
+  readonly #finalized: Map<Term, ElectionRow>;
   /** When each node last exited. Its own events with the same timestamp may sort after the exit. */
   readonly #endedNs = new Map<NodeId, Nanoseconds>();
   /** The nodes that have started, used to find when a quorum was first up. */
@@ -107,13 +107,16 @@ export class ElectionDetector {
   #nodeCount = 0;
   #quorumUpNs: Nanoseconds | null = null;
   #rows: ElectionRow[] | undefined;
-  readonly #stretches: LeaderlessStretches;
+  readonly #periods: LeaderlessPeriods;
 
-  constructor({ elections, leaderless, beforeNs }: Lasting = NOTHING_LASTS, quorums: Quorums = MAJORITIES) {
+  constructor(
+    { elections, leaderless, beforeNs }: StoredElectionRows = NO_STORED_ROWS,
+    quorums: Quorums = MAJORITY_QUORUMS,
+  ) {
     this.#quorums = quorums;
-    this.#leaderless = new LeaderlessClock(quorums.accept);
-    this.#lasting = new Map(elections.map((row) => [row.term, row]));
-    this.#stretches = new LeaderlessStretches(leaderless, beforeNs);
+    this.#leaderless = new LeaderlessTracker(quorums.accept);
+    this.#finalized = new Map(elections.map((row) => [row.term, row]));
+    this.#periods = new LeaderlessPeriods(leaderless, beforeNs);
   }
 
   feed(event: TraceEvent): void {
@@ -125,7 +128,7 @@ export class ElectionDetector {
         return;
       case 'accept':
         // This includes values from earlier ballots that the leader re-proposes.
-        if (event.ballot === this.#officeOf(event.source)?.term) this.#propose(event);
+        if (event.ballot === this.#leadershipOf(event.source)?.term) this.#propose(event);
         return;
       case 'invoke':
       case 'complete':
@@ -187,8 +190,8 @@ export class ElectionDetector {
    */
   leaderless(): LeaderlessRow[] {
     const elections = this.elections();
-    const newest = this.#offices.findLast(({ term }) => term === elections.at(-1)?.term);
-    return this.#stretches.rows(elections, this.#leaderless, newest !== undefined && isToCommit(newest));
+    const newest = this.#leaderships.findLast(({ term }) => term === elections.at(-1)?.term);
+    return this.#periods.rows(elections, this.#leaderless, newest !== undefined && isCommitPending(newest));
   }
 
   /**
@@ -205,7 +208,7 @@ export class ElectionDetector {
         neededNs = Math.min(neededNs, row.startedNs);
         break;
       }
-      this.#lasting.set(row.term, row);
+      this.#finalized.set(row.term, row);
       newest = row;
     }
     this.#acknowledged.forget(neededNs);
@@ -218,10 +221,11 @@ export class ElectionDetector {
   #isQuorumUp(): boolean {
     const configuration = this.#configuration;
     const { prepare } = this.#quorums;
-    if (configuration === null) return this.#started.size >= neededOf(this.#nodeCount, prepare);
+    if (configuration === null) return this.#started.size >= resolveQuorumSize(this.#nodeCount, prepare);
     // If the configuration lists no voters, assume that a quorum is up.
     return (
-      configuration.voters.length === 0 || suffice(configuration, prepare, (node) => this.#started.has(node))
+      configuration.voters.length === 0 ||
+      formsQuorum(configuration, prepare, (node) => this.#started.has(node))
     );
   }
 
@@ -239,8 +243,8 @@ export class ElectionDetector {
     if (event.to === 'leader') {
       // A quorum has moved past the earlier terms. Their leaders may not know that yet, and may learn of
       // commits that are not their own.
-      for (const office of this.#offices) office.ended ||= office.term < term;
-      this.#offices.push({
+      for (const leadership of this.#leaderships) leadership.ended ||= leadership.term < term;
+      this.#leaderships.push({
         term,
         leader: node,
         electedNs: atNs,
@@ -250,9 +254,9 @@ export class ElectionDetector {
         step: event.step,
         beganWithEntry: null,
         firstCommitNs: null,
-        ended: this.#offices.some((office) => office.term > term),
+        ended: this.#leaderships.some((leadership) => leadership.term > term),
       });
-    } else this.#leaveOffice(node);
+    } else this.#endLeadership(node);
   }
 
   #leavePreCandidacy(node: NodeId, atNs: Nanoseconds): void {
@@ -262,32 +266,32 @@ export class ElectionDetector {
   #end(node: NodeId, atNs: Nanoseconds): void {
     this.#endedNs.set(node, atNs);
     this.#leavePreCandidacy(node, atNs);
-    this.#leaveOffice(node);
+    this.#endLeadership(node);
   }
 
-  #leaveOffice(node: NodeId): void {
-    for (const office of this.#offices) if (office.leader === node) office.ended = true;
+  #endLeadership(node: NodeId): void {
+    for (const leadership of this.#leaderships) if (leadership.leader === node) leadership.ended = true;
   }
 
   /** Records that a leader created entries or, in Paxos, re-proposed values that others had accepted. */
   #propose({ source, step }: EventHead): void {
-    const office = this.#officeOf(source);
-    if (office === undefined || office.beganWithEntry !== null) return;
-    office.beganWithEntry = step === office.step;
+    const leadership = this.#leadershipOf(source);
+    if (leadership === undefined || leadership.beganWithEntry !== null) return;
+    leadership.beganWithEntry = step === leadership.step;
     this.#rows = undefined;
   }
 
   #commit(source: NodeId, atNs: Nanoseconds): void {
-    const office = this.#officeOf(source);
-    if (office === undefined || office.firstCommitNs !== null) return;
-    office.firstCommitNs = atNs;
+    const leadership = this.#leadershipOf(source);
+    if (leadership === undefined || leadership.firstCommitNs !== null) return;
+    leadership.firstCommitNs = atNs;
     this.#rows = undefined;
   }
 
   /** Returns the node's current leadership, if it has one. */
-  #officeOf(node: NodeId): Office | undefined {
-    const office = this.#offices.findLast(({ leader }) => leader === node);
-    return office === undefined || office.ended ? undefined : office;
+  #leadershipOf(node: NodeId): Leadership | undefined {
+    const leadership = this.#leaderships.findLast(({ leader }) => leader === node);
+    return leadership === undefined || leadership.ended ? undefined : leadership;
   }
 
   #votesFor(candidate: NodeId, term: Term): NodeId[] {
@@ -298,20 +302,22 @@ export class ElectionDetector {
   }
 
   #compute(): ElectionRow[] {
-    const offices = [...this.#offices].sort((a, b) => a.term - b.term);
-    return offices.map((office, at) => {
-      const known = this.#lasting.get(office.term);
-      return known === undefined ? this.#row(at + 1, office, offices[at - 1]) : { ...known, number: at + 1 };
+    const leaderships = [...this.#leaderships].sort((a, b) => a.term - b.term);
+    return leaderships.map((leadership, at) => {
+      const known = this.#finalized.get(leadership.term);
+      return known === undefined
+        ? this.#row(at + 1, leadership, leaderships[at - 1])
+        : { ...known, number: at + 1 };
     });
   }
 
-  #row(number: number, office: Office, previous: Office | undefined): ElectionRow {
-    const { term, leader, electedNs, firstCommitNs, event } = office;
-    const lostNs = previous === undefined ? null : office.lostNs;
+  #row(number: number, leadership: Leadership, previous: Leadership | undefined): ElectionRow {
+    const { term, leader, electedNs, firstCommitNs, event } = leadership;
+    const lostNs = previous === undefined ? null : leadership.lostNs;
     const candidacies = this.#candidacies.filter(
       (one) => one.term > (previous?.term ?? 0) && one.term <= term,
     );
-    const firstCandidacyNs = this.#firstCandidacyNs(office, lostNs, previous?.term ?? 0, candidacies);
+    const firstCandidacyNs = this.#firstCandidacyNs(leadership, lostNs, previous?.term ?? 0, candidacies);
     const startedNs = previous
       ? (lostNs ?? firstCandidacyNs)
       : Math.min(this.#quorumUpNs ?? firstCandidacyNs, firstCandidacyNs);
@@ -332,7 +338,7 @@ export class ElectionDetector {
       detectionMs: (noticedNs - startedNs) / 1e6,
       campaignMs: (electedNs - noticedNs) / 1e6,
       firstCommitMs:
-        firstCommitNs === null || hadNothingToCommit(office) ? null : (firstCommitNs - electedNs) / 1e6,
+        firstCommitNs === null || hadNothingToCommit(leadership) ? null : (firstCommitNs - electedNs) / 1e6,
       downtimeMs: this.#acknowledged.longestWaitMs(startedNs, firstCommitNs ?? electedNs),
       splitVotes: splitTerms.size,
       candidates: [...new Set(candidacies.filter((one) => one.atNs <= electedNs).map((one) => one.node))],
@@ -346,36 +352,37 @@ export class ElectionDetector {
    * loss, uses the first candidacy for a term after the previous leader's.
    */
   #firstCandidacyNs(
-    { term, electedNs }: Office,
+    { term, electedNs }: Leadership,
     lostNs: Nanoseconds | null,
     previousTerm: Term,
     candidacies: readonly Candidacy[],
   ): Nanoseconds {
-    let stoodNs = Infinity;
+    let candidacyNs = Infinity;
     if (lostNs !== null)
       for (const one of this.#candidacies)
-        if (one.atNs >= lostNs && one.term <= term) stoodNs = Math.min(stoodNs, one.atNs);
-    const isAfterLoss = stoodNs <= electedNs;
-    if (!isAfterLoss) stoodNs = candidacies.reduce((first, one) => Math.min(first, one.atNs), electedNs);
+        if (one.atNs >= lostNs && one.term <= term) candidacyNs = Math.min(candidacyNs, one.atNs);
+    const isAfterLoss = candidacyNs <= electedNs;
+    if (!isAfterLoss) candidacyNs = candidacies.reduce((first, one) => Math.min(first, one.atNs), electedNs);
     const nodes = new Set(candidacies.map(({ node }) => node));
-    return this.#firstAskedNs(previousTerm, term, stoodNs, isAfterLoss ? lostNs : null, nodes);
+    return this.#firstPreVoteNs(previousTerm, term, candidacyNs, isAfterLoss ? lostNs : null, nodes);
   }
 
   /**
-   * Returns the start of the earliest pre-vote that lasted until the first candidacy, at `stoodNs`. Pre-votes
+   * Returns the start of the earliest pre-vote that lasted until the first candidacy, at `candidacyNs`. Pre-votes
    * that started before the leader was lost do not belong to this election. If the leader was not lost, only
    * nodes that became candidates count, because an isolated node repeats its pre-vote forever.
    */
-  #firstAskedNs(
+  #firstPreVoteNs(
     previousTerm: Term,
     term: Term,
-    stoodNs: Nanoseconds,
+    candidacyNs: Nanoseconds,
     lostNs: Nanoseconds | null,
     candidates: ReadonlySet<NodeId>,
   ): Nanoseconds {
-    let firstNs = stoodNs;
+    let firstNs = candidacyNs;
     for (const one of this.#preCandidacies) {
-      if (one.term <= previousTerm || one.term > term || (one.toNs !== null && one.toNs < stoodNs)) continue;
+      if (one.term <= previousTerm || one.term > term || (one.toNs !== null && one.toNs < candidacyNs))
+        continue;
       if (lostNs === null ? candidates.has(one.node) : one.atNs >= lostNs)
         firstNs = Math.min(firstNs, one.atNs);
     }

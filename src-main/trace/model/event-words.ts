@@ -4,12 +4,12 @@
  */
 import type { EventKind } from './events.ts';
 
-export interface EventWords {
+export interface EventDoc {
   readonly by: 'lab' | 'node' | 'leader' | 'candidate' | 'lab, node' | 'load' | 'recorder';
   readonly says: string;
 }
 
-export const EVENT_WORDS: Readonly<Record<EventKind, EventWords>> = {
+export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   'run-started': {
     by: 'lab',
     says: 'The run starts. `nodes` lists the initial nodes. `simulated` is set for a scenario in virtual time, where `forMs` is its time limit',

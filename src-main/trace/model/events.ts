@@ -58,7 +58,7 @@ type RecordedTransition =
     };
 
 /** The categories of warnings that are recognized in the logs of external servers. */
-export type Complaint =
+export type ServerWarningKind =
   | 'slow-disk'
   | 'slow-apply'
   | 'slow-heartbeat'
@@ -72,7 +72,7 @@ export type Complaint =
  * How an imported event was obtained. `log`: it was parsed from the source's own log. `derived`: it was
  * inferred from other nodes' logs or from the protocol's rules.
  */
-export type Via = 'log' | 'derived';
+export type EventDerivation = 'log' | 'derived';
 
 export type ExitReason = 'killed' | 'stopped' | 'failed' | 'crashed';
 
@@ -106,7 +106,7 @@ type OperatorEvent =
   /**
    * A command was issued; `origin` is window, console, scenario or cli. The lab records a `RecordedCommand`,
    * a node records the `OperatorInput` that it received, and an external trace may contain anything. Use
-   * `toldCommand` to parse it.
+   * `parseRecordedCommand` to parse it.
    */
   | {
       readonly kind: 'operator';
@@ -248,7 +248,7 @@ type NodeEvent =
    */
   | {
       readonly kind: 'complaint';
-      readonly about: Complaint;
+      readonly about: ServerWarningKind;
       readonly times: number;
       readonly forNs: Nanoseconds;
       readonly worstNs?: Nanoseconds;
@@ -362,18 +362,18 @@ export type EventKind = EventPayload['kind'];
 
 /** How an event was obtained, if its source did not record it directly. */
 export interface Provenance {
-  readonly via?: Via;
+  readonly via?: EventDerivation;
   /** No log line gives the term of this event, so the importer used the last term that it knew. Such a term is not evidence. */
   readonly termAssumed?: true;
 }
 
 export type TraceEvent = EventHead & EventPayload & Provenance;
 
-const NO_NODES: ReadonlySet<SourceId> = new Set(['lab', 'load', 'recorder']);
+const NON_NODE_SOURCES: ReadonlySet<SourceId> = new Set(['lab', 'load', 'recorder']);
 
 /** True if a source or process is a cluster node. Nodes may join a run at any time. */
 export function isNode(source: SourceId): boolean {
-  return !NO_NODES.has(source);
+  return !NON_NODE_SOURCES.has(source);
 }
 
 export function eventId(event: Pick<EventHead, 'source' | 'incarnation' | 'seq'>): EventId {
@@ -381,7 +381,7 @@ export function eventId(event: Pick<EventHead, 'source' | 'incarnation' | 'seq'>
 }
 
 /** Splits an event id into the columns that identify the event in the trace database. */
-export function eventKey(id: EventId): [source: SourceId, incarnation: number, seq: number] {
+export function splitEventId(id: EventId): [source: SourceId, incarnation: number, seq: number] {
   const [source = '', incarnation, seq] = id.split('/');
   return [source, Number(incarnation), Number(seq)];
 }

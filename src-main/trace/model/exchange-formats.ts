@@ -20,7 +20,7 @@ export type TextFormat = Exclude<ExportFormat, 'qlab'>;
  * True if the format can represent the protocol. The etcd-io/raft format has no ballots and no gaps in the
  * log.
  */
-export function canTellOf(format: ExportFormat, protocol: string): boolean {
+export function formatSupportsProtocol(format: ExportFormat, protocol: string): boolean {
   return format !== 'etcd-ndjson' || !hasBallots(protocol);
 }
 
@@ -41,11 +41,11 @@ export const IMPORT_FORMATS = [
 ] as const;
 export type ImportFormat = (typeof IMPORT_FORMATS)[number];
 /** The import formats that contain only client operations and nothing about the cluster. */
-export type HistoryFormat = Exclude<ImportFormat, (typeof OF_NODES)[number]>;
-const OF_NODES = ['ndjson', 'etcd-ndjson', 'ccf-ndjson', 'server-logs'] as const;
+export type HistoryFormat = Exclude<ImportFormat, (typeof CLUSTER_FORMATS)[number]>;
+const CLUSTER_FORMATS = ['ndjson', 'etcd-ndjson', 'ccf-ndjson', 'server-logs'] as const;
 
 export function isHistoryFormat(format: ImportFormat): format is HistoryFormat {
-  return !OF_NODES.some((known) => known === format);
+  return !CLUSTER_FORMATS.some((known) => known === format);
 }
 
 /** The tables that the UI offers for CSV export. The CLI can export any table. */
@@ -62,7 +62,7 @@ export const EXPORT_TABLES = [
 ] as const;
 export type ExportTable = (typeof EXPORT_TABLES)[number];
 
-const ENDINGS: Readonly<Record<ExportFormat, string>> = {
+const FILE_EXTENSIONS: Readonly<Record<ExportFormat, string>> = {
   qlab: '.qlab',
   ndjson: '.ndjson',
   'etcd-ndjson': '.etcd.ndjson',
@@ -74,12 +74,12 @@ const ENDINGS: Readonly<Record<ExportFormat, string>> = {
 };
 
 /** Builds an export file name from the run's title. */
-export function exportName(title: string, format: ExportFormat, table?: string): string {
+export function exportFileName(title: string, format: ExportFormat, table?: string): string {
   const stem = title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-|-$/g, '')
     .slice(0, 60);
   const which = format === 'csv' && table !== undefined ? `-${table}` : '';
-  return `${stem === '' ? 'run' : stem}${which}${ENDINGS[format]}`;
+  return `${stem === '' ? 'run' : stem}${which}${FILE_EXTENSIONS[format]}`;
 }

@@ -2,7 +2,7 @@
 import type { Term } from '../../consensus/replica.ts';
 import type { OperationRow } from './rows.ts';
 
-export interface MessageFigures {
+export interface MessageMetrics {
   type: string;
   /** The number of copies sent. `delivered` counts those that the receiver processed. */
   sent: number;
@@ -10,7 +10,7 @@ export interface MessageFigures {
   bytes: number;
 }
 
-export interface OperationFigures {
+export interface OperationMetrics {
   outcome: OperationRow['outcome'];
   count: number;
   /** The median time from invocation to completion, or null if no operation had this outcome. */
@@ -19,11 +19,11 @@ export interface OperationFigures {
 }
 
 /** Message and operation metrics for the whole run. */
-export interface RunFigures {
+export interface RunMetrics {
   /** The highest term that a node entered. */
   termMax: Term;
-  messages: MessageFigures[];
-  operations: OperationFigures[];
+  messages: MessageMetrics[];
+  operations: OperationMetrics[];
 }
 
 /** The cost of reaching consensus. A metric is null if the trace lacks the data for it. */

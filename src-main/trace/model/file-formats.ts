@@ -5,6 +5,6 @@ const FORMAT = /^[\s{]*["']?format["']?\s*:\s*["']?(quorum-lab\/[a-z-]+)/m;
 /**
  * Returns the format that a file declares, such as `quorum-lab/scenario`, or undefined if it declares none.
  */
-export function formatNamed(text: string): string | undefined {
+export function readDeclaredFormat(text: string): string | undefined {
   return FORMAT.exec(text)?.[1];
 }

@@ -2,21 +2,21 @@
  * Defines the coverage of each import format, and derives it for older traces and exports that do not store
  * it. Pure.
  */
-import { FULL_COVERAGE, observing, type Coverage } from './coverage.ts';
+import { FULL_COVERAGE, partialCoverage, type Coverage } from './coverage.ts';
 import type { ImportFormat } from './exchange-formats.ts';
-import { importedFrom } from './imported.ts';
+import { getImportFormat } from './imported.ts';
 
 /** A format of another tool. The lab's own export carries the coverage of its trace. */
 export type ExternalFormat = Exclude<ImportFormat, 'ndjson'>;
 
 /** The coverage of a Jepsen history. The nemesis records its own faults, but no other failures. */
-const JEPSEN_HISTORY = observing({ clients: 'full', faults: 'partial', times: 'exact' });
+const JEPSEN_HISTORY = partialCoverage({ clients: 'full', faults: 'partial', times: 'exact' });
 
 /**
  * The coverage of a Raft library's trace, which records each protocol step. Only the terms of log entries are
  * known, and fsyncs are inferred from the replies that follow them.
  */
-const RAFT_LIBRARY_TRACE = observing({
+const RAFT_LIBRARY_TRACE = partialCoverage({
   roles: 'full',
   terms: 'full',
   votes: 'full',
@@ -34,8 +34,8 @@ const FORMAT_COVERAGE: Readonly<Record<ExternalFormat, Coverage>> = {
   jepsen: JEPSEN_HISTORY,
   'jepsen-edn': JEPSEN_HISTORY,
   'jepsen-json': JEPSEN_HISTORY,
-  'etcd-operations': observing({ clients: 'full', times: 'exact' }),
-  'server-logs': observing({
+  'etcd-operations': partialCoverage({ clients: 'full', times: 'exact' }),
+  'server-logs': partialCoverage({
     roles: 'partial',
     terms: 'partial',
     votes: 'partial',
@@ -55,11 +55,11 @@ export function formatCoverage(format: ExternalFormat, hasTimestamps: boolean): 
 
 /** Derives the coverage of a trace before version 6, or of an export of one, from its run header. */
 export function deriveCoverage({ options, versions }: { options: object; versions: object }): Coverage {
-  const inOptions = importedFrom(options);
+  const inOptions = getImportFormat(options);
   if (inOptions === undefined) return FULL_COVERAGE;
   // Redaction hashes the strings in the options, but keeps the versions.
   const format = [inOptions, (versions as Record<string, unknown>)['imported from']].find(isExternalFormat);
-  if (format === undefined) return observing({});
+  if (format === undefined) return partialCoverage({});
   const { times } = (options as { imported: { times?: unknown } }).imported;
   const coverage = formatCoverage(format, !String(times).startsWith('none'));
   // Redaction also hashes the note about timestamps, so they cannot be assumed to be exact.

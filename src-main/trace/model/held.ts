@@ -7,12 +7,12 @@ import type { TraceEvent } from './events.ts';
 import type { NodeState } from './state.ts';
 
 /** The maximum number of held messages that a node's state lists individually. */
-export const HELD_MAX = 200;
+export const LISTED_HELD_MESSAGES_MAX = 200;
 
 type Held = Pick<NodeState, 'held' | 'heldBehind'>;
 
 /** Counts the messages held for a node, optionally only those from one sender. */
-export function countHeld({ held, heldBehind }: Held, from?: NodeId): number {
+export function countHeldMessages({ held, heldBehind }: Held, from?: NodeId): number {
   const named = from === undefined ? held.length : held.filter((message) => message.from === from).length;
   return (
     named +
@@ -26,7 +26,7 @@ export function countHeld({ held, heldBehind }: Held, from?: NodeId): number {
 export function reduceHold(node: Held, event: Extract<TraceEvent, { kind: 'hold' }>): void {
   const { message: id, from, type, term, atNs: sinceNs } = event;
   // To preserve order, a new message is only counted as long as any older message is only counted.
-  if (node.held.length < HELD_MAX && Object.keys(node.heldBehind).length === 0)
+  if (node.held.length < LISTED_HELD_MESSAGES_MAX && Object.keys(node.heldBehind).length === 0)
     node.held.push({ id, from, type, term, sinceNs });
   else node.heldBehind[from] = (node.heldBehind[from] ?? 0) + 1;
 }

@@ -1,7 +1,7 @@
 /** Reads import metadata from a trace's options, which are untrusted. Pure. */
 
 /** Returns the format that a trace was imported from, or undefined if the lab recorded the trace itself. */
-export function importedFrom(options: object): string | undefined {
+export function getImportFormat(options: object): string | undefined {
   const { imported } = options as { imported?: { format?: unknown } | null };
   return typeof imported?.format === 'string' ? imported.format : undefined;
 }

@@ -2,7 +2,7 @@
 import type { EventKind, TraceEvent } from './events.ts';
 import type { LaneMarkKind } from './timeline-rows.ts';
 
-export const MARK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+export const LANE_MARK_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'configuration',
   'snapshot',
   'transfer',
@@ -26,7 +26,7 @@ export const BALLOT_MARKS = ['ballot-chosen', 'ballot-outbid'] as const;
 export type BallotMark = (typeof BALLOT_MARKS)[number];
 
 /** Returns the lane mark for an event, or undefined if it has none. */
-export function markOf(event: TraceEvent): LaneMarkKind | BallotMark | undefined {
+export function getLaneMark(event: TraceEvent): LaneMarkKind | BallotMark | undefined {
   switch (event.kind) {
     case 'ballot':
       return BALLOT_MARKS.find((mark) => mark === `ballot-${event.stage}`);

@@ -6,7 +6,7 @@ import type { OperationBucket } from './timeline-rows.ts';
  * Summarizes the operations in a time bucket. `latenciesNs` holds the latencies of its acknowledged
  * operations and is sorted in place.
  */
-export function operationBucket(
+export function summarizeOperations(
   span: { fromNs: Nanoseconds; toNs: Nanoseconds },
   counts: { invoked: number; failed: number; unknown: number },
   latenciesNs: number[],
@@ -32,39 +32,39 @@ export function percentileMs(ascendingNs: ArrayLike<number>, share: number): num
 }
 
 /** The number of histogram buckets per doubling of latency. Values in one bucket differ by at most 4.5%. */
-const CLASSES_AN_OCTAVE = 16;
+const BUCKETS_PER_DOUBLING = 16;
 
 /**
  * Returns the histogram bucket of a latency. Bucket k ends at 2^(k/16) ns, and bucket 0 covers up to 1 ns.
  */
-export function latencyClass(ns: Nanoseconds): number {
-  return ns <= 1 ? 0 : Math.ceil(Math.log2(ns) * CLASSES_AN_OCTAVE);
+export function latencyBucketIndex(ns: Nanoseconds): number {
+  return ns <= 1 ? 0 : Math.ceil(Math.log2(ns) * BUCKETS_PER_DOUBLING);
 }
 
 /** The number of histogram buckets, enough for the longest duration that a trace can represent. */
-const CLASS_END = 54 * CLASSES_AN_OCTAVE;
+const CLASS_END = 54 * BUCKETS_PER_DOUBLING;
 
 /** Returns the upper bound of a histogram bucket, in milliseconds. */
-export function classEndMs(at: number): number {
-  return 2 ** (at / CLASSES_AN_OCTAVE) / 1e6;
+export function latencyBucketEndMs(at: number): number {
+  return 2 ** (at / BUCKETS_PER_DOUBLING) / 1e6;
 }
 
 /** Returns the midpoint of a histogram bucket. */
 function classNs(at: number): Nanoseconds {
-  return 2 ** ((at - 0.5) / CLASSES_AN_OCTAVE);
+  return 2 ** ((at - 0.5) / BUCKETS_PER_DOUBLING);
 }
 
 /** A scratch histogram. It is reused because many time buckets are computed in a row. */
 const tally = new Float64Array(CLASS_END);
 
 /**
- * Like `operationBucket`, but computed from histograms. Percentiles are within 2.2% of the exact values, and
+ * Like `summarizeOperations`, but computed from histograms. Percentiles are within 2.2% of the exact values, and
  * the maximum is exact.
  *
  * @param slots One flat array of (histogram bucket, count) pairs per time slot. A histogram bucket may occur
  *   more than once.
  */
-export function bucketOfClasses(
+export function summarizeHistograms(
   span: { fromNs: Nanoseconds; toNs: Nanoseconds },
   counts: { invoked: number; failed: number; unknown: number },
   slots: readonly (readonly number[])[],

@@ -1,6 +1,6 @@
 /** Lists the periods in which no leader could commit, whether or not an election ended them. Pure. */
 import type { Nanoseconds } from './events.ts';
-import type { LeaderlessClock } from './leaderless.ts';
+import type { LeaderlessTracker } from './leaderless.ts';
 import type { ElectionRow, LeaderlessRow } from './rows.ts';
 
 /**
@@ -15,20 +15,20 @@ export function leaderlessMs({
   return detectionMs + campaignMs + (firstCommitMs ?? 0);
 }
 
-const LASTS = { toNs: null, endedBy: null } as const satisfies Partial<LeaderlessRow>;
+const STILL_OPEN = { toNs: null, endedBy: null } as const satisfies Partial<LeaderlessRow>;
 
-export class LeaderlessStretches {
-  readonly #lasting: readonly LeaderlessRow[];
+export class LeaderlessPeriods {
+  readonly #stored: readonly LeaderlessRow[];
   readonly #beforeNs: Nanoseconds;
   #madeOf: readonly unknown[] = [];
   #rows: LeaderlessRow[] = [];
 
   /**
-   * @param lasting The stored periods that started before `beforeNs`, in order. Their events may have been
+   * @param stored The stored periods that started before `beforeNs`, in order. Their events may have been
    *   discarded.
    */
-  constructor(lasting: readonly LeaderlessRow[], beforeNs: Nanoseconds) {
-    this.#lasting = lasting.filter(
+  constructor(stored: readonly LeaderlessRow[], beforeNs: Nanoseconds) {
+    this.#stored = stored.filter(
       ({ election, fromNs, toNs }) => election === null && fromNs < beforeNs && toNs !== null,
     );
     this.#beforeNs = beforeNs;
@@ -38,26 +38,30 @@ export class LeaderlessStretches {
    * Returns the leaderless periods in order; the last one may still be open. The time before the first leader
    * does not count. The same array is returned until something changes.
    *
-   * @param isToCommit True if the latest leader is expected to commit but has not done so yet.
+   * @param isCommitPending True if the latest leader is expected to commit but has not done so yet.
    */
-  rows(elections: readonly ElectionRow[], clock: LeaderlessClock, isToCommit: boolean): LeaderlessRow[] {
+  rows(
+    elections: readonly ElectionRow[],
+    clock: LeaderlessTracker,
+    isCommitPending: boolean,
+  ): LeaderlessRow[] {
     const { interruptions, sinceNs } = clock;
-    const madeOf = [elections, interruptions.length, sinceNs, isToCommit];
+    const madeOf = [elections, interruptions.length, sinceNs, isCommitPending];
     if (madeOf.some((part, at) => part !== this.#madeOf[at])) {
       this.#madeOf = madeOf;
       this.#rows = this.#join(elections, clock);
       const last = this.#rows.at(-1);
-      if (isToCommit && last?.election === elections.length) Object.assign(last, LASTS);
+      if (isCommitPending && last?.election === elections.length) Object.assign(last, STILL_OPEN);
     }
     return this.#rows;
   }
 
   #join(
     elections: readonly ElectionRow[],
-    { interruptions, sinceNs, lost }: LeaderlessClock,
+    { interruptions, sinceNs, lost }: LeaderlessTracker,
   ): LeaderlessRow[] {
-    const ended = elections.slice(1).map(stretchBefore);
-    const knownNs = this.#lasting.at(-1)?.toNs ?? 0;
+    const ended = elections.slice(1).map(periodEndedBy);
+    const knownNs = this.#stored.at(-1)?.toNs ?? 0;
     const others: LeaderlessRow[] = interruptions
       .filter(({ fromNs, toNs }) => fromNs >= knownNs && (toNs ?? Infinity) >= this.#beforeNs)
       .map((interruption) => ({ ...interruption, election: null }));
@@ -66,7 +70,7 @@ export class LeaderlessStretches {
     // If a new leader loses its quorum before its first commit, that time counts as part of the election.
     const isApart = ({ fromNs }: LeaderlessRow): boolean =>
       !ended.some((one) => one.fromNs < fromNs && fromNs < (one.toNs ?? Infinity));
-    const rows = [...this.#lasting, ...ended, ...others.filter(isApart)];
+    const rows = [...this.#stored, ...ended, ...others.filter(isApart)];
     // If a new leader could not commit either, the period continues, so keep only the last row for each start
     // time.
     const byStart = new Map(rows.map((row) => [row.fromNs, row]));
@@ -74,7 +78,7 @@ export class LeaderlessStretches {
   }
 }
 
-function stretchBefore(election: ElectionRow): LeaderlessRow {
+function periodEndedBy(election: ElectionRow): LeaderlessRow {
   const { number, previousLeader: leader, startedNs: fromNs, firstCommitMs } = election;
   const toNs = fromNs + Math.round(leaderlessMs(election) * 1e6);
   return { leader, fromNs, toNs, endedBy: firstCommitMs === null ? 'election' : 'commit', election: number };

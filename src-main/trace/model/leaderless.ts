@@ -4,12 +4,12 @@
  * election, the period is recorded here. Pure.
  */
 import type { LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
-import { ABILITY_KINDS, CommitAbility } from './commit-ability.ts';
+import { COMMIT_ABILITY_KINDS, CommitAbilityTracker } from './commit-ability.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from './events.ts';
 import type { LeaderlessRow } from './rows.ts';
 
 /** The kinds of events that occur in steady state: client operations, appends and commits. */
-export const STEADY_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+export const STEADY_STATE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'append',
   'accept',
   'commit',
@@ -22,8 +22,8 @@ export const STEADY_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
  * can commit.
  */
 export const LEADERLESS_KINDS: readonly EventKind[] = [
-  ...ABILITY_KINDS,
-  ...STEADY_KINDS,
+  ...COMMIT_ABILITY_KINDS,
+  ...STEADY_STATE_KINDS,
   'release',
   'forgotten',
 ];
@@ -37,10 +37,10 @@ const RELEASING: ReadonlySet<EventKind> = new Set<EventKind>([
 ]);
 
 /** A leaderless period that ended because the same leader could commit again. */
-export type Interruption = Omit<LeaderlessRow, 'election'>;
+export type LeaderInterruption = Omit<LeaderlessRow, 'election'>;
 
-export class LeaderlessClock {
-  readonly #ability: CommitAbility;
+export class LeaderlessTracker {
+  readonly #ability: CommitAbilityTracker;
   /** The last time a leader could commit. Null while one can, and before the first leader. */
   #sinceNs: Nanoseconds | null = null;
   /** The leader that could commit at `#sinceNs`, or null if a leader has been elected since. */
@@ -54,11 +54,11 @@ export class LeaderlessClock {
   #committed: LogIndex = 0;
   /** The writes that clients are waiting for. */
   readonly #waiting = new Set<OperationId>();
-  readonly #interruptions: Interruption[] = [];
+  readonly #interruptions: LeaderInterruption[] = [];
 
-  /** @param quorum See {@link CommitAbility}. */
+  /** @param quorum See {@link CommitAbilityTracker}. */
   constructor(quorum = 0) {
-    this.#ability = new CommitAbility(quorum);
+    this.#ability = new CommitAbilityTracker(quorum);
   }
 
   /**
@@ -81,7 +81,7 @@ export class LeaderlessClock {
   }
 
   /** The leaderless periods that ended without an election, in order. */
-  get interruptions(): readonly Interruption[] {
+  get interruptions(): readonly LeaderInterruption[] {
     return this.#interruptions;
   }
 

@@ -4,7 +4,7 @@ import { z } from 'zod';
 type Issue = z.core.$ZodIssue | z.core.$ZodRawIssue;
 
 /** Returns the limit that the issue reports, such as "at most 10,000". Returns undefined for any other kind of issue. */
-export function limitOf(issue: Issue): string | undefined {
+export function describeLimit(issue: Issue): string | undefined {
   if (issue.code !== 'too_big' && issue.code !== 'too_small') return undefined;
   // An integer schema first reports the range of safe integers, which is wider than its own range.
   const own = 'inst' in issue && issue.inst instanceof z.ZodNumber ? issue.inst : undefined;
@@ -21,10 +21,10 @@ export function limitOf(issue: Issue): string | undefined {
  *
  * @param what describes the expected value: "a number of times"
  */
-export function withLimits(what: string): { error: (issue: z.core.$ZodRawIssue) => string } {
+export function errorWithLimits(what: string): { error: (issue: z.core.$ZodRawIssue) => string } {
   return {
     error: (issue) => {
-      const limit = limitOf(issue);
+      const limit = describeLimit(issue);
       return limit === undefined ? what : `${what} (${limit})`;
     },
   };

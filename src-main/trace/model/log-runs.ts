@@ -6,7 +6,7 @@ import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { LogRun, NodeState } from './state.ts';
 
 /** Removes all entries from index `first` onwards. */
-export function cutLog(node: NodeState, first: LogIndex): void {
+export function truncateLog(node: NodeState, first: LogIndex): void {
   if (first > node.lastIndex) return;
   const { log } = node;
   for (let run = log[log.length - 1]; run !== undefined && run.last >= first; run = log[log.length - 1]) {
@@ -28,7 +28,7 @@ export function extendLog(node: NodeState, first: LogIndex, last: LogIndex, term
 }
 
 /** Overwrites the entries in the given range and leaves all others unchanged. */
-export function writeRun(node: NodeState, run: LogRun): void {
+export function overwriteLogRun(node: NodeState, run: LogRun): void {
   const { first, last } = run;
   if (first > node.lastIndex) {
     pushRun(node.log, run);
@@ -51,13 +51,14 @@ export function writeRun(node: NodeState, run: LogRun): void {
  */
 function pushRun(log: LogRun[], run: LogRun): void {
   const before = log[log.length - 1];
-  const goesOn = before?.last === run.first - 1 && before.term === run.term && before.ballot === run.ballot;
-  if (goesOn) before.last = run.last;
+  const isAdjacent =
+    before?.last === run.first - 1 && before.term === run.term && before.ballot === run.ballot;
+  if (isAdjacent) before.last = run.last;
   else log.push(run);
 }
 
 /** Removes the entries up to `to`, which a snapshot has replaced. */
-export function shortenLog(node: NodeState, to: LogIndex): void {
+export function compactLogRuns(node: NodeState, to: LogIndex): void {
   const { log } = node;
   for (let run = log[0]; run !== undefined && run.first <= to; run = log[0]) {
     if (run.last > to) {

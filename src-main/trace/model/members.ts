@@ -5,12 +5,15 @@ import type { Configuration, NodeId } from '../../consensus/replica.ts';
  * A node's status in a configuration. `joining` and `leaving` nodes vote in only one half of a joint
  * configuration. An `outsider` has not been added yet or has been removed.
  */
-export type Standing = 'voter' | 'joining' | 'leaving' | 'learner' | 'outsider';
+export type MembershipStatus = 'voter' | 'joining' | 'leaving' | 'learner' | 'outsider';
 
 /** The description of an empty configuration. */
 export const NO_MEMBERS = 'no members';
 
-export function standingOf({ voters, outgoing, learners }: Configuration, node: NodeId): Standing {
+export function getMembershipStatus(
+  { voters, outgoing, learners }: Configuration,
+  node: NodeId,
+): MembershipStatus {
   if (voters.includes(node)) return outgoing.length === 0 || outgoing.includes(node) ? 'voter' : 'joining';
   if (outgoing.includes(node)) return 'leaving';
   return learners.includes(node) ? 'learner' : 'outsider';

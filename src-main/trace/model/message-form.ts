@@ -1,5 +1,5 @@
 /** Describes a message type for the recorder, the type filters and the drawings. */
-export interface MessageForm {
+export interface MessageTypeInfo {
   /** True for election messages, which are drawn first when there are too many messages to draw. */
   readonly isElection?: true;
   /** The symbol that the message is drawn with. */
@@ -27,7 +27,7 @@ export type MessageMark =
   | 'read';
 
 /** Returns the number of log entries in a message. A recorded body holds only their count and indexes. */
-export function carriedEntries(body: object): number {
+export function countCarriedEntries(body: object): number {
   const { entries } = body as { readonly entries?: unknown };
   if (Array.isArray(entries)) return entries.length;
   if (typeof entries !== 'object' || entries === null) return 0;

@@ -31,10 +31,10 @@ export const NOTABLE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
 ]);
 
 /** The notable stages of a snapshot. Chunk transfers are too frequent to include. */
-export const NOTABLE_STAGES: readonly string[] = ['saved', 'installed', 'abandoned'];
+export const NOTABLE_SNAPSHOT_STAGES: readonly string[] = ['saved', 'installed', 'abandoned'];
 
 /** The requests that an operator can send to a node. Rejecting one is notable, unlike rejecting a message. */
-export const ASKED_BY_HAND: readonly string[] = [
+export const OPERATOR_REQUEST_KINDS: readonly string[] = [
   'campaign',
   'transfer-leadership',
   'change-membership',
@@ -51,11 +51,11 @@ export function isNotable(event: TraceEvent): boolean {
     case 'ballot':
       return event.stage === 'outbid';
     case 'snapshot':
-      return NOTABLE_STAGES.includes(event.stage);
+      return NOTABLE_SNAPSHOT_STAGES.includes(event.stage);
     case 'lease':
       return !event.held;
     case 'refuse':
-      return ASKED_BY_HAND.includes(event.what);
+      return OPERATOR_REQUEST_KINDS.includes(event.what);
     default:
       return NOTABLE_KINDS.has(event.kind);
   }

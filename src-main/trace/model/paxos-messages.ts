@@ -1,6 +1,6 @@
 /** Classifies the Paxos message types. Their fields are defined in `consensus/paxos/messages.ts`. */
 import type { PaxosMessage } from '../../consensus/paxos/messages.ts';
-import type { MessageForm } from './message-form.ts';
+import type { MessageTypeInfo } from './message-form.ts';
 
 interface Body {
   readonly installed?: unknown;
@@ -34,7 +34,7 @@ export const PAXOS_MESSAGES = {
     granted: ({ index }: Body) => index !== null,
     answers: ['read index', 'no read index'],
   },
-} as const satisfies Record<PaxosMessage['type'], MessageForm>;
+} as const satisfies Record<PaxosMessage['type'], MessageTypeInfo>;
 
 export const PAXOS_MESSAGE_GROUPS = [
   { title: 'ballots', types: ['Prepare', 'Promise', 'Reject'] },

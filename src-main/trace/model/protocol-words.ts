@@ -7,7 +7,7 @@ import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventKind } from './events.ts';
 import { releasedReasonForPaxos } from './released-reasons.ts';
 
-export interface ProtocolWords {
+export interface ProtocolVocabulary {
   /** The name of the number that orders leaders: `term` or `ballot`. */
   readonly term: string;
   readonly terms: string;
@@ -102,13 +102,13 @@ export interface ProtocolWords {
   reason(text: string): string;
 }
 
-export const RAFT_WORDS: ProtocolWords = {
+export const RAFT_VOCABULARY: ProtocolVocabulary = {
   term: 'term',
   terms: 'terms',
   number: String,
   named: (term) => `term ${term}`,
   reign: (leader, term) => `${leader} t${term}`,
-  numbers: numbersIn,
+  numbers: parseNumberRange,
   numberExamples: ['5', '2,5', '2-5'],
   hue: (term) => term,
   isLed: true,
@@ -165,15 +165,15 @@ export const RAFT_WORDS: ProtocolWords = {
 };
 
 /** In Paxos, a node that prepares a ballot collects promises, not votes, so it is not called a candidate. */
-const PAXOS_ROLES = { ...RAFT_WORDS.roles, candidate: 'preparing' };
+const PAXOS_ROLES = { ...RAFT_VOCABULARY.roles, candidate: 'preparing' };
 
-export const PAXOS_WORDS: ProtocolWords = {
+export const PAXOS_VOCABULARY: ProtocolVocabulary = {
   term: 'ballot',
   terms: 'ballots',
   number: formatBallot,
   named: (ballot) => `ballot ${formatBallot(ballot)}`,
   reign: (_, ballot) => formatBallot(ballot),
-  numbers: ballotsIn,
+  numbers: parseBallots,
   numberExamples: ['5.n2', '4.n1,5.n2', '2-5'],
   // Each ballot belongs to one node, so a node's ballots have the same colour in every round.
   hue: (ballot) => ballot % ROUND,
@@ -198,7 +198,7 @@ export const PAXOS_WORDS: ProtocolWords = {
   entries: 'slots',
   value: 'value',
   values: 'values',
-  entryCourse: 'Follow it as it is proposed, accepted, chosen and applied.',
+  entryCourse: 'Follow it is proposed, accepted, chosen and applied.',
   logs: 'Slots',
   committed: 'chosen',
   learned: 'learned',
@@ -236,10 +236,10 @@ export const PAXOS_WORDS: ProtocolWords = {
  * The terminology of basic Paxos, where every node proposes. A ballot does not make a node leader, and a node
  * has no ballot until it first proposes.
  */
-export const BASIC_PAXOS_WORDS: ProtocolWords = {
-  ...PAXOS_WORDS,
+export const BASIC_PAXOS_VOCABULARY: ProtocolVocabulary = {
+  ...PAXOS_VOCABULARY,
   number: (ballot) => (ballot === 0 ? '–' : formatBallot(ballot)),
-  named: (ballot) => (ballot === 0 ? 'no ballot yet' : PAXOS_WORDS.named(ballot)),
+  named: (ballot) => (ballot === 0 ? 'no ballot yet' : PAXOS_VOCABULARY.named(ballot)),
   isLed: false,
   contest: 'ballot',
   // A node is briefly recorded as a follower between its start and its first role event.
@@ -252,7 +252,7 @@ export const BASIC_PAXOS_WORDS: ProtocolWords = {
  * Returns a term as a table cell: a number if it is displayed as one, so that tables can align it and other
  * tools can compute with it, and text otherwise.
  */
-export function cellOf({ number }: Pick<ProtocolWords, 'number'>, term: Term): Term | string {
+export function termToCell({ number }: Pick<ProtocolVocabulary, 'number'>, term: Term): Term | string {
   const text = number(term);
   return text === String(term) ? term : text;
 }
@@ -262,10 +262,10 @@ const ROUND = 100;
 const NODES_MAX = 9;
 
 /** Parses ballots. `5.n2` and `502` mean one ballot; `5` and `2-5` mean all ballots of those rounds. */
-function ballotsIn(text: string, max: number): Term[] | null {
+function parseBallots(text: string, max: number): Term[] | null {
   const [, round, node] = /^(\d{1,7})\.n([1-9]\d?)$/i.exec(text) ?? [];
   if (round !== undefined) return [Number(round) * ROUND + Number(node)];
-  const numbers = numbersIn(text, max);
+  const numbers = parseNumberRange(text, max);
   if (numbers === null) return null;
   const ballots = numbers.flatMap((number) =>
     number >= ROUND ? [number] : Array.from({ length: NODES_MAX }, (_, at) => number * ROUND + at + 1),
@@ -273,7 +273,7 @@ function ballotsIn(text: string, max: number): Term[] | null {
   return ballots.length > max ? null : ballots;
 }
 
-function numbersIn(text: string, max: number): Term[] | null {
+function parseNumberRange(text: string, max: number): Term[] | null {
   const [, first, last] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(text) ?? [];
   if (first === undefined) return null;
   const from = Number(first);
@@ -283,6 +283,6 @@ function numbersIn(text: string, max: number): Term[] | null {
 }
 
 /** Converts the first letter to upper case. */
-export function capital(word: string): string {
+export function capitalize(word: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1);
 }

@@ -4,10 +4,10 @@
  * half-open: [fromNs, toNs).
  */
 import type { LogIndex, NodeId, OperationId, Term } from '../../consensus/replica.ts';
-import type { BallotAnswers } from './ballot-answers.ts';
-import type { BallotCount, BallotCrowd, BallotRow } from './ballots.ts';
+import type { BallotProgress } from './ballot-answers.ts';
+import type { BallotCount, BallotBucket, BallotRow } from './ballots.ts';
 import type { Columns } from './columns.ts';
-import type { CourseScope, CourseStep } from './course.ts';
+import type { OutlineScope, OutlineStep } from './course.ts';
 import type { Coverage } from './coverage.ts';
 import type {
   EventId,
@@ -18,7 +18,7 @@ import type {
   SourceId,
   TraceEvent,
 } from './events.ts';
-import type { RunCosts, RunFigures } from './figures.ts';
+import type { RunCosts, RunMetrics } from './figures.ts';
 import type { LogWindow } from './log-window.ts';
 import type {
   BookmarkRow,
@@ -34,12 +34,12 @@ import type {
 } from './rows.ts';
 import type { ClusterState } from './state.ts';
 import type { EntryStory, OperationStory } from './stories.ts';
-import type { Stretch } from './stretches.ts';
+import type { TimeInterval } from './stretches.ts';
 import type {
   LaneSegment,
-  LeaseStretch,
+  LeasePeriod,
   MessageClass,
-  HazeLink,
+  LinkTrafficCounts,
   OperationBucket,
   DensityBucket,
   LaneMark,
@@ -85,7 +85,7 @@ export interface TraceInfo {
    * The time ranges whose detailed events were discarded, in a run that keeps only the time windows around
    * findings.
    */
-  forgotten: Stretch[];
+  forgotten: TimeInterval[];
   /** The run and time that this run was forked from, or null if it is not a fork. */
   forkedFrom: ForkedFrom | null;
   /** Present for a scenario in virtual time, which can be replayed. */
@@ -129,7 +129,7 @@ export interface EventFilter extends TimelineFilter {
 export type StepKind = 'event' | 'message' | 'election' | 'fault' | 'finding' | 'term';
 
 /** The item that a `step` query found, with its description. */
-export interface MetStep {
+export interface StepResult {
   atNs: Nanoseconds;
   id: string;
   text: string;
@@ -179,12 +179,12 @@ export interface KeyMoments {
 export interface TraceQueries {
   info: { params: object; answer: TraceInfo };
   totals: { params: object; answer: TraceTotals };
-  figures: { params: object; answer: RunFigures };
+  figures: { params: object; answer: RunMetrics };
   costs: { params: object; answer: RunCosts };
   stateAt: { params: { atNs: Nanoseconds }; answer: ClusterState };
   lanes: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds };
-    answer: { segments: LaneSegment[]; leases: LeaseStretch[] };
+    answer: { segments: LaneSegment[]; leases: LeasePeriod[] };
   };
   /**
    * Returns up to `limit` messages that overlap the time range: election messages first, then those with
@@ -221,7 +221,7 @@ export interface TraceQueries {
       limit: number;
       heartbeats: boolean;
     };
-    answer: { rows: Columns<MessageRow>; crowded: MessageClass[]; haze: HazeLink[] };
+    answer: { rows: Columns<MessageRow>; crowded: MessageClass[]; haze: LinkTrafficCounts[] };
   };
   message: { params: { id: MessageId }; answer: MessageDetail | null };
   events: {
@@ -268,7 +268,7 @@ export interface TraceQueries {
       kind: StepKind;
       filter?: TimelineFilter;
     };
-    answer: MetStep | { goOnNs: Nanoseconds } | null;
+    answer: StepResult | { goOnNs: Nanoseconds } | null;
   };
   elections: { params: object; answer: { elections: ElectionRow[] } };
   keyMoments: { params: object; answer: KeyMoments };
@@ -280,7 +280,7 @@ export interface TraceQueries {
    */
   ballots: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; limit: number; buckets?: number };
-    answer: { ballots: BallotRow[]; crowds: BallotCrowd[]; total: number };
+    answer: { ballots: BallotRow[]; crowds: BallotBucket[]; total: number };
   };
   faults: { params: object; answer: { faults: FaultRow[] } };
   /** Returns the first 1,000 findings. */
@@ -348,7 +348,7 @@ export interface TraceQueries {
    */
   ballot: {
     params: { ballot: Term; atNs: Nanoseconds; slot?: LogIndex | 'first' };
-    answer: BallotAnswers | null;
+    answer: BallotProgress | null;
   };
   operationStory: { params: { id: OperationId }; answer: OperationStory | null };
   /** Returns the bookmarks in time order. */
@@ -361,16 +361,16 @@ export interface TraceQueries {
   course: {
     params: {
       source: SourceId;
-      scope: CourseScope;
+      scope: OutlineScope;
       after?: EventId;
       fromNs: Nanoseconds;
       limit: number;
       steps: boolean;
     };
-    answer: { count: number; digest: string; last: EventId | null; more: boolean; steps: CourseStep[] };
+    answer: { count: number; digest: string; last: EventId | null; more: boolean; steps: OutlineStep[] };
   };
   logs: { params: { atNs: Nanoseconds; firstIndex?: LogIndex; count: number }; answer: LogWindow };
 }
 export type QueryName = keyof TraceQueries;
 export type QueryParams<Q extends QueryName> = TraceQueries[Q]['params'];
-export type QueryAnswer<Q extends QueryName> = TraceQueries[Q]['answer'];
+export type QueryResult<Q extends QueryName> = TraceQueries[Q]['answer'];

@@ -1,15 +1,15 @@
 /** Quorum sizes from a run's options. Paxos quorums do not have to be majorities. Pure. */
-import { isQuorum, majorityOf } from '../../consensus/members.ts';
+import { isQuorum, majoritySize } from '../../consensus/members.ts';
 import type { Quorums } from '../../consensus/paxos/options.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 
 export type { Quorums } from '../../consensus/paxos/options.ts';
 
 /** Majority quorums for both phases. As in the options, 0 means a majority. */
-export const MAJORITIES: Quorums = { prepare: 0, accept: 0 };
+export const MAJORITY_QUORUMS: Quorums = { prepare: 0, accept: 0 };
 
 /** Reads the quorum sizes from a run's options. Missing or invalid values default to a majority. */
-export function quorumsIn(options: object): Quorums {
+export function readQuorums(options: object): Quorums {
   const { quorums } = options as { quorums?: { prepare?: unknown; accept?: unknown } | null };
   return { prepare: countOr0(quorums?.prepare), accept: countOr0(quorums?.accept) };
 }
@@ -18,19 +18,19 @@ function countOr0(value: unknown): number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value > 0 ? value : 0;
 }
 
-export function neededOf(voters: number, quorum: number): number {
-  return quorum === 0 ? majorityOf(voters) : quorum;
+export function resolveQuorumSize(voters: number, quorum: number): number {
+  return quorum === 0 ? majoritySize(voters) : quorum;
 }
 
 /**
- * True if the nodes that satisfy `there` form a quorum. A joint configuration needs a majority in both
+ * True if the nodes that satisfy `isAvailable` form a quorum. A joint configuration needs a majority in both
  * halves.
  */
-export function suffice(
+export function formsQuorum(
   configuration: Pick<Configuration, 'voters' | 'outgoing'>,
   quorum: number,
-  there: (node: NodeId) => boolean,
+  isAvailable: (node: NodeId) => boolean,
 ): boolean {
-  if (quorum === 0) return isQuorum(configuration as Configuration, there);
-  return configuration.voters.filter(there).length >= quorum;
+  if (quorum === 0) return isQuorum(configuration as Configuration, isAvailable);
+  return configuration.voters.filter(isAvailable).length >= quorum;
 }

@@ -1,6 +1,6 @@
 /** Classifies the Raft message types. Their fields are defined in `consensus/raft/messages.ts`. */
 import type { RaftMessage } from '../../consensus/raft/messages.ts';
-import { carriedEntries, type MessageForm } from './message-form.ts';
+import { countCarriedEntries, type MessageTypeInfo } from './message-form.ts';
 
 interface Body {
   readonly granted?: unknown;
@@ -29,7 +29,7 @@ export const RAFT_MESSAGES = {
     granted: ({ granted }: Body) => flag(granted),
     answers: ['pre-vote', 'no pre-vote'],
   },
-  AppendEntries: { mark: 'entries', isHeartbeat: (body) => carriedEntries(body) === 0 },
+  AppendEntries: { mark: 'entries', isHeartbeat: (body) => countCarriedEntries(body) === 0 },
   AppendEntriesReply: {
     mark: 'append-reply',
     isHeartbeat: ({ success, matchIndex, prevLogIndex }: Body) =>
@@ -51,7 +51,7 @@ export const RAFT_MESSAGES = {
     granted: ({ index }: Body) => index !== null,
     answers: ['read index', 'no read index'],
   },
-} as const satisfies Record<RaftMessage['type'], MessageForm>;
+} as const satisfies Record<RaftMessage['type'], MessageTypeInfo>;
 
 export const RAFT_MESSAGE_GROUPS = [
   { title: 'votes', types: ['PreVote', 'PreVoteReply', 'RequestVote', 'RequestVoteReply', 'TimeoutNow'] },

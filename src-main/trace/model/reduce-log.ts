@@ -1,6 +1,6 @@
 /** Applies log, disk and state machine events to a node's state. Pure. */
 import type { TraceEvent } from './events.ts';
-import { cutLog, extendLog, shortenLog, writeRun } from './log-runs.ts';
+import { truncateLog, extendLog, compactLogRuns, overwriteLogRun } from './log-runs.ts';
 import type { NodeState } from './state.ts';
 
 type LogEvent = Extract<
@@ -22,18 +22,18 @@ type LogEvent = Extract<
 export function reduceLog(node: NodeState, event: LogEvent): void {
   switch (event.kind) {
     case 'append':
-      cutLog(node, event.first);
+      truncateLog(node, event.first);
       extendLog(node, event.first, event.last, event.term);
       node.lastHash = event.hash;
       break;
     case 'accept':
     case 'choose': {
       const { first, last, term, ballot } = event;
-      writeRun(node, { first, last, term, ballot });
+      overwriteLogRun(node, { first, last, term, ballot });
       break;
     }
     case 'truncate':
-      cutLog(node, event.first);
+      truncateLog(node, event.first);
       node.lastHash = 0;
       break;
     case 'commit':
@@ -46,7 +46,7 @@ export function reduceLog(node: NodeState, event: LogEvent): void {
       node.applied = event.index;
       break;
     case 'compact':
-      shortenLog(node, event.to);
+      compactLogRuns(node, event.to);
       break;
     case 'persist-completed':
       node.durableIndex = event.lastIndex;

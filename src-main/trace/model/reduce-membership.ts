@@ -2,22 +2,22 @@
 import { isMember } from '../../consensus/members.ts';
 import type { Configuration } from '../../consensus/replica.ts';
 import type { TraceEvent } from './events.ts';
-import { shortenLog } from './log-runs.ts';
+import { compactLogRuns } from './log-runs.ts';
 import type { NodeState } from './state.ts';
 
-type Said<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
+type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
-export function reduceConfiguration(node: NodeState, event: Said<'configuration'>): void {
+export function reduceConfiguration(node: NodeState, event: EventOfKind<'configuration'>): void {
   const { stage, index, configuration } = event;
   if (stage === 'committed') {
     // An older configuration can be committed while a newer one is already active.
-    const inForce = node.configuration;
-    if ((inForce?.index ?? 0) > index) return;
+    const active = node.configuration;
+    if ((active?.index ?? 0) > index) return;
     // After a restart, the index of the active configuration is unknown, and older configurations are
     // committed again.
-    if (inForce?.index === null && !isSame(inForce.configuration, configuration)) return;
+    if (active?.index === null && !isSame(active.configuration, configuration)) return;
     node.configuration = { configuration, index, committed: true };
-    partFromOthers(node, configuration);
+    dropRemovedPeers(node, configuration);
     return;
   }
   const committed = stage === 'restored' || (stage === 'rolled-back' && index <= node.commit);
@@ -29,23 +29,23 @@ function isSame(one: Configuration, other: Configuration): boolean {
 }
 
 /** Drops the leader's progress records for nodes that are no longer members. */
-function partFromOthers({ progress }: NodeState, configuration: Configuration): void {
+function dropRemovedPeers({ progress }: NodeState, configuration: Configuration): void {
   for (const peer of Object.keys(progress)) {
     if (!isMember(configuration, peer)) Reflect.deleteProperty(progress, peer);
   }
 }
 
-export function reduceLease(node: NodeState, { held, forMs, atNs }: Said<'lease'>): void {
+export function reduceLease(node: NodeState, { held, forMs, atNs }: EventOfKind<'lease'>): void {
   node.lease = held ? { sinceNs: atNs, forMs } : null;
 }
 
-export function reduceTransfer(node: NodeState, { stage, to, atNs }: Said<'transfer'>): void {
+export function reduceTransfer(node: NodeState, { stage, to, atNs }: EventOfKind<'transfer'>): void {
   if (stage === 'ended') node.transfer = null;
   else if (stage === 'started') node.transfer = { to, sinceNs: atNs, asked: false };
   else node.transfer = { to, sinceNs: node.transfer?.sinceNs ?? atNs, asked: true };
 }
 
-export function reduceSnapshot(node: NodeState, event: Said<'snapshot'>): void {
+export function reduceSnapshot(node: NodeState, event: EventOfKind<'snapshot'>): void {
   const { stage, index, term, peer, atNs } = event;
   const follower = peer === undefined ? undefined : node.progress[peer];
   switch (stage) {
@@ -76,12 +76,12 @@ export function reduceSnapshot(node: NodeState, event: Said<'snapshot'>): void {
  * Replaces the log (in Paxos, only the slots up to `index`) with another node's snapshot. The state machine
  * follows with a `restore` event.
  */
-function install(node: NodeState, { index, term, hash, keepsBehind }: Said<'snapshot'>): void {
+function install(node: NodeState, { index, term, hash, keepsBehind }: EventOfKind<'snapshot'>): void {
   node.incoming = null;
   node.snapshot = { index, term };
   node.commit = index;
   if (keepsBehind === true) {
-    shortenLog(node, index);
+    compactLogRuns(node, index);
     node.lastIndex = Math.max(node.lastIndex, index);
     return;
   }

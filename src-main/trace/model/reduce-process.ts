@@ -26,7 +26,7 @@ export function reduceProcess(node: NodeState, event: Extract<TraceEvent, { kind
       node.incarnation = event.of;
       node.pid = event.pid;
       node.port = event.port ?? node.port;
-      setError(node, null);
+      setNodeError(node, null);
       enterStatus(node, 'starting', event.atNs);
       break;
     case 'process-ready':
@@ -43,7 +43,7 @@ export function reduceProcess(node: NodeState, event: Extract<TraceEvent, { kind
       node.held = [];
       node.heldBehind = {};
       delete node.ownBallot;
-      setError(node, event.error ?? null);
+      setNodeError(node, event.error ?? null);
       enterStatus(node, STATUS_AFTER_EXIT[event.reason], event.atNs);
       break;
     case 'process-paused':
@@ -65,12 +65,12 @@ export function enterStatus(node: NodeState, status: NodeStatus, atNs: number): 
  * The log to show if the trace does not record appends, because the initial contents would soon be out of
  * date.
  */
-const UNTOLD_LOG = { lastIndex: 0, applied: 0, log: [] };
+const UNRECORDED_LOG = { lastIndex: 0, applied: 0, log: [] };
 
 /**
  * Loads the state that a new incarnation found on disk, and resets all volatile state (Raft paper, Figure 2).
  */
-export function reduceStart(node: NodeState, event: Extract<TraceEvent, { kind: 'node-started' }>): void {
+export function reduceNodeStart(node: NodeState, event: Extract<TraceEvent, { kind: 'node-started' }>): void {
   node.incarnation = event.incarnation;
   node.pid = event.untold?.includes('pid') === true ? null : event.pid;
   enterStatus(node, 'running', event.atNs);
@@ -83,9 +83,9 @@ export function reduceStart(node: NodeState, event: Extract<TraceEvent, { kind: 
   node.votes = [];
   node.progress = {};
   node.connectedTo = [];
-  const isLogTold = event.untold?.includes('log') !== true;
-  const { lastIndex, applied, log } = isLogTold ? event : UNTOLD_LOG;
-  if (isLogTold) delete node.logUntold;
+  const isLogRecorded = event.untold?.includes('log') !== true;
+  const { lastIndex, applied, log } = isLogRecorded ? event : UNRECORDED_LOG;
+  if (isLogRecorded) delete node.logUntold;
   else node.logUntold = true;
   node.commit = applied;
   node.applied = applied;
@@ -115,7 +115,7 @@ export function reduceStart(node: NodeState, event: Extract<TraceEvent, { kind: 
   node.held = [];
   node.heldBehind = {};
   delete node.ownBallot;
-  setError(node, null);
+  setNodeError(node, null);
 }
 
 /**
@@ -132,7 +132,7 @@ function mayVote(
 }
 
 /** Sets the node's last error or rejection. `refusedLogs` always belongs to the current `error`. */
-export function setError(node: NodeState, error: string | null, refusedLogs?: ComparedLogs): void {
+export function setNodeError(node: NodeState, error: string | null, refusedLogs?: ComparedLogs): void {
   node.error = error;
   if (refusedLogs !== undefined) node.refusedLogs = refusedLogs;
   else if (node.refusedLogs !== undefined) delete node.refusedLogs;

@@ -2,7 +2,7 @@
  * Reduces events to the cluster state. The live view, replay, CLI and grader all use this reducer, so they
  * cannot disagree. Pass the events ordered by (atNs, source, incarnation, seq). Pure.
  */
-import { toldCommand } from './told-command.ts';
+import { parseRecordedCommand } from './told-command.ts';
 import { isVoter } from '../../consensus/members.ts';
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import { isNode } from './events.ts';
@@ -11,7 +11,7 @@ import { reduceHold, reduceRelease } from './held.ts';
 import { reduceBallot } from './reduce-ballot.ts';
 import { reduceLog } from './reduce-log.ts';
 import { reduceConfiguration, reduceLease, reduceSnapshot, reduceTransfer } from './reduce-membership.ts';
-import { enterStatus, reduceProcess, reduceStart, setError } from './reduce-process.ts';
+import { enterStatus, reduceProcess, reduceNodeStart, setNodeError } from './reduce-process.ts';
 import type { ClusterState, NodeState } from './state.ts';
 
 /** The kinds of events that `reduce` processes. All others only advance the state's time. */
@@ -58,7 +58,7 @@ export const STATE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
 ]);
 
 /** Whether the query `changes` returns events of this kind. A gap counts, because it hides changes. */
-export function isChange(kind: EventKind): boolean {
+export function isStateChange(kind: EventKind): boolean {
   return STATE_KINDS.has(kind) || kind === 'gap';
 }
 
@@ -74,7 +74,7 @@ export function initialState(nodes: readonly NodeId[]): ClusterState {
 }
 
 /** Upgrades a state stored by an earlier version, giving the missing fields their initial values. */
-export function revive(stored: ClusterState): ClusterState {
+export function upgradeStoredState(stored: ClusterState): ClusterState {
   for (const fault of stored.faults) fault.parameters ??= {};
   for (const [at, node] of stored.nodes.entries()) {
     node.held ??= [];
@@ -142,13 +142,13 @@ function nodeOrNew(state: ClusterState, id: NodeId): NodeState {
   const known = nodeOf(state, id);
   if (known !== undefined) return known;
   const node = absentNode(id);
-  const before = state.nodes.findIndex((other) => byNumber(id, other.id) < 0);
+  const before = state.nodes.findIndex((other) => compareNodeIds(id, other.id) < 0);
   state.nodes.splice(before === -1 ? state.nodes.length : before, 0, node);
   return node;
 }
 
 /** Compares node ids in natural order: `n2` before `n10`, and other names alphabetically. */
-export function byNumber(a: NodeId, b: NodeId): number {
+export function compareNodeIds(a: NodeId, b: NodeId): number {
   const isNumbered = NUMBERED.exec(a)?.[1] === NUMBERED.exec(b)?.[1];
   return (isNumbered ? a.length - b.length : 0) || (a < b ? -1 : Number(a > b));
 }
@@ -194,7 +194,7 @@ function absentNode(id: NodeId): NodeState {
 
 function reduceOperator(state: ClusterState, event: Extract<TraceEvent, { kind: 'operator' }>): void {
   if (event.refused !== undefined) return;
-  const command = toldCommand(event.command);
+  const command = parseRecordedCommand(event.command);
   if (command?.kind !== 'workload') return;
   state.clients = command.clients;
   if (command.clients > 0 && command.perSecond !== undefined) state.perSecond = command.perSecond;
@@ -204,7 +204,7 @@ function reduceOperator(state: ClusterState, event: Extract<TraceEvent, { kind: 
 function reduceNode(node: NodeState, event: TraceEvent): void {
   switch (event.kind) {
     case 'node-started':
-      reduceStart(node, event);
+      reduceNodeStart(node, event);
       break;
     case 'node-stopped':
       if (node.status === 'running' || node.status === 'starting') enterStatus(node, 'stopped', event.atNs);
@@ -273,7 +273,7 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
       reduceRelease(node, event);
       break;
     case 'refuse':
-      setError(node, event.reason, event.logs);
+      setNodeError(node, event.reason, event.logs);
       break;
     case 'link': {
       if (event.inbound === true) break;

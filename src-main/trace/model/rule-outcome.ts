@@ -6,18 +6,18 @@ import type { LiveRule } from './live-snapshot.ts';
 
 export type RuleOutcome = LiveRule['verdict'] | 'not exercised';
 
-type Standing = Pick<LiveRule, 'verdict' | 'checked'>;
+type RuleStatus = Pick<LiveRule, 'verdict' | 'checked'>;
 
 /**
  * Returns a rule's outcome. A rule is "not exercised" if the trace has the evidence that it needs, but the
  * run gave it nothing to compare.
  */
-export function outcomeOf({ verdict, checked }: Standing): RuleOutcome {
+export function getRuleOutcome({ verdict, checked }: RuleStatus): RuleOutcome {
   return verdict === 'holds' && checked === 0 ? 'not exercised' : verdict;
 }
 
-export function countOutcomes(rules: readonly Standing[]): Record<RuleOutcome, number> {
+export function countOutcomes(rules: readonly RuleStatus[]): Record<RuleOutcome, number> {
   const counts = { violated: 0, unknown: 0, holds: 0, 'not exercised': 0 };
-  for (const rule of rules) counts[outcomeOf(rule)]++;
+  for (const rule of rules) counts[getRuleOutcome(rule)]++;
   return counts;
 }

@@ -37,7 +37,7 @@ export interface FollowerProgress {
 }
 
 /** The configuration that a node currently uses. */
-export interface ConfigurationInForce {
+export interface ActiveConfiguration {
   configuration: Configuration;
   /**
    * The index of the configuration entry, or 0 for the initial configuration. Null after a restart, when it
@@ -93,7 +93,7 @@ export interface NodeState {
   votedFor: NodeId | null;
   leader: NodeId | null;
   commit: LogIndex;
-  /** The applied index. For display use `appliedOf`, because some traces do not record it. */
+  /** The applied index. For display use `getAppliedIndex`, because some traces do not record it. */
   applied: LogIndex;
   lastIndex: LogIndex;
   /** The chain hash after the last append, or 0 if unknown. */
@@ -108,7 +108,7 @@ export interface NodeState {
   snapshot: { index: LogIndex; term: Term } | null;
   incoming: IncomingSnapshot | null;
   /** Null until the node reports a configuration. */
-  configuration: ConfigurationInForce | null;
+  configuration: ActiveConfiguration | null;
   /** The id stored on the node's disk. */
   storageId: StorageId | null;
   /** The leader's lease. `forMs` is its initial duration, without renewals. */
@@ -136,7 +136,7 @@ export interface NodeState {
   appliedUntold?: true;
   /**
    * Set if the trace does not record appends and commits. The log indexes are then meaningless, so use
-   * `toldIndex` to display them.
+   * `getRecordedIndex` to display them.
    */
   logUntold?: true;
   /** The node's latest ballot. Present only in basic Paxos, once the node has proposed. */
@@ -144,17 +144,17 @@ export interface NodeState {
 }
 
 /** Formats a term as `term 3`. In an external trace, 0 means that an entry's term is unknown. */
-export function termText(term: Term): string {
+export function formatEntryTerm(term: Term): string {
   return term === 0 ? 'an unknown term' : `term ${term}`;
 }
 
 /** Returns the node's applied index, or null if the trace does not record it. */
-export function appliedOf({ applied, appliedUntold, logUntold }: NodeState): LogIndex | null {
+export function getAppliedIndex({ applied, appliedUntold, logUntold }: NodeState): LogIndex | null {
   return appliedUntold === true || logUntold === true ? null : applied;
 }
 
 /** Returns one of the node's log indexes, or null if the trace does not record it. */
-export function toldIndex(
+export function getRecordedIndex(
   node: Pick<NodeState, 'lastIndex' | 'commit' | 'durableIndex' | 'logUntold'>,
   name: 'lastIndex' | 'commit' | 'durableIndex',
 ): LogIndex | null {

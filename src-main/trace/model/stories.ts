@@ -37,7 +37,7 @@ export type StoryStage =
   | 'answered'
   | 'completed';
 
-export interface StoryMoment {
+export interface StoryStep {
   /** The node, or `load` for a client. */
   where: SourceId;
   stage: StoryStage;
@@ -76,7 +76,7 @@ export interface EntryStory {
   command: string | null;
   operation: OperationId | null;
   /** The entry's stages, in time order. */
-  moments: StoryMoment[];
+  moments: StoryStep[];
   /** The messages that carried the entry, in the order in which they were sent. */
   messages: MessageRow[];
   /** The replies in which followers acknowledged the entry. */
@@ -87,7 +87,7 @@ export interface EntryStory {
 export interface OperationStory {
   operation: OperationRow & { expected: string | null; attempts: number | null };
   /** The operation's stages, in time order. The stages of its entries are in `entries`. */
-  moments: StoryMoment[];
+  moments: StoryStep[];
   /**
    * The log entries for this operation: none for most reads, and several if a retry reached a different
    * leader.

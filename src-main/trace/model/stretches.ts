@@ -1,29 +1,32 @@
 /** Operations on sorted lists of disjoint, half-open time ranges. Pure. */
 import type { Nanoseconds } from './events.ts';
 
-export interface Stretch {
+export interface TimeInterval {
   readonly fromNs: Nanoseconds;
   readonly toNs: Nanoseconds;
 }
 
 /** Returns the list with one more range, merged with any ranges that it touches. */
-export function withStretch(stretches: readonly Stretch[], added: Stretch): Stretch[] {
-  const touches = ({ fromNs, toNs }: Stretch): boolean => fromNs <= added.toNs && toNs >= added.fromNs;
-  const joined = stretches
+export function addInterval(intervals: readonly TimeInterval[], added: TimeInterval): TimeInterval[] {
+  const touches = ({ fromNs, toNs }: TimeInterval): boolean => fromNs <= added.toNs && toNs >= added.fromNs;
+  const joined = intervals
     .filter(touches)
     .reduce(
       (all, one) => ({ fromNs: Math.min(all.fromNs, one.fromNs), toNs: Math.max(all.toNs, one.toNs) }),
       added,
     );
-  const apart = stretches.filter((one) => !touches(one));
+  const apart = intervals.filter((one) => !touches(one));
   return [...apart, joined].sort((one, other) => one.fromNs - other.fromNs);
 }
 
 /** Returns the parts of a range that none of the listed ranges cover. */
-export function between(stretches: readonly Stretch[], { fromNs, toNs }: Stretch): Stretch[] {
-  const rest: Stretch[] = [];
+export function findUncoveredIntervals(
+  intervals: readonly TimeInterval[],
+  { fromNs, toNs }: TimeInterval,
+): TimeInterval[] {
+  const rest: TimeInterval[] = [];
   let atNs = fromNs;
-  for (const one of stretches) {
+  for (const one of intervals) {
     if (one.toNs <= atNs || one.fromNs >= toNs) continue;
     if (one.fromNs > atNs) rest.push({ fromNs: atNs, toNs: one.fromNs });
     atNs = one.toNs;
@@ -33,6 +36,6 @@ export function between(stretches: readonly Stretch[], { fromNs, toNs }: Stretch
 }
 
 /** Returns the total duration of the ranges. */
-export function lengthNs(stretches: readonly Stretch[]): Nanoseconds {
-  return stretches.reduce((all, { fromNs, toNs }) => all + toNs - fromNs, 0);
+export function totalDurationNs(intervals: readonly TimeInterval[]): Nanoseconds {
+  return intervals.reduce((all, { fromNs, toNs }) => all + toNs - fromNs, 0);
 }

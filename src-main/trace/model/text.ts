@@ -6,7 +6,7 @@ export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be';
  * Thrown when bytes cannot be decoded as text. The message is meant to follow the file name: "is not valid
  * UTF-8: …".
  */
-export class NotText extends Error {
+export class TextDecodingError extends Error {
   /** The 1-based line number, or undefined if the error is not on a specific line. */
   readonly line: number | undefined;
 
@@ -39,11 +39,12 @@ const MARKS = [
  *
  * @throws NotText if the bytes belong to a known unsupported format.
  */
-export function encodingOf(first: Uint8Array): {
+export function detectEncoding(first: Uint8Array): {
   readonly encoding: TextEncoding;
   readonly markBytes: number;
 } {
-  for (const [signature, what] of OTHER_FILES) if (startsWith(first, signature)) throw new NotText(what);
+  for (const [signature, what] of OTHER_FILES)
+    if (startsWith(first, signature)) throw new TextDecodingError(what);
   for (const [mark, encoding] of MARKS)
     if (startsWith(first, mark)) return { encoding, markBytes: mark.length };
   // Every supported format starts with an ASCII character, so a single zero in the first two bytes indicates
@@ -59,8 +60,8 @@ export function encodingOf(first: Uint8Array): {
  *
  * @throws NotText with the line number and a suggested fix.
  */
-export function textOf(bytes: Uint8Array): string {
-  const { encoding, markBytes } = encodingOf(bytes);
+export function decodeTextFile(bytes: Uint8Array): string {
+  const { encoding, markBytes } = detectEncoding(bytes);
   const text = decodeText(bytes.subarray(markBytes), encoding);
   // Convert classic Mac line endings, because YAML would read the whole file as one line.
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
@@ -80,7 +81,10 @@ export function decodeText(bytes: Uint8Array, encoding: TextEncoding, firstLine 
   }
   const zeroAt = text.indexOf('\0');
   if (zeroAt < 0) return text;
-  throw new NotText('contains a null byte, so it is not a text file', lineAt(text, zeroAt, firstLine));
+  throw new TextDecodingError(
+    'contains a null byte, so it is not a text file',
+    lineAt(text, zeroAt, firstLine),
+  );
 }
 
 const LINE_FEED = 0x0a;
@@ -91,7 +95,7 @@ const QUOTED_MAX = 80;
  * Builds the error for the first invalid line. A multi-byte UTF-8 character never contains a line feed byte,
  * so each line can be decoded separately.
  */
-function notUtf8(bytes: Uint8Array, firstLine: number): NotText {
+function notUtf8(bytes: Uint8Array, firstLine: number): TextDecodingError {
   const decoder = new TextDecoder('utf-8', { fatal: true });
   let from = 0;
   for (let number = firstLine; ; number++) {
@@ -100,12 +104,12 @@ function notUtf8(bytes: Uint8Array, firstLine: number): NotText {
     try {
       decoder.decode(line);
     } catch {
-      return new NotText(
+      return new TextDecodingError(
         `is not valid UTF-8 (as Windows-1252 it reads "${excerpt(line)}"): save the file as UTF-8`,
         number,
       );
     }
-    if (end < 0) return new NotText('is not valid UTF-8: save the file as UTF-8');
+    if (end < 0) return new TextDecodingError('is not valid UTF-8: save the file as UTF-8');
     from = end + 1;
   }
 }
@@ -114,13 +118,13 @@ function notUtf8(bytes: Uint8Array, firstLine: number): NotText {
 function excerpt(line: Uint8Array): string {
   const readable = new TextDecoder().decode(line).split('\ufffd', 1)[0] ?? '';
   const from = Math.max(0, new TextEncoder().encode(readable).length - QUOTED_BEFORE);
-  const said = new TextDecoder('windows-1252').decode(line.subarray(from, from + QUOTED_MAX)).trim();
-  return `${from > 0 ? '…' : ''}${said}${from + QUOTED_MAX < line.length ? '…' : ''}`;
+  const decoded = new TextDecoder('windows-1252').decode(line.subarray(from, from + QUOTED_MAX)).trim();
+  return `${from > 0 ? '…' : ''}${decoded}${from + QUOTED_MAX < line.length ? '…' : ''}`;
 }
 
-function notUtf16(bytes: Uint8Array, encoding: TextEncoding, firstLine: number): NotText {
+function notUtf16(bytes: Uint8Array, encoding: TextEncoding, firstLine: number): TextDecodingError {
   const text = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
-  return new NotText(
+  return new TextDecodingError(
     'contains an incomplete UTF-16 character: copy the file again from its source, or save it as UTF-8',
     lineAt(text, text.indexOf('\ufffd'), firstLine),
   );

@@ -1,5 +1,5 @@
 /** The formats in which the window, the command line and reports show timestamps and durations. */
-import { grouped } from './amounts.ts';
+import { formatInteger } from './amounts.ts';
 
 /**
  * Formats a time since the start of the run: `2.478 s`, then `1:04.500` from one minute and `1:04:09.500` from
@@ -55,7 +55,7 @@ export function formatMilliseconds(ms: number): string {
 export function formatMillisecondsValue(ms: number): string {
   if (Math.abs(ms) < 0.0005) return '0';
   const decimals = getMillisecondsDecimals(Math.abs(ms));
-  return decimals > 0 ? ms.toFixed(decimals) : grouped(ms);
+  return decimals > 0 ? ms.toFixed(decimals) : formatInteger(ms);
 }
 
 /** Returns the number of decimal places that {@link formatMilliseconds} shows for a value. */

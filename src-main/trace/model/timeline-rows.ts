@@ -15,7 +15,7 @@ export interface LaneSegment {
 }
 
 /** A period in which a leader held its lease. */
-export interface LeaseStretch {
+export interface LeasePeriod {
   node: NodeId;
   fromNs: Nanoseconds;
   /** Null if the lease is still held at the end of the trace. */
@@ -26,7 +26,7 @@ export interface LeaseStretch {
 export type MessageClass = 'elections' | 'entries' | 'heartbeats';
 
 /** Message counts per bucket, for one message class on one directed link. */
-export interface HazeLink {
+export interface LinkTrafficCounts {
   from: NodeId;
   to: NodeId;
   class: MessageClass;

@@ -3,20 +3,20 @@
  * malformed command is treated as unknown.
  */
 import type { ChainHash, LogIndex, NodeId } from '../../consensus/replica.ts';
-import type { RunMoment } from './commands.ts';
+import type { ForkPoint } from './commands.ts';
 
-export type ToldCommand =
+export type ParsedCommand =
   | { readonly kind: 'wait' | 'end' | 'campaign' | 'heal' | 'end-fault' }
   | { readonly kind: 'workload'; readonly clients: number; readonly perSecond?: number }
   | { readonly kind: 'stepping' | 'stop-at-finding'; readonly on: boolean }
   | { readonly kind: 'inject'; readonly fault: unknown; readonly forMs: number | undefined }
   | {
       readonly kind: 'fork';
-      readonly from: RunMoment | undefined;
+      readonly from: ForkPoint | undefined;
       /**
        * The committed index and hash at the fork point. Null if nothing was committed or it was not recorded.
        */
-      readonly committed: Committed | null;
+      readonly committed: CommittedPrefix | null;
     }
   | { readonly kind: 'fork-checked'; readonly index: LogIndex; readonly same: readonly NodeId[] }
   | {
@@ -26,7 +26,7 @@ export type ToldCommand =
       readonly calmMs: number | undefined;
     };
 
-export interface Committed {
+export interface CommittedPrefix {
   readonly index: LogIndex;
   readonly hash: ChainHash;
 }
@@ -37,7 +37,7 @@ type Fields = Readonly<Record<string, unknown>>;
  * Parses a recorded command. Returns undefined for malformed commands, and for the many kinds that are only
  * displayed.
  */
-export function toldCommand(command: object): ToldCommand | undefined {
+export function parseRecordedCommand(command: object): ParsedCommand | undefined {
   const fields = command as Fields;
   switch (fields['kind']) {
     case 'wait':
@@ -58,7 +58,11 @@ export function toldCommand(command: object): ToldCommand | undefined {
     case 'inject':
       return { kind: 'inject', fault: fields['fault'], forMs: numberIn(fields, 'forMs') };
     case 'fork':
-      return { kind: 'fork', from: momentIn(fields['from']), committed: committedIn(fields['committed']) };
+      return {
+        kind: 'fork',
+        from: parseForkPoint(fields['from']),
+        committed: parseCommittedPrefix(fields['committed']),
+      };
     case 'fork-checked': {
       const index = numberIn(fields, 'index');
       const same = namesIn(fields['same']);
@@ -76,14 +80,14 @@ export function toldCommand(command: object): ToldCommand | undefined {
 }
 
 /** Parses the run and time that a fork started from. Returns undefined if the value is malformed. */
-export function momentIn(value: unknown): RunMoment | undefined {
+export function parseForkPoint(value: unknown): ForkPoint | undefined {
   const { runId, title, atNs } = fieldsOf(value);
   return typeof runId === 'string' && typeof title === 'string' && typeof atNs === 'number'
     ? { runId, title, atNs }
     : undefined;
 }
 
-export function committedIn(value: unknown): Committed | null {
+export function parseCommittedPrefix(value: unknown): CommittedPrefix | null {
   const { index, hash } = fieldsOf(value);
   return typeof index === 'number' && typeof hash === 'number' ? { index, hash } : null;
 }

@@ -1,9 +1,9 @@
 /** Formats a field of an event or message for display, without braces or quotes. */
-export function valueInWords(value: unknown): string {
+export function formatFieldValue(value: unknown): string {
   if (value === null) return 'none';
-  if (Array.isArray(value)) return value.map(valueInWords).join(', ');
+  if (Array.isArray(value)) return value.map(formatFieldValue).join(', ');
   if (typeof value !== 'object') return String(value);
   return Object.entries(value)
-    .map(([name, part]) => `${name} ${valueInWords(part)}`)
+    .map(([name, part]) => `${name} ${formatFieldValue(part)}`)
     .join(', ');
 }

@@ -1,6 +1,6 @@
 /** The schema of the client workload, shared by scenarios, the UI and traces. */
 import { z } from 'zod';
-import { withLimits } from './limit-words.ts';
+import { errorWithLimits } from './limit-words.ts';
 
 // This must run before any schema is created. Zod's probe for `eval` would violate the content security
 // policy of the UI, which also imports this module.
@@ -14,7 +14,7 @@ export const WORKLOAD_FIELDS = {
    * reply.
    */
   perSecond: z
-    .number(withLimits('a number of operations per second'))
+    .number(errorWithLimits('a number of operations per second'))
     .min(0.1, 'the rate must be at least 0.1 operations per second')
     .max(100_000),
   keys: z.number().int().min(1).max(1_000_000),
@@ -24,11 +24,11 @@ export const WORKLOAD_FIELDS = {
 };
 
 /** The schema of a workload as it is requested and recorded, without defaults. */
-export const workloadForm = z.strictObject({
+export const workloadRequestSchema = z.strictObject({
   clients: WORKLOAD_FIELDS.clients,
   perSecond: WORKLOAD_FIELDS.perSecond.optional(),
   keys: WORKLOAD_FIELDS.keys.optional(),
   valueBytes: WORKLOAD_FIELDS.valueBytes.optional(),
   readRatio: WORKLOAD_FIELDS.readRatio.optional(),
 });
-export type WorkloadAsked = z.infer<typeof workloadForm>;
+export type WorkloadRequest = z.infer<typeof workloadRequestSchema>;

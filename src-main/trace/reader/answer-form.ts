@@ -7,19 +7,20 @@ const DEPTH_MAX = 48;
 const VALUES_MAX = 1_500_000;
 const TEXT_CHARS_MAX = 24 * 2 ** 20;
 /** Matches the names of fields that must hold a number, null or (in options) a range of numbers. */
-const FIGURE = /(?:Ns|Ms|Bytes|Index)$|^(?:seq|incarnation|step|durableIndex|splitVotes|attempts|total)$/;
+const NUMERIC_FIELD =
+  /(?:Ns|Ms|Bytes|Index)$|^(?:seq|incarnation|step|durableIndex|splitVotes|attempts|total)$/;
 /** Inside this field, `step` is the text of a rejected scenario step, not a number. */
-const WORDS = 'command';
+const COMMAND_FIELD = 'command';
 
 /**
  * Validates a query result.
  *
  * @throws If the result is malformed or too large to display.
  */
-export function checkAnswer(answer: unknown): void {
+export function validateQueryResult(answer: unknown): void {
   let values = 0;
   let chars = 0;
-  const look = (value: unknown, depth: number, inWords = false): void => {
+  const visit = (value: unknown, depth: number, inCommand = false): void => {
     if (++values > VALUES_MAX) throw new Error('the result has too many values to display');
     if (typeof value === 'string') {
       chars += value.length;
@@ -30,17 +31,17 @@ export function checkAnswer(answer: unknown): void {
       throw new TypeError('a value has a type that traces do not use');
     } else if (typeof value === 'object' && value !== null) {
       if (depth > DEPTH_MAX) throw new TypeError('nested too deeply');
-      if (Array.isArray(value)) for (const item of value) look(item, depth + 1, inWords);
-      else for (const [name, inner] of Object.entries(value)) lookAt(name, inner, depth + 1, inWords);
+      if (Array.isArray(value)) for (const item of value) visit(item, depth + 1, inCommand);
+      else for (const [name, inner] of Object.entries(value)) visitField(name, inner, depth + 1, inCommand);
     }
   };
-  const lookAt = (name: string, value: unknown, depth: number, inWords: boolean): void => {
+  const visitField = (name: string, value: unknown, depth: number, inCommand: boolean): void => {
     // In a columnar result, a field holds an array of values.
     const values = Array.isArray(value) ? value : [value];
-    const isFigure = FIGURE.test(name) && !(inWords && name === 'step');
-    if (isFigure && values.some((one) => typeof one === 'string' || typeof one === 'boolean'))
+    const isNumeric = NUMERIC_FIELD.test(name) && !(inCommand && name === 'step');
+    if (isNumeric && values.some((one) => typeof one === 'string' || typeof one === 'boolean'))
       throw new TypeError(`${name} is not a number`);
-    look(value, depth, inWords || name === WORDS);
+    visit(value, depth, inCommand || name === COMMAND_FIELD);
   };
-  look(answer, 0);
+  visit(answer, 0);
 }

@@ -4,18 +4,18 @@
  */
 import { chmodSync, constants, copyFileSync, existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { makeScratch, type Scratch } from '../../runtime/scratch.ts';
-import { isEarlier, migrateFile } from '../migrate/migrate-file.ts';
+import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.ts';
+import { needsMigration, migrateTraceFile } from '../migrate/migrate-file.ts';
 import { migrate } from '../migrate/migrate.ts';
-import { recorderAlive } from '../../runtime/liveness.ts';
-import { coverageOf } from '../coverage-rows.ts';
+import { isRecorderAlive } from '../../runtime/liveness.ts';
+import { readCoverageTable } from '../coverage-rows.ts';
 import type { Coverage } from '../model/coverage.ts';
-import { protocolIn } from '../run-row.ts';
+import { readRunProtocol } from '../run-row.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { checkForeign } from './foreign.ts';
-import { checkBytes, recordedByEarlier, refusalOf } from './refusal.ts';
-import { checkTables } from './tables.ts';
+import { checkExternalTrace } from './foreign.ts';
+import { checkTraceHeader, olderRecorderError, toTraceOpenError } from './refusal.ts';
+import { checkTraceSchema } from './tables.ts';
 
 export interface ConnectionOptions {
   /**
@@ -29,7 +29,7 @@ export interface ConnectionOptions {
 interface Opened {
   readonly database: SqliteDatabase;
   /** A scratch folder that is removed when the connection closes. */
-  readonly temporary?: Scratch;
+  readonly temporary?: ScratchFolder;
 }
 
 export class TraceConnection {
@@ -41,7 +41,7 @@ export class TraceConnection {
    */
   readonly shared: boolean;
   readonly #statements = new Map<string, SqliteStatement>();
-  readonly #temporary: Scratch | undefined;
+  readonly #temporary: ScratchFolder | undefined;
   #protocol: string | undefined;
   #coverage: Coverage | undefined;
 
@@ -49,32 +49,32 @@ export class TraceConnection {
   constructor(file: string, { foreign = false, anyVersion = false }: ConnectionOptions = {}) {
     this.file = file;
     try {
-      checkBytes(file);
-      const { database, temporary } = anyVersion ? openAnywhere(file) : openOfThisVersion(file, foreign);
+      checkTraceHeader(file);
+      const { database, temporary } = anyVersion ? openOrCopy(file) : openMigrated(file, foreign);
       this.database = database;
       this.#temporary = temporary;
     } catch (error) {
-      throw refusalOf(error, file);
+      throw toTraceOpenError(error, file);
     }
     try {
-      checkTables(this.database, file);
-      if (foreign) checkForeign(this.database, file);
+      checkTraceSchema(this.database, file);
+      if (foreign) checkExternalTrace(this.database, file);
       this.shared =
         this.#temporary === undefined && this.database.pragma('journal_mode', { simple: true }) === 'wal';
     } catch (error) {
       this.close();
-      throw refusalOf(error, file);
+      throw toTraceOpenError(error, file);
     }
   }
 
   /** The protocol of the run, which determines the terms used in event descriptions. */
   get protocol(): string {
-    this.#protocol ??= protocolIn(this.database);
+    this.#protocol ??= readRunProtocol(this.database);
     return this.#protocol;
   }
 
   get coverage(): Coverage {
-    this.#coverage ??= coverageOf(this.database);
+    this.#coverage ??= readCoverageTable(this.database);
     return this.#coverage;
   }
 
@@ -98,21 +98,21 @@ export class TraceConnection {
  * Opens a trace, migrating it if necessary. A local, writable file is migrated in place; any other is
  * migrated in a temporary copy.
  */
-function openOfThisVersion(file: string, foreign: boolean): Opened {
-  const opened = openAnywhere(file);
-  if (!isEarlier(opened.database)) return opened;
+function openMigrated(file: string, foreign: boolean): Opened {
+  const opened = openOrCopy(file);
+  if (!needsMigration(opened.database)) return opened;
   try {
-    checkTables(opened.database, file);
-    if (foreign) checkForeign(opened.database, file);
-    else if (isBeingRecorded(opened.database)) throw recordedByEarlier(file);
+    checkTraceSchema(opened.database, file);
+    if (foreign) checkExternalTrace(opened.database, file);
+    else if (isBeingRecorded(opened.database)) throw olderRecorderError(file);
   } finally {
     opened.database.close();
     opened.temporary?.remove();
   }
   if (foreign) return openCopy(file, migrate);
   try {
-    migrateFile(file);
-    return openAnywhere(file);
+    migrateTraceFile(file);
+    return openOrCopy(file);
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
     if (!/^SQLITE_(CANTOPEN|READONLY|PERM|IOERR|BUSY|FULL)/.test(code)) throw error;
@@ -127,14 +127,14 @@ function openOfThisVersion(file: string, foreign: boolean): Opened {
 function isBeingRecorded(database: SqliteDatabase): boolean {
   const row = database.prepare('SELECT status, recorder_pid AS pid, recorder_token AS token FROM run').get();
   const { status, pid, token } = row as { status: string; pid: number | null; token: string | null };
-  return status === 'recording' && recorderAlive(pid, token);
+  return status === 'recording' && isRecorderAlive(pid, token);
 }
 
 /**
  * Opens a trace, using a temporary copy if its folder is read-only. SQLite needs to write side files to read
  * a truncated trace, and to roll back an interrupted write.
  */
-function openAnywhere(file: string): Opened {
+function openOrCopy(file: string): Opened {
   try {
     return { database: openReadable(file) };
   } catch (error) {
@@ -161,7 +161,7 @@ function openReadable(file: string): SqliteDatabase {
  * @param change Modifies the copy before it becomes read-only.
  */
 function openCopy(file: string, change?: (database: SqliteDatabase) => void): Opened {
-  const temporary = makeScratch('trace');
+  const temporary = createScratchFolder('trace');
   try {
     const copy = join(temporary.folder, basename(file));
     // Use a copy-on-write clone if the file system supports it.

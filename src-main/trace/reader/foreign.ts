@@ -4,7 +4,7 @@
  */
 import { statSync } from 'node:fs';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { damaged } from './refusal.ts';
+import { damagedTraceError } from './refusal.ts';
 
 /**
  * The maximum size of a value. The largest that a recorder writes are keyframes of large clusters and batches
@@ -17,7 +17,7 @@ const VALUE_BYTES_MAX = 4 * 2 ** 20;
  */
 const RUN_VALUE_BYTES_MAX = 2 ** 20;
 /** Files up to this size are scanned when they are opened. Larger files are scanned during verification. */
-const LOOKED_THROUGH_BYTES_MAX = 32 * 2 ** 20;
+const SCAN_ON_OPEN_BYTES_MAX = 32 * 2 ** 20;
 const CACHE_KIB = 16 * 1024;
 
 /**
@@ -25,19 +25,19 @@ const CACHE_KIB = 16 * 1024;
  *
  * @throws TraceRefused if a check fails.
  */
-export function checkForeign(database: SqliteDatabase, file: string): void {
+export function checkExternalTrace(database: SqliteDatabase, file: string): void {
   database.pragma(`cache_size = -${CACHE_KIB}`);
   database.pragma('mmap_size = 0');
   checkRun(database, file);
   const { size } = statSync(file);
-  if (size > LOOKED_THROUGH_BYTES_MAX) return;
+  if (size > SCAN_ON_OPEN_BYTES_MAX) return;
   // If the trace is live or truncated, most of its data may be in the write-ahead log.
   const bytes = size + (statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0);
-  for (const table of tablesOf(database)) {
+  for (const table of listTables(database)) {
     const flaw =
-      whereReadable(() => overfull(database, table, bytes)) ??
-      whereReadable(() => oversized(database, table));
-    if (flaw !== undefined) throw damaged(file, flaw);
+      ignoreReadErrors(() => findExcessRows(database, table, bytes)) ??
+      ignoreReadErrors(() => findOversizedValue(database, table));
+    if (flaw !== undefined) throw damagedTraceError(file, flaw);
   }
 }
 
@@ -45,7 +45,7 @@ export function checkForeign(database: SqliteDatabase, file: string): void {
  * Runs a check and ignores read errors. A table with a corrupt page is still partly usable, and verification
  * reports the damage.
  */
-function whereReadable(look: () => string | undefined): string | undefined {
+function ignoreReadErrors(look: () => string | undefined): string | undefined {
   try {
     return look();
   } catch {
@@ -54,7 +54,7 @@ function whereReadable(look: () => string | undefined): string | undefined {
 }
 
 /** Lists the tables in a database with their columns. */
-export function tablesOf(database: SqliteDatabase): { name: string; columns: string[] }[] {
+export function listTables(database: SqliteDatabase): { name: string; columns: string[] }[] {
   const names = database
     .prepare("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%'")
     .pluck()
@@ -69,7 +69,7 @@ export function tablesOf(database: SqliteDatabase): { name: string; columns: str
  * Reports a table with more rows than the file could hold. Its pages must be linked repeatedly, so a scan
  * might never end.
  */
-function overfull(
+function findExcessRows(
   database: SqliteDatabase,
   { name, columns }: { name: string; columns: string[] },
   bytes: number,
@@ -84,7 +84,7 @@ function overfull(
 }
 
 /** Reports the first column with a value that is larger than any recorder writes. */
-export function oversized(
+export function findOversizedValue(
   database: SqliteDatabase,
   { name, columns }: { name: string; columns: string[] },
   where = '',
@@ -92,7 +92,7 @@ export function oversized(
   const row = database
     .prepare(
       `SELECT ${columns.map((column) => `octet_length("${column}") AS "${column}"`).join(', ')}
-      FROM "${name}" NOT INDEXED WHERE (${columns.map(isTooLong).join(' OR ')}) ${where} LIMIT 1`,
+      FROM "${name}" NOT INDEXED WHERE (${columns.map(tooLongCondition).join(' OR ')}) ${where} LIMIT 1`,
     )
     .get() as Record<string, number | null> | undefined;
   for (const [column, length] of Object.entries(row ?? {})) {
@@ -103,7 +103,7 @@ export function oversized(
 }
 
 /** Returns an SQL condition that is true if the column's value is too large. */
-export function isTooLong(column: string): string {
+export function tooLongCondition(column: string): string {
   return `octet_length("${column}") > ${VALUE_BYTES_MAX}`;
 }
 
@@ -115,7 +115,7 @@ function checkRun(database: SqliteDatabase, file: string): void {
     .get() as Record<string, number | null>;
   for (const [column, length] of Object.entries(lengths)) {
     if ((length ?? 0) > RUN_VALUE_BYTES_MAX)
-      throw damaged(
+      throw damagedTraceError(
         file,
         `the value in run.${column} is too large (${Math.round((length ?? 0) / 2 ** 20)} MiB)`,
       );
@@ -124,14 +124,14 @@ function checkRun(database: SqliteDatabase, file: string): void {
   for (const column of ['title', 'protocol', 'profile', 'started_at']) {
     const value = run[column];
     if (typeof value !== 'string' || value.length > 1_000)
-      throw damaged(file, `run.${column} is not a valid string`);
+      throw damagedTraceError(file, `run.${column} is not a valid string`);
   }
   if (Number.isNaN(Date.parse(String(run['started_at']))))
-    throw damaged(file, 'run.started_at is not a valid time');
+    throw damagedTraceError(file, 'run.started_at is not a valid time');
   for (const column of ['seed', 'duration_ns', 'events', 'messages', 'operations', 'gaps']) {
     const value = run[column];
     if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0)
-      throw damaged(file, `run.${column} is not a non-negative integer`);
+      throw damagedTraceError(file, `run.${column} is not a non-negative integer`);
   }
   checkJson(file, run);
 }
@@ -140,14 +140,14 @@ function checkJson(file: string, run: Record<string, unknown>): void {
   for (const column of ['options', 'versions', 'machine']) {
     const value = parsed(run[column]);
     if (typeof value !== 'object' || value === null || Array.isArray(value) || depthOf(value) > 8)
-      throw damaged(file, `run.${column} is not a valid JSON object`);
+      throw damagedTraceError(file, `run.${column} is not a valid JSON object`);
   }
   const nodes = parsed(run['nodes']);
   const areNodes =
     Array.isArray(nodes) &&
     nodes.length <= 1_000 &&
     nodes.every((node) => typeof node === 'string' && node.length <= 64);
-  if (!areNodes) throw damaged(file, 'run.nodes is not a list of nodes');
+  if (!areNodes) throw damagedTraceError(file, 'run.nodes is not a list of nodes');
 }
 
 /** Returns the nesting depth of a value, up to a maximum of ten. */

@@ -1,11 +1,11 @@
 /** The entry point of the reader process, which runs queries on one trace. It may be killed at any time. */
-import { forkedByLab } from '../../runtime/forked.ts';
-import { reasonOf } from '../../runtime/reason.ts';
+import { connectToLab } from '../../runtime/forked.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import type { QueryName, QueryParams } from '../model/queries.ts';
 import type { FromReader, ToReader } from '../trace-messages.ts';
 import { openTrace } from './open.ts';
 import type { OpenTrace } from './open.ts';
-import { answers } from './queries/index.ts';
+import { queryHandlers } from './queries/index.ts';
 import { verifyTrace } from './verify.ts';
 
 /**
@@ -14,7 +14,7 @@ import { verifyTrace } from './verify.ts';
  */
 const IDLE_MS = 1;
 
-const { say, leave } = forkedByLab<FromReader>();
+const { say, leave } = connectToLab<FromReader>();
 let trace: OpenTrace | undefined;
 let idle: NodeJS.Timeout | undefined;
 
@@ -22,7 +22,7 @@ let idle: NodeJS.Timeout | undefined;
  * Runs a minor garbage collection between queries, when almost nothing is live and it takes about 0.3 ms.
  * During a query, V8 would have to move the live data, which takes as long as the query itself.
  */
-function tidyUp(): void {
+function collectGarbage(): void {
   void globalThis.gc?.({ type: 'minor' });
 }
 
@@ -30,11 +30,11 @@ function answer(trace: OpenTrace | undefined, message: Extract<ToReader, { kind:
   const { id, query, params } = message;
   try {
     if (trace === undefined) throw new Error('the reader has no trace open');
-    if (!Object.hasOwn(answers, query)) throw new Error(`unknown trace query "${String(query)}"`);
+    if (!Object.hasOwn(queryHandlers, query)) throw new Error(`unknown trace query "${String(query)}"`);
     const found = trace.query<QueryName>(query, params as QueryParams<QueryName>);
     return { kind: 'answer', id, json: JSON.stringify(found) };
   } catch (error) {
-    return { kind: 'error', id, error: reasonOf(error) };
+    return { kind: 'error', id, error: getErrorMessage(error) };
   }
 }
 
@@ -44,7 +44,7 @@ process.on('message', (message: ToReader) => {
       trace = openTrace(message.traceFile, { foreign: message.foreign ?? false });
       say({ kind: 'ready' });
     } catch (error) {
-      leave({ kind: 'refused', error: reasonOf(error) });
+      leave({ kind: 'refused', error: getErrorMessage(error) });
     }
   } else if (message.kind === 'verify') {
     const { traceFile, part } = message;
@@ -59,6 +59,6 @@ process.on('message', (message: ToReader) => {
       // The result is too large or too deeply nested to send.
       say({ kind: 'error', id, error: `the result of the query "${query}" is too large to display.` });
     }
-    idle = setTimeout(tidyUp, IDLE_MS).unref();
+    idle = setTimeout(collectGarbage, IDLE_MS).unref();
   }
 });

@@ -1,11 +1,11 @@
 /** Opens a trace and runs the queries in `TraceQueries`. Both the reader process and the CLI use it. */
-import { reasonOf } from '../../runtime/reason.ts';
-import type { QueryAnswer, QueryName, QueryParams } from '../model/queries.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
+import type { QueryResult, QueryName, QueryParams } from '../model/queries.ts';
 import { TraceConnection } from './connection.ts';
-import { answers } from './queries/index.ts';
-import { checkAnswer } from './answer-form.ts';
-import { damaged, refusalOf } from './refusal.ts';
-import { runStatus } from './status.ts';
+import { queryHandlers } from './queries/index.ts';
+import { validateQueryResult } from './answer-form.ts';
+import { damagedTraceError, toTraceOpenError } from './refusal.ts';
+import { readTraceStatus } from './status.ts';
 
 /** How long an idle connection to a truncated trace stays open. */
 const IDLE_MS = 1_000;
@@ -17,7 +17,7 @@ export interface OpenTrace {
    *
    * @throws If the part of the trace that the query reads is corrupt.
    */
-  query<Q extends QueryName>(name: Q, params: QueryParams<Q>): QueryAnswer<Q>;
+  query<Q extends QueryName>(name: Q, params: QueryParams<Q>): QueryResult<Q>;
   close(): void;
 }
 
@@ -40,30 +40,31 @@ class TraceReader implements OpenTrace {
     this.file = file;
     this.#foreign = foreign;
     this.#connection = new TraceConnection(file, { foreign });
-    this.#letGo();
+    this.#releaseIfShared();
   }
 
-  query<Q extends QueryName>(name: Q, params: QueryParams<Q>): QueryAnswer<Q> {
+  query<Q extends QueryName>(name: Q, params: QueryParams<Q>): QueryResult<Q> {
     clearTimeout(this.#idle);
     const connection = (this.#connection ??= new TraceConnection(this.file, { foreign: this.#foreign }));
     const { database } = connection;
     try {
       // Use one transaction, so that a result built from several statements sees a consistent snapshot.
-      const answer = database.transaction(() => answers[name](connection, params))();
-      if (this.#foreign) checkAnswer(answer);
+      const answer = database.transaction(() => queryHandlers[name](connection, params))();
+      if (this.#foreign) validateQueryResult(answer);
       return answer;
     } catch (error) {
       const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-      if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB') throw refusalOf(error, this.file);
+      if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB')
+        throw toTraceOpenError(error, this.file);
       // Malformed data causes these errors deep inside a query, where the message would not help the user.
       if (error instanceof TypeError || error instanceof RangeError || error instanceof SyntaxError)
-        throw Object.assign(damaged(this.file, `the data for the query "${name}" is malformed`), {
+        throw Object.assign(damagedTraceError(this.file, `the data for the query "${name}" is malformed`), {
           cause: error,
         });
-      const why = reasonOf(error).replace(/\.$/, '');
+      const why = getErrorMessage(error).replace(/\.$/, '');
       throw new Error(`The query "${name}" failed on ${this.file}: ${why}.`, { cause: error });
     } finally {
-      this.#letGo();
+      this.#releaseIfShared();
     }
   }
 
@@ -78,10 +79,10 @@ class TraceReader implements OpenTrace {
    * close its trace. A truncated trace stays open briefly, because reopening it means reading its write-ahead
    * log.
    */
-  #letGo(): void {
+  #releaseIfShared(): void {
     const connection = this.#connection;
     if (!connection?.shared) return;
-    if (runStatus(connection).status === 'truncated')
+    if (readTraceStatus(connection).status === 'truncated')
       this.#idle = setTimeout(() => this.close(), IDLE_MS).unref();
     else this.close();
   }

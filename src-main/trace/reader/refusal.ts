@@ -3,8 +3,8 @@
  * untrusted.
  */
 import { closeSync, fstatSync, openSync, readSync, statSync, type Stats } from 'node:fs';
-import { TraceRefused } from './trace-refused.ts';
-import { reasonOf } from '../../runtime/reason.ts';
+import { TraceOpenError } from './trace-refused.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
 
 const MAGIC = 'SQLite format 3\0';
@@ -13,33 +13,33 @@ const MAGIC = 'SQLite format 3\0';
  * super-journal (see `readSuperJournal` in SQLite's pager).
  */
 const JOURNAL_MAGIC = 'd9d505f920a163d7';
-export const CHOOSE = 'Choose a .qlab file recorded by Quorum Lab';
+export const CHOOSE_TRACE_HINT = 'Choose a .qlab file recorded by Quorum Lab';
 
 /**
  * Checks a file's header and size without using SQLite.
  *
  * @throws TraceRefused if the file cannot be a trace.
  */
-export function checkBytes(file: string): void {
+export function checkTraceHeader(file: string): void {
   const size = sizeOf(file);
-  if (size === 0) throw new TraceRefused(`${file} is empty. ${CHOOSE}, or copy it again.`);
+  if (size === 0) throw new TraceOpenError(`${file} is empty. ${CHOOSE_TRACE_HINT}, or copy it again.`);
   const head = readHead(file);
   if (head.toString('latin1', 0, MAGIC.length) !== MAGIC) {
-    throw new TraceRefused(`${file} is not a trace: it is not an SQLite file. ${CHOOSE}.`);
+    throw new TraceOpenError(`${file} is not a trace: it is not an SQLite file. ${CHOOSE_TRACE_HINT}.`);
   }
   const pages = head.readUInt32BE(28);
   const stored = head.readUInt16BE(16);
   const pageBytes = stored === 1 ? 65_536 : stored;
   const isInterrupted = wasInterrupted(file);
   if (isInterrupted && namesOtherFiles(`${file}-journal`)) {
-    throw new TraceRefused(
+    throw new TraceOpenError(
       `${file}-journal refers to other files, which a trace's journal never does. Remove it and open the trace again.`,
     );
   }
   // A short file is fine if the missing pages are in the write-ahead log or a write was interrupted.
   const walBytes = statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
   if (walBytes === 0 && !isInterrupted && size < pages * pageBytes) {
-    throw new TraceRefused(
+    throw new TraceOpenError(
       `${file} is incomplete: it has ${size} of ${pages * pageBytes} bytes. Copy it again from its source.`,
     );
   }
@@ -77,7 +77,7 @@ function namesOtherFiles(journal: string): boolean {
  * True if the file header shows that the trace needs migration. Also true after an interrupted write, which
  * may have been a migration. Returns false for an unreadable file, because opening it will report the error.
  */
-export function isOfEarlierVersion(file: string): boolean {
+export function fileNeedsMigration(file: string): boolean {
   try {
     // Reading from a pipe would block.
     if (!statSync(file).isFile()) return false;
@@ -90,14 +90,14 @@ export function isOfEarlierVersion(file: string): boolean {
   }
 }
 
-export function damaged(file: string, what: string): TraceRefused {
-  return new TraceRefused(
+export function damagedTraceError(file: string, what: string): TraceOpenError {
+  return new TraceOpenError(
     `${file} is damaged: ${shortened(what)}. Copy it again from its source, or record the run again.`,
   );
 }
 
-export function recordedByEarlier(file: string): TraceRefused {
-  return new TraceRefused(
+export function olderRecorderError(file: string): TraceOpenError {
+  return new TraceOpenError(
     `${file} is being recorded by an earlier version of Quorum Lab. Open it after the run has ended.`,
   );
 }
@@ -109,22 +109,22 @@ function shortened(text: string): string {
 }
 
 /** Converts an error from opening a trace into a user-facing message. */
-export function refusalOf(error: unknown, file: string): TraceRefused {
-  if (error instanceof TraceRefused) return error;
+export function toTraceOpenError(error: unknown, file: string): TraceOpenError {
+  if (error instanceof TraceOpenError) return error;
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-  const message = reasonOf(error);
+  const message = getErrorMessage(error);
   if (code === 'EACCES' || code === 'EPERM') {
-    return new TraceRefused(
+    return new TraceOpenError(
       `You do not have permission to read ${file}. Fix its permissions, or copy it to one of your own folders.`,
     );
   }
   if (code.startsWith('SQLITE_BUSY')) {
-    return new TraceRefused(
+    return new TraceOpenError(
       `${file} is locked by another program. Close that program and open the trace again.`,
     );
   }
-  if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB') return damaged(file, message);
-  return new TraceRefused(
+  if (code.startsWith('SQLITE_CORRUPT') || code === 'SQLITE_NOTADB') return damagedTraceError(file, message);
+  return new TraceOpenError(
     `Cannot open ${file}: ${shortened(message)}. Copy it to one of your own folders and open it there.`,
   );
 }
@@ -135,13 +135,15 @@ function sizeOf(file: string): number {
     stats = statSync(file, { throwIfNoEntry: false });
   } catch (error) {
     // The path has a symlink loop or a folder that is not accessible.
-    throw refusalOf(error, file);
+    throw toTraceOpenError(error, file);
   }
   if (stats === undefined)
-    throw new TraceRefused(`${file} does not exist. Check the path, or choose another trace.`);
-  if (stats.isDirectory()) throw new TraceRefused(`${file} is a folder, not a trace. ${CHOOSE}.`);
+    throw new TraceOpenError(`${file} does not exist. Check the path, or choose another trace.`);
+  if (stats.isDirectory())
+    throw new TraceOpenError(`${file} is a folder, not a trace. ${CHOOSE_TRACE_HINT}.`);
   // Never open these: a pipe would block, and a device may have no end.
-  if (!stats.isFile()) throw new TraceRefused(`${file} is a pipe or a device, not a trace. ${CHOOSE}.`);
+  if (!stats.isFile())
+    throw new TraceOpenError(`${file} is a pipe or a device, not a trace. ${CHOOSE_TRACE_HINT}.`);
   return stats.size;
 }
 

@@ -3,12 +3,12 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { EVENT_KINDS } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { ElectionRow, LeaderlessRow } from '../model/rows.ts';
-import { STATE_KINDS, revive } from '../model/reducer.ts';
+import { STATE_KINDS, upgradeStoredState } from '../model/reducer.ts';
 import type { ClusterState } from '../model/state.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /** A position in the total order of a trace's events. */
-export interface Position {
+export interface TracePosition {
   atNs: Nanoseconds;
   source: string;
   incarnation: number;
@@ -17,8 +17,8 @@ export interface Position {
 
 export const EVENT_COLUMNS = 'source, incarnation, seq, at_ns, step, cause, body';
 /** Sorts events in trace order. It uses the time index, so only events with equal timestamps need sorting. */
-export const IN_ORDER = 'ORDER BY at_ns, source, incarnation, seq';
-export const IN_REVERSE = 'ORDER BY at_ns DESC, source DESC, incarnation DESC, seq DESC';
+export const ORDER_BY_TIME = 'ORDER BY at_ns, source, incarnation, seq';
+export const ORDER_BY_TIME_DESC = 'ORDER BY at_ns DESC, source DESC, incarnation DESC, seq DESC';
 
 export interface EventRow {
   source: string;
@@ -37,7 +37,7 @@ const KINDS: ReadonlySet<unknown> = new Set(EVENT_KINDS);
  *
  * @throws If the row does not contain an event of a known kind.
  */
-export function eventOf(row: EventRow): TraceEvent {
+export function parseEventRow(row: EventRow): TraceEvent {
   const { source, incarnation, seq, at_ns: atNs, step, cause } = row;
   const event = parsed(row.body);
   if (typeof event !== 'object' || event === null || !('kind' in event) || !KINDS.has(event.kind)) {
@@ -61,25 +61,25 @@ const STATE_KIND_LIST = [...STATE_KINDS].map((kind) => `'${kind}'`).join(', ');
 /** Yields the state-changing events after `after`, up to and including `toNs`, in order. */
 export function* readStateEvents(
   database: SqliteDatabase,
-  after: Position,
+  after: TracePosition,
   toNs: Nanoseconds,
 ): Generator<TraceEvent> {
   const rows = database
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time
       WHERE at_ns >= ? AND at_ns <= ? AND kind IN (${STATE_KIND_LIST})
-        AND (at_ns > ? OR (source, incarnation, seq) > (?, ?, ?)) ${IN_ORDER}`,
+        AND (at_ns > ? OR (source, incarnation, seq) > (?, ?, ?)) ${ORDER_BY_TIME}`,
     )
     .iterate(after.atNs, toNs, after.atNs, after.source, after.incarnation, after.seq);
-  for (const row of rows) yield eventOf(row as EventRow);
+  for (const row of rows) yield parseEventRow(row as EventRow);
 }
 
 /** Yields every event in order, holding only one row in memory at a time. */
 export function* readAllEvents(database: SqliteDatabase): Generator<TraceEvent> {
   const rows = database
-    .prepare(`SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time ${IN_ORDER}`)
+    .prepare(`SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time ${ORDER_BY_TIME}`)
     .iterate();
-  for (const row of rows) yield eventOf(row as EventRow);
+  for (const row of rows) yield parseEventRow(row as EventRow);
 }
 
 /** Yields the events of the given kinds, in order. */
@@ -93,10 +93,10 @@ export function* readEventsOfKinds(
   const rows = database
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind
-      WHERE kind IN (${marks}) AND at_ns >= ? AND at_ns < ? ${IN_ORDER}`,
+      WHERE kind IN (${marks}) AND at_ns >= ? AND at_ns < ? ${ORDER_BY_TIME}`,
     )
     .iterate(...kinds, fromNs, toNs);
-  for (const row of rows) yield eventOf(row as EventRow);
+  for (const row of rows) yield parseEventRow(row as EventRow);
 }
 
 /** Reads up to `limit` elections, in order. */
@@ -131,7 +131,7 @@ export function readLeaderless(database: SqliteDatabase, limit: number): Leaderl
 export function readKeyframe(
   database: SqliteDatabase,
   atNs: Nanoseconds,
-): (Position & { state: ClusterState }) | undefined {
+): (TracePosition & { state: ClusterState }) | undefined {
   const row = database
     .prepare(
       `SELECT at_ns, source, incarnation, seq, state FROM keyframe WHERE at_ns <= ?
@@ -142,5 +142,11 @@ export function readKeyframe(
     | undefined;
   if (row === undefined) return undefined;
   const { at_ns, source, incarnation, seq } = row;
-  return { atNs: at_ns, source, incarnation, seq, state: revive(JSON.parse(row.state) as ClusterState) };
+  return {
+    atNs: at_ns,
+    source,
+    incarnation,
+    seq,
+    state: upgradeStoredState(JSON.parse(row.state) as ClusterState),
+  };
 }

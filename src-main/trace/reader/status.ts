@@ -1,14 +1,14 @@
 /** Determines whether a trace is complete, still being recorded, or truncated. */
 import type { TraceStatus } from '../model/queries.ts';
-import { recorderAlive } from '../../runtime/liveness.ts';
+import { isRecorderAlive } from '../../runtime/liveness.ts';
 import type { TraceConnection } from './connection.ts';
 
-export const CUT_OFF = 'the recorder exited without closing the trace';
+export const RECORDER_EXITED_REASON = 'the recorder exited without closing the trace';
 
 /**
  * Returns a trace's status. If the file says `recording` but its recorder has exited, the trace is truncated.
  */
-export function runStatus(connection: TraceConnection): { status: TraceStatus; reason: string | null } {
+export function readTraceStatus(connection: TraceConnection): { status: TraceStatus; reason: string | null } {
   const row = connection
     .statement('SELECT status, status_reason, recorder_pid, recorder_token FROM run')
     .get() as {
@@ -19,6 +19,6 @@ export function runStatus(connection: TraceConnection): { status: TraceStatus; r
   };
   if (row.status !== 'recording')
     return { status: row.status, reason: row.status === 'complete' ? null : row.status_reason };
-  if (recorderAlive(row.recorder_pid, row.recorder_token)) return { status: 'recording', reason: null };
-  return { status: 'truncated', reason: CUT_OFF };
+  if (isRecorderAlive(row.recorder_pid, row.recorder_token)) return { status: 'recording', reason: null };
+  return { status: 'truncated', reason: RECORDER_EXITED_REASON };
 }

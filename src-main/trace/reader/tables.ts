@@ -1,9 +1,9 @@
 /** Checks that an open SQLite file has exactly the schema of a trace. */
-import { schemaOf } from '../migrate/migrate.ts';
+import { schemaForVersion } from '../migrate/migrate.ts';
 import { APPLICATION_ID, SCHEMA_VERSION } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { CHOOSE, damaged } from './refusal.ts';
-import { TraceRefused } from './trace-refused.ts';
+import { CHOOSE_TRACE_HINT, damagedTraceError } from './refusal.ts';
+import { TraceOpenError } from './trace-refused.ts';
 
 const RUN_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
@@ -21,31 +21,32 @@ const STATISTICS: ReadonlyMap<string, string> = new Map([
  *
  * @throws TraceRefused if the file is not a trace of a supported version.
  */
-export function checkTables(database: SqliteDatabase, file: string): void {
+export function checkTraceSchema(database: SqliteDatabase, file: string): void {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID) {
-    throw new TraceRefused(`${file} is an SQLite file, but not a trace. ${CHOOSE}.`);
+    throw new TraceOpenError(`${file} is an SQLite file, but not a trace. ${CHOOSE_TRACE_HINT}.`);
   }
   const version = Number(database.pragma('user_version', { simple: true }));
   if (version > SCHEMA_VERSION) {
-    throw new TraceRefused(
+    throw new TraceOpenError(
       `${file} was recorded by a later version of Quorum Lab (trace version ${version}; this one reads up to ${SCHEMA_VERSION}). Update Quorum Lab to open it.`,
     );
   }
-  const schema = schemaOf(version);
-  if (schema === undefined || !hasObjectsOf(schema, database))
-    throw damaged(file, 'its tables do not match the trace schema');
+  const schema = schemaForVersion(version);
+  if (schema === undefined || !matchesSchema(schema, database))
+    throw damagedTraceError(file, 'its tables do not match the trace schema');
   const runs = database.prepare('SELECT count(*) FROM (SELECT 1 FROM run LIMIT 2)').pluck().get();
-  if (runs !== 1) throw damaged(file, 'it does not describe exactly one run');
+  if (runs !== 1) throw damagedTraceError(file, 'it does not describe exactly one run');
   // The run id is used in folder names and links, so it must be validated.
   const runId: unknown = database.prepare('SELECT substr(run_id, 1, 40) FROM run').pluck().get();
-  if (typeof runId !== 'string' || !RUN_ID.test(runId)) throw damaged(file, 'its run id is invalid');
+  if (typeof runId !== 'string' || !RUN_ID.test(runId))
+    throw damagedTraceError(file, 'its run id is invalid');
 }
 
 /**
  * True if the schema matches `expected` character for character, with no extra views, triggers, tables,
  * indexes or columns.
  */
-function hasObjectsOf(expected: ReadonlyMap<string, string>, database: SqliteDatabase): boolean {
+function matchesSchema(expected: ReadonlyMap<string, string>, database: SqliteDatabase): boolean {
   const missing = new Set(expected.keys());
   const rows = database
     .prepare('SELECT type, name, tbl_name AS owner, sql FROM sqlite_schema LIMIT ?')

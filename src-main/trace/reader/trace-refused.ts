@@ -1,2 +1,2 @@
 /** Thrown when a file cannot be opened as a trace. The message names the file and says what to do. */
-export class TraceRefused extends Error {}
+export class TraceOpenError extends Error {}

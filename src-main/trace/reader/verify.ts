@@ -1,9 +1,9 @@
 /** Verifies a whole trace: its SQLite pages and the shape of its rows. */
-import { reasonOf } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import type { VerifiedPart } from '../trace-messages.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { TraceConnection } from './connection.ts';
-import { isTooLong, oversized, tablesOf } from './foreign.ts';
+import { tooLongCondition, findOversizedValue, listTables } from './foreign.ts';
 
 const PROBLEMS_MAX = 8;
 /** Each large table's share of the progress bar. The other tables take almost no time. */
@@ -14,9 +14,9 @@ const CHUNK_ROWS = 50_000;
  * SQL conditions that match malformed rows: invalid JSON or invalid ordering columns. Page checks do not
  * detect these.
  */
-const FORMS: Readonly<Record<string, string>> = {
-  event: `typeof(source) <> 'text' OR ${isNoCount('incarnation')} OR ${isNoCount('seq')} OR ${isNoCount('at_ns')}
-    OR ${isNoCount('step')} OR (term IS NOT NULL AND ${isNoCount('term')}) OR typeof(kind) <> 'text' OR NOT json_valid(body)`,
+const MALFORMED_ROW_CONDITIONS: Readonly<Record<string, string>> = {
+  event: `typeof(source) <> 'text' OR ${notACount('incarnation')} OR ${notACount('seq')} OR ${notACount('at_ns')}
+    OR ${notACount('step')} OR (term IS NOT NULL AND ${notACount('term')}) OR typeof(kind) <> 'text' OR NOT json_valid(body)`,
   keyframe: 'NOT json_valid(state)',
   entry:
     "typeof(first) <> 'integer' OR typeof(last) <> 'integer' OR (commands IS NOT NULL AND NOT json_valid(commands))",
@@ -30,7 +30,7 @@ const FORMS: Readonly<Record<string, string>> = {
  * Returns an SQL condition that matches values outside the range of a count. Text and blobs compare greater
  * than any number. Fractions pass, but are harmless.
  */
-function isNoCount(column: string): string {
+function notACount(column: string): string {
   return `(${column} BETWEEN 0 AND ${Number.MAX_SAFE_INTEGER}) IS NOT TRUE`;
 }
 
@@ -43,16 +43,16 @@ const NUMBERS: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * Returns the problems found, as sentence fragments with the most serious first. The list is empty if the
- * trace is valid. `tell` receives the progress of the row check, from 0 to 1.
+ * trace is valid. `onProgress` receives the progress of the row check, from 0 to 1.
  */
-export function verifyTrace(file: string, part: VerifiedPart, tell: (done: number) => void): string[] {
+export function verifyTrace(file: string, part: VerifiedPart, onProgress: (done: number) => void): string[] {
   let connection: TraceConnection | undefined;
   try {
     connection = new TraceConnection(file, { foreign: true, anyVersion: true });
     const { database } = connection;
-    return part === 'pages' ? damagedPages(database) : badForms(database, tell);
+    return part === 'pages' ? damagedPages(database) : findMalformedRows(database, onProgress);
   } catch (error) {
-    return [reasonOf(error)];
+    return [getErrorMessage(error)];
   } finally {
     connection?.close();
   }
@@ -64,21 +64,21 @@ function damagedPages(database: SqliteDatabase): string[] {
     // Skip the `***` header lines, which only name the database.
     return rows.flatMap((row) => row.split('\n')).filter((line) => line !== 'ok' && !line.startsWith('***'));
   } catch (error) {
-    return [reasonOf(error)];
+    return [getErrorMessage(error)];
   }
 }
 
-function badForms(database: SqliteDatabase, tell: (done: number) => void): string[] {
+function findMalformedRows(database: SqliteDatabase, onProgress: (done: number) => void): string[] {
   const problems: string[] = [];
   let done = 0;
-  for (const table of tablesOf(database)) {
+  for (const table of listTables(database)) {
     const share = SHARES[table.name];
     if (share === undefined) {
       check(table);
       continue;
     }
     for (const [from, to, part] of chunksOf(database, table.name)) {
-      tell(done);
+      onProgress(done);
       check(table, `AND key >= ${from} AND key < ${to}`);
       done += share * part;
     }
@@ -86,11 +86,11 @@ function badForms(database: SqliteDatabase, tell: (done: number) => void): strin
   return problems;
 
   function check(table: { name: string; columns: string[] }, where = ''): void {
-    const form = FORMS[table.name];
+    const form = MALFORMED_ROW_CONDITIONS[table.name];
     if (problems.length >= PROBLEMS_MAX) return;
     try {
       if (!isSuspicious(database, table, form, where)) return;
-      const long = oversized(database, table, where);
+      const long = findOversizedValue(database, table, where);
       if (long !== undefined) problems.push(long);
       if (form === undefined) return;
       const bad = database
@@ -99,7 +99,7 @@ function badForms(database: SqliteDatabase, tell: (done: number) => void): strin
         .get() as number;
       if (bad > 0) problems.push(`${bad} malformed ${bad === 1 ? 'row' : 'rows'} in ${table.name}`);
     } catch (error) {
-      const problem = `${table.name}: ${reasonOf(error)}`;
+      const problem = `${table.name}: ${getErrorMessage(error)}`;
       if (!problems.includes(problem)) problems.push(problem);
     }
   }
@@ -113,7 +113,7 @@ function isSuspicious(
   where: string,
 ): boolean {
   const bounded = NUMBERS[name] ?? [];
-  const flaws = columns.filter((column) => !bounded.includes(column)).map(isTooLong);
+  const flaws = columns.filter((column) => !bounded.includes(column)).map(tooLongCondition);
   const query = `SELECT 1 FROM "${name}" NOT INDEXED WHERE (${[form ?? 'FALSE', ...flaws].join(' OR ')}) ${where} LIMIT 1`;
   return database.prepare(query).get() !== undefined;
 }

@@ -3,13 +3,13 @@ import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import { describeEvent } from '../model/describe.ts';
 import { eventId } from '../model/events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
-import { latencyClass } from '../model/latency.ts';
-import { markOf } from '../model/lane-marks.ts';
-import { protocolIn } from '../run-row.ts';
+import { latencyBucketIndex } from '../model/latency.ts';
+import { getLaneMark } from '../model/lane-marks.ts';
+import { readRunProtocol } from '../run-row.ts';
 import { COARSE_SLOTS_NS, DENSITY_SLOTS_NS } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { Marks } from './marks.ts';
-import { Slots } from './slots.ts';
+import { MarkTableWriter } from './marks.ts';
+import { TimeSlotAggregator } from './slots.ts';
 
 interface Counts {
   events: number;
@@ -39,12 +39,12 @@ interface LogProgress {
   committed: Record<NodeId, LogIndex>;
 }
 
-export class Density {
-  readonly #counts: Slots<Counts>;
-  readonly #operations: Slots<OperationCounts>;
-  readonly #logs: Slots<LogProgress>;
-  readonly #links: Slots<LinkCounts>;
-  readonly #marks: Marks;
+export class DensityWriter {
+  readonly #counts: TimeSlotAggregator<Counts>;
+  readonly #operations: TimeSlotAggregator<OperationCounts>;
+  readonly #logs: TimeSlotAggregator<LogProgress>;
+  readonly #links: TimeSlotAggregator<LinkCounts>;
+  readonly #marks: MarkTableWriter;
   /** The protocol whose terms are used in the descriptions of marks. */
   readonly #protocol: string;
 
@@ -53,8 +53,8 @@ export class Density {
     this.#operations = operationSlots(database);
     this.#logs = logSlots(database);
     this.#links = linkSlots(database);
-    this.#marks = new Marks(database);
-    this.#protocol = protocolIn(database);
+    this.#marks = new MarkTableWriter(database);
+    this.#protocol = readRunProtocol(database);
   }
 
   /** Counts an event. Messages are counted when they are sent, and operations when they complete. */
@@ -75,7 +75,7 @@ export class Density {
 
   /** Records the event as a lane mark, if it is one. */
   mark(event: TraceEvent): void {
-    const kind = markOf(event);
+    const kind = getLaneMark(event);
     if (kind !== undefined)
       this.#marks.add(kind, event, eventId(event), describeEvent(event, this.#protocol));
   }
@@ -91,7 +91,7 @@ export class Density {
     else {
       counts.acknowledged++;
       if (tookNs > counts.maxNs) counts.maxNs = tookNs;
-      const at = latencyClass(tookNs);
+      const at = latencyBucketIndex(tookNs);
       counts.latencies[at] = (counts.latencies[at] ?? 0) + 1;
     }
   }
@@ -124,8 +124,8 @@ export class Density {
   }
 }
 
-function countSlots(database: SqliteDatabase): Slots<Counts> {
-  return new Slots<Counts>(database, {
+function countSlots(database: SqliteDatabase): TimeSlotAggregator<Counts> {
+  return new TimeSlotAggregator<Counts>(database, {
     table: 'density',
     columns: ['events', 'messages', 'operations'],
     widthsNs: DENSITY_SLOTS_NS,
@@ -143,8 +143,8 @@ function countSlots(database: SqliteDatabase): Slots<Counts> {
   });
 }
 
-function operationSlots(database: SqliteDatabase): Slots<OperationCounts> {
-  return new Slots<OperationCounts>(database, {
+function operationSlots(database: SqliteDatabase): TimeSlotAggregator<OperationCounts> {
+  return new TimeSlotAggregator<OperationCounts>(database, {
     table: 'operation_density',
     columns: ['invoked', 'acknowledged', 'failed', 'unknown', 'max_ns', 'latencies'],
     widthsNs: COARSE_SLOTS_NS,
@@ -181,8 +181,8 @@ function operationSlots(database: SqliteDatabase): Slots<OperationCounts> {
   });
 }
 
-function logSlots(database: SqliteDatabase): Slots<LogProgress> {
-  return new Slots<LogProgress>(database, {
+function logSlots(database: SqliteDatabase): TimeSlotAggregator<LogProgress> {
+  return new TimeSlotAggregator<LogProgress>(database, {
     table: 'log_density',
     columns: ['appended', 'committed'],
     widthsNs: DENSITY_SLOTS_NS,
@@ -205,8 +205,8 @@ function rise(indexes: Record<NodeId, LogIndex>, node: NodeId, index: LogIndex):
   if (index > (indexes[node] ?? 0)) indexes[node] = index;
 }
 
-function linkSlots(database: SqliteDatabase): Slots<LinkCounts> {
-  return new Slots<LinkCounts>(database, {
+function linkSlots(database: SqliteDatabase): TimeSlotAggregator<LinkCounts> {
+  return new TimeSlotAggregator<LinkCounts>(database, {
     table: 'link_density',
     columns: ['links'],
     widthsNs: COARSE_SLOTS_NS,

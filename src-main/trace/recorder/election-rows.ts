@@ -2,15 +2,15 @@
 import { repairOlderEvents } from '../migrate/older-events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { ELECTION_KINDS, ElectionDetector } from '../model/elections.ts';
-import { STEADY_KINDS } from '../model/leaderless.ts';
-import type { Lasting } from '../model/elections.ts';
+import { STEADY_STATE_KINDS } from '../model/leaderless.ts';
+import type { StoredElectionRows } from '../model/elections.ts';
 import type { Quorums } from '../model/quorums.ts';
 import type { ElectionRow, LeaderlessRow } from '../model/rows.ts';
-import { forgottenToNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/forgotten.ts';
 import { readElections, readEventsOfKinds, readLeaderless } from '../reader/rows.ts';
-import { quorumsOf } from '../run-row.ts';
+import { readRunQuorums } from '../run-row.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { PacedWork } from './paced-work.ts';
+import { ThrottledTask } from './paced-work.ts';
 import { compareEvents } from './spool-folder.ts';
 
 const COLUMNS =
@@ -19,7 +19,7 @@ const COLUMNS =
 /** Only this many of the latest rows are rewritten during a run. Closing the trace rewrites all of them. */
 const CHANGING_ROWS = 8;
 
-export class ElectionRows {
+export class ElectionTableWriter {
   readonly #quorums: Quorums;
   #detector: ElectionDetector;
   #last: TraceEvent | undefined;
@@ -27,27 +27,27 @@ export class ElectionRows {
   #lateNs = Infinity;
   /** The time of the latest event other than a client operation, append or commit. */
   #turnNs = 0;
-  readonly #detecting = new PacedWork(() => this.#detectAnew());
+  readonly #detecting = new ThrottledTask(() => this.#recompute());
   #written: ElectionRow[] = [];
-  #writtenStretches: LeaderlessRow[] = [];
+  #writtenPeriods: LeaderlessRow[] = [];
   readonly #database: SqliteDatabase;
   readonly #write: SqliteStatement;
   readonly #removeAbove: SqliteStatement;
-  readonly #writeStretch: SqliteStatement;
-  readonly #removeStretches: SqliteStatement;
+  readonly #insertPeriod: SqliteStatement;
+  readonly #removePeriods: SqliteStatement;
 
   /** Resumes from the events that an earlier recorder wrote to the same file. */
   constructor(database: SqliteDatabase) {
     this.#database = database;
-    this.#quorums = quorumsOf(database);
+    this.#quorums = readRunQuorums(database);
     this.#detector = new ElectionDetector(undefined, this.#quorums);
     const marks = COLUMNS.replaceAll(/\w+/g, '?');
     this.#write = database.prepare(`INSERT OR REPLACE INTO election (${COLUMNS}) VALUES (${marks})`);
     this.#removeAbove = database.prepare('DELETE FROM election WHERE number > ?');
-    this.#writeStretch = database.prepare(
+    this.#insertPeriod = database.prepare(
       'INSERT INTO leaderless (from_ns, to_ns, leader, ended_by, election) VALUES (?, ?, ?, ?, ?)',
     );
-    this.#removeStretches = database.prepare('DELETE FROM leaderless WHERE from_ns >= ?');
+    this.#removePeriods = database.prepare('DELETE FROM leaderless WHERE from_ns >= ?');
     this.#detecting.run();
   }
 
@@ -68,7 +68,7 @@ export class ElectionRows {
     if (this.#last !== undefined && compareEvents(event, this.#last) < 0)
       this.#lateNs = Math.min(this.#lateNs, event.atNs);
     else this.#last = event;
-    if (!STEADY_KINDS.has(event.kind)) this.#turnNs = Math.max(this.#turnNs, event.atNs);
+    if (!STEADY_STATE_KINDS.has(event.kind)) this.#turnNs = Math.max(this.#turnNs, event.atNs);
     this.#detector.feed(event);
   }
 
@@ -76,18 +76,17 @@ export class ElectionRows {
   flush(): void {
     const rows = this.rows();
     if (rows !== this.#written) this.#writeRows(rows, rows.length - CHANGING_ROWS);
-    const stretches = this.#detector.leaderless();
-    if (stretches !== this.#writtenStretches)
-      this.#writeStretches(stretches, stretches.length - CHANGING_ROWS);
+    const periods = this.#detector.leaderless();
+    if (periods !== this.#writtenPeriods) this.#writePeriods(periods, periods.length - CHANGING_ROWS);
   }
 
   /** Writes the final rows before the trace is closed, recomputing them if any event arrived out of order. */
   finish(): void {
     const repaired = repairOlderEvents(this.#database, ELECTION_KINDS);
-    if (repaired !== undefined) this.#detectAnew(repaired);
+    if (repaired !== undefined) this.#recompute(repaired);
     else if (this.#lateNs < Infinity) this.#detecting.run();
     this.#writeRows(this.#detector.elections(), 0);
-    this.#writeStretches(this.#detector.leaderless(), 0);
+    this.#writePeriods(this.#detector.leaderless(), 0);
   }
 
   /**
@@ -99,8 +98,8 @@ export class ElectionRows {
   }
 
   /** Reads the stored rows for discarded time ranges, which cannot be recomputed from events. */
-  #lasting(): Lasting {
-    const beforeNs = forgottenToNs(this.#database);
+  #readStoredRows(): StoredElectionRows {
+    const beforeNs = discardedUntilNs(this.#database);
     if (beforeNs === 0) return { elections: [], leaderless: [], beforeNs };
     const elections = readElections(this.#database, Number.MAX_SAFE_INTEGER);
     return {
@@ -140,12 +139,12 @@ export class ElectionRows {
    * Writes the leaderless periods. The start of the last one can move, so the rows are deleted before they
    * are rewritten.
    */
-  #writeStretches(stretches: LeaderlessRow[], from: number): void {
-    const changing = stretches.slice(Math.max(0, from));
-    this.#removeStretches.run(from > 0 ? (changing[0]?.fromNs ?? 0) : 0);
+  #writePeriods(periods: LeaderlessRow[], from: number): void {
+    const changing = periods.slice(Math.max(0, from));
+    this.#removePeriods.run(from > 0 ? (changing[0]?.fromNs ?? 0) : 0);
     for (const { fromNs, toNs, leader, endedBy, election } of changing)
-      this.#writeStretch.run(fromNs, toNs, leader, endedBy, election);
-    this.#writtenStretches = stretches;
+      this.#insertPeriod.run(fromNs, toNs, leader, endedBy, election);
+    this.#writtenPeriods = periods;
   }
 
   /** Finalizes the elections that ended before `beforeNs` and frees their data. */
@@ -153,8 +152,8 @@ export class ElectionRows {
     this.#detector.forget(beforeNs);
   }
 
-  #detectAnew(events: Iterable<TraceEvent> = readEventsOfKinds(this.#database, ELECTION_KINDS)): void {
-    this.#detector = new ElectionDetector(this.#lasting(), this.#quorums);
+  #recompute(events: Iterable<TraceEvent> = readEventsOfKinds(this.#database, ELECTION_KINDS)): void {
+    this.#detector = new ElectionDetector(this.#readStoredRows(), this.#quorums);
     for (const event of events) {
       this.#detector.feed(event);
       this.#last = event;

@@ -2,7 +2,7 @@
 import type { EventHead, EventId, EventPayload, TraceEvent } from '../model/events.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import type { PayloadFacts } from './payload-facts.ts';
+import type { PayloadColumns } from './payload-facts.ts';
 
 /**
  * Parses a spooled event. It is not validated, because the lab wrote the spool itself and its frames are
@@ -26,9 +26,9 @@ const ROWS_AT_ONCE = 200;
 
 const COLUMNS = 'source, incarnation, seq, at_ns, step, cause, kind, term, body';
 const ROW = `(${COLUMNS.replaceAll(/\w+/g, '?')})`;
-const VALUES_A_ROW = COLUMNS.split(', ').length;
+const VALUES_PER_ROW = COLUMNS.split(', ').length;
 
-export class EventRows {
+export class EventTableWriter {
   readonly #insert: SqliteStatement;
   readonly #insertMany: SqliteStatement;
   /** The values of rows that are waiting for a full batch or for `flush`. */
@@ -43,23 +43,23 @@ export class EventRows {
   /**
    * Queues an event row.
    *
-   * @param said The cause that the event's source recorded.
+   * @param recordedCause The cause that the event's source recorded.
    */
   insert(
     { source, incarnation, seq, atNs, step }: Omit<EventHead, 'cause'>,
-    said: EventId | null,
-    { kind, term, cause }: PayloadFacts,
+    recordedCause: EventId | null,
+    { kind, term, cause }: PayloadColumns,
     json: string,
   ): void {
-    this.#waiting.push(source, incarnation, seq, atNs, step, said ?? cause, kind, term, json);
-    if (this.#waiting.length < ROWS_AT_ONCE * VALUES_A_ROW) return;
+    this.#waiting.push(source, incarnation, seq, atNs, step, recordedCause ?? cause, kind, term, json);
+    if (this.#waiting.length < ROWS_AT_ONCE * VALUES_PER_ROW) return;
     this.#insertMany.run(this.#waiting);
     this.#waiting = [];
   }
 
   flush(): void {
-    for (let at = 0; at < this.#waiting.length; at += VALUES_A_ROW)
-      this.#insert.run(this.#waiting.slice(at, at + VALUES_A_ROW));
+    for (let at = 0; at < this.#waiting.length; at += VALUES_PER_ROW)
+      this.#insert.run(this.#waiting.slice(at, at + VALUES_PER_ROW));
     this.#waiting = [];
   }
 }

@@ -4,37 +4,37 @@
  */
 import { workerData } from 'node:worker_threads';
 import { createDeferredIndexes, createTables, dropDeferredIndexes } from '../schema.ts';
-import { EventRows } from './event-rows.ts';
-import { Gaps, gapJson } from './gaps.ts';
+import { EventTableWriter } from './event-rows.ts';
+import { GapTracker, gapJson } from './gaps.ts';
 import type { GapEvent } from './gaps.ts';
-import { openToMake } from './making.ts';
-import type { EventsTask } from './making.ts';
-import { factsOf, factsOfEvent } from './payload-facts.ts';
+import { openForBuild } from './making.ts';
+import type { EventWriterTask } from './making.ts';
+import { columnsFromJson, columnsFromEvent } from './payload-facts.ts';
 import { SpoolFolder } from './spool-folder.ts';
 
-writeEvents(workerData as EventsTask);
+writeEvents(workerData as EventWriterTask);
 
-function writeEvents({ file, spoolFolder, gapsSpooled }: EventsTask): void {
-  const database = openToMake(file);
+function writeEvents({ file, spoolFolder, gapsSpooled }: EventWriterTask): void {
+  const database = openForBuild(file);
   try {
     createTables(database);
     dropDeferredIndexes(database);
-    database.transaction(() => insertEvents(new EventRows(database), spoolFolder, gapsSpooled))();
+    database.transaction(() => insertEvents(new EventTableWriter(database), spoolFolder, gapsSpooled))();
     createDeferredIndexes(database);
   } finally {
     database.close();
   }
 }
 
-function insertEvents(rows: EventRows, spoolFolder: string, gapsSpooled: boolean): void {
+function insertEvents(rows: EventTableWriter, spoolFolder: string, gapsSpooled: boolean): void {
   const spools = new SpoolFolder(spoolFolder, new Map());
-  const gaps = new Gaps({ spooled: gapsSpooled });
+  const gaps = new GapTracker({ spooled: gapsSpooled });
   for (let caughtUp = false; !caughtUp;) {
     const round = spools.round(true);
     for (const spooled of round.events) {
       const gap = gaps.before(spooled, round.events);
       if (gap !== undefined) insertGap(rows, gap);
-      rows.insert(spooled, spooled.cause, factsOf(spooled.json), spooled.json);
+      rows.insert(spooled, spooled.cause, columnsFromJson(spooled.json), spooled.json);
     }
     for (const progress of round.progress) gaps.passed(progress);
     caughtUp = round.caughtUp;
@@ -44,6 +44,6 @@ function insertEvents(rows: EventRows, spoolFolder: string, gapsSpooled: boolean
   spools.close();
 }
 
-function insertGap(rows: EventRows, gap: GapEvent): void {
-  rows.insert(gap, null, factsOfEvent(gap), gapJson(gap));
+function insertGap(rows: EventTableWriter, gap: GapEvent): void {
+  rows.insert(gap, null, columnsFromEvent(gap), gapJson(gap));
 }

@@ -5,7 +5,7 @@ import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
 type FaultEvent = Extract<TraceEvent, { kind: `fault-${string}` }>;
 
-export class FaultRows {
+export class FaultTableWriter {
   readonly #started: SqliteStatement;
   readonly #times: Readonly<Record<Exclude<FaultEvent['kind'], 'fault-started'>, SqliteStatement>>;
 

@@ -5,17 +5,22 @@
  */
 import type { EventKind, Nanoseconds } from '../model/events.ts';
 import type { NewFinding } from '../model/rows.ts';
-import { between, lengthNs, withStretch, type Stretch } from '../model/stretches.ts';
-import type { WindowsKept } from '../trace-messages.ts';
-import { forgottenToNs } from '../reader/forgotten.ts';
-import { DENSITY_SLOTS_NS, lastingSlotNs, MESSAGE_SPANS_NS } from '../schema.ts';
+import {
+  findUncoveredIntervals,
+  totalDurationNs,
+  addInterval,
+  type TimeInterval,
+} from '../model/stretches.ts';
+import type { RetentionPolicy } from '../trace-messages.ts';
+import { discardedUntilNs } from '../reader/forgotten.ts';
+import { DENSITY_SLOTS_NS, retainedSlotWidthNs, MESSAGE_SPANS_NS } from '../schema.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
 /**
  * The kinds of events that are never discarded. They are infrequent, and lanes, elections and faults are
  * built from them.
  */
-const LASTING_KINDS: readonly EventKind[] = [
+const RETAINED_KINDS: readonly EventKind[] = [
   ...(['run-started', 'run-stopped', 'inherited', 'gap', 'forgotten', 'verdict'] as const),
   ...(['process-spawned', 'process-ready', 'process-exited', 'process-paused', 'process-resumed'] as const),
   ...(['node-started', 'node-stopped', 'operator', 'fault-started', 'fault-ended'] as const),
@@ -24,15 +29,15 @@ const LASTING_KINDS: readonly EventKind[] = [
 ];
 const SLOT_TABLES = ['density', 'log_density', 'operation_density', 'link_density', 'mark'];
 /** In discarded ranges, one keyframe is kept per interval of this length. */
-const LASTING_KEYFRAME_NS = 10_000_000_000;
+const RETAINED_KEYFRAME_NS = 10_000_000_000;
 /**
  * Discarding is split into this many steps per retention period, so that it never blocks recording for long.
  */
-const STEPS_A_STRETCH = 16;
+const STEPS_PER_PERIOD = 16;
 
-export class Forgetting {
+export class Retention {
   readonly #database: SqliteDatabase;
-  readonly #kept: WindowsKept;
+  readonly #kept: RetentionPolicy;
   readonly #nextSeq: () => number;
   readonly #atOf: SqliteStatement;
   readonly #keyframeBefore: SqliteStatement;
@@ -40,7 +45,7 @@ export class Forgetting {
   readonly #slotErasures: readonly SqliteStatement[];
   /** The narrowest time slots that are still kept for discarded ranges. */
   #slotNs = 0;
-  #windows: Stretch[] = [];
+  #windows: TimeInterval[] = [];
   /** Everything before this time has been either discarded or kept for good. */
   #doneNs: Nanoseconds;
   /**
@@ -48,14 +53,14 @@ export class Forgetting {
    * the next one.
    */
   #triedNs = 0;
-  #last: Stretch | undefined;
+  #last: TimeInterval | undefined;
 
   /**
    * Resumes from the discarded ranges and findings that an earlier recorder wrote to the same file.
    *
    * @param nextSeq Returns the sequence number for the recorder's next event.
    */
-  constructor(database: SqliteDatabase, kept: WindowsKept, nextSeq: () => number) {
+  constructor(database: SqliteDatabase, kept: RetentionPolicy, nextSeq: () => number) {
     this.#database = database;
     this.#kept = kept;
     this.#nextSeq = nextSeq;
@@ -67,7 +72,7 @@ export class Forgetting {
     this.#slotErasures = SLOT_TABLES.map((table) =>
       database.prepare(`DELETE FROM ${table} WHERE slot_ns = ? AND slot >= ? AND slot < ?`),
     );
-    this.#doneNs = forgottenToNs(database);
+    this.#doneNs = discardedUntilNs(database);
     const found = database.prepare('SELECT at_ns AS atNs, detail FROM finding ORDER BY key').all();
     for (const { atNs, detail } of found as { atNs: number; detail: string }[])
       this.#keepAround(atNs, (JSON.parse(detail) as { events: string[] }).events);
@@ -85,17 +90,20 @@ export class Forgetting {
    * Returns the time up to which events should be discarded now, or undefined if too little has accumulated.
    */
   due(newestNs: Nanoseconds): Nanoseconds | undefined {
-    const stretchNs = this.#kept.newestMs * 1e6;
-    const untilNs = newestNs - stretchNs;
+    const periodNs = this.#kept.newestMs * 1e6;
+    const untilNs = newestNs - periodNs;
     const sinceNs = untilNs - Math.max(this.#doneNs, this.#triedNs);
-    return sinceNs < stretchNs / STEPS_A_STRETCH ? undefined : untilNs;
+    return sinceNs < periodNs / STEPS_PER_PERIOD ? undefined : untilNs;
   }
 
   /** Discards the events before `untilNs`, except those in kept windows. */
   forget(untilNs: Nanoseconds): void {
     this.#triedNs = untilNs;
     this.#widenSlots(untilNs);
-    for (const { fromNs, toNs } of between(this.#windows, { fromNs: this.#doneNs, toNs: untilNs })) {
+    for (const { fromNs, toNs } of findUncoveredIntervals(this.#windows, {
+      fromNs: this.#doneNs,
+      toNs: untilNs,
+    })) {
       // A kept range must start with a keyframe, from which its states can be replayed.
       const endNs = (this.#keyframeBefore.get(toNs) as Nanoseconds | null) ?? 0;
       if (endNs > fromNs) this.#erase({ fromNs, toNs: endNs });
@@ -111,42 +119,42 @@ export class Forgetting {
       if (shownNs !== undefined && shownNs >= this.#doneNs) firstNs = Math.min(firstNs, shownNs);
     }
     const window = { fromNs: Math.max(0, firstNs - beforeMs * 1e6), toNs: atNs + afterMs * 1e6 };
-    const windows = withStretch(this.#windows, window);
-    if (lengthNs(windows) <= windowsMsMax * 1e6) this.#windows = windows;
+    const windows = addInterval(this.#windows, window);
+    if (totalDurationNs(windows) <= windowsMsMax * 1e6) this.#windows = windows;
   }
 
-  #erase({ fromNs, toNs }: Stretch): void {
-    const goesOn = this.#lastForgotten()?.toNs === fromNs;
-    const stretch = { fromNs: goesOn ? (this.#last?.fromNs ?? fromNs) : fromNs, toNs };
-    for (const erasure of this.#erasures) erasure.run({ fromNs, toNs, sinceNs: stretch.fromNs });
+  #erase({ fromNs, toNs }: TimeInterval): void {
+    const isAdjacent = this.#lastForgotten()?.toNs === fromNs;
+    const range = { fromNs: isAdjacent ? (this.#last?.fromNs ?? fromNs) : fromNs, toNs };
+    for (const erasure of this.#erasures) erasure.run({ fromNs, toNs, sinceNs: range.fromNs });
     this.#eraseSlots({ fromNs, toNs });
-    this.#tell(stretch, goesOn);
-    this.#last = stretch;
+    this.#recordRange(range, isAdjacent);
+    this.#last = range;
   }
 
-  #lastForgotten(): Stretch | undefined {
+  #lastForgotten(): TimeInterval | undefined {
     this.#last ??= this.#forgotten().at(-1);
     return this.#last;
   }
 
-  #forgotten(): Stretch[] {
+  #forgotten(): TimeInterval[] {
     return this.#database
       .prepare(
         `SELECT body ->> '$.fromNs' AS fromNs, body ->> '$.toNs' AS toNs FROM event
         WHERE kind = 'forgotten' ORDER BY at_ns`,
       )
-      .all() as Stretch[];
+      .all() as TimeInterval[];
   }
 
   /** Drops finer time slots as the run grows, because a longer run can be drawn from coarser ones. */
   #widenSlots(runNs: Nanoseconds): void {
-    const slotNs = lastingSlotNs(runNs);
+    const slotNs = retainedSlotWidthNs(runNs);
     if (slotNs <= this.#slotNs) return;
     this.#slotNs = slotNs;
-    for (const stretch of this.#forgotten()) this.#eraseSlots(stretch);
+    for (const range of this.#forgotten()) this.#eraseSlots(range);
   }
 
-  #eraseSlots({ fromNs, toNs }: Stretch): void {
+  #eraseSlots({ fromNs, toNs }: TimeInterval): void {
     for (const widthNs of DENSITY_SLOTS_NS) {
       if (widthNs >= this.#slotNs) return;
       for (const erasure of this.#slotErasures)
@@ -158,9 +166,9 @@ export class Forgetting {
    * Records a discarded range as one `forgotten` event, extending the previous one if the ranges are
    * adjacent.
    */
-  #tell({ fromNs, toNs }: Stretch, goesOn: boolean): void {
+  #recordRange({ fromNs, toNs }: TimeInterval, isAdjacent: boolean): void {
     const body = JSON.stringify({ kind: 'forgotten', fromNs, toNs });
-    if (goesOn)
+    if (isAdjacent)
       this.#database
         .prepare("UPDATE event SET body = ? WHERE kind = 'forgotten' AND at_ns = ?")
         .run(body, fromNs);
@@ -179,7 +187,7 @@ export class Forgetting {
  * `@sinceNs` is the end of the previous window.
  */
 function erasures(): string[] {
-  const lasting = LASTING_KINDS.map((kind) => `'${kind}'`).join(', ');
+  const lasting = RETAINED_KINDS.map((kind) => `'${kind}'`).join(', ');
   const spans = Array.from({ length: MESSAGE_SPANS_NS.length + 1 }, (_, span) => span).join(', ');
   return [
     `DELETE FROM event INDEXED BY event_by_time
@@ -191,7 +199,7 @@ function erasures(): string[] {
     'DELETE FROM entry WHERE to_ns >= @fromNs AND to_ns < @toNs AND from_ns >= @sinceNs',
     `DELETE FROM keyframe WHERE at_ns >= @fromNs AND at_ns < @toNs AND EXISTS (
       SELECT 1 FROM keyframe AS earlier WHERE earlier.at_ns < keyframe.at_ns
-        AND earlier.at_ns >= keyframe.at_ns / ${LASTING_KEYFRAME_NS} * ${LASTING_KEYFRAME_NS}
+        AND earlier.at_ns >= keyframe.at_ns / ${RETAINED_KEYFRAME_NS} * ${RETAINED_KEYFRAME_NS}
     )`,
   ];
 }

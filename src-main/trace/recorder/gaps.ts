@@ -2,7 +2,7 @@
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
-import type { DamagedEnd, SpoolProgress } from './spool-folder.ts';
+import type { DamagedSpoolEnd, SpoolProgress } from './spool-folder.ts';
 
 export type GapEvent = Extract<TraceEvent, { kind: 'gap' }>;
 
@@ -13,7 +13,7 @@ interface GapsKnown {
   spooled?: boolean;
 }
 
-export class Gaps {
+export class GapTracker {
   /** The total number of gaps in the trace. */
   count: number;
   /** The sequence number of the recorder's latest event. */
@@ -50,7 +50,7 @@ export class Gaps {
   }
 
   /** Returns the gaps after the last readable event of each damaged spool. */
-  atEnds(ends: readonly DamagedEnd[]): GapEvent[] {
+  atEnds(ends: readonly DamagedSpoolEnd[]): GapEvent[] {
     return ends.map(({ source, incarnation, nextSeq }) => {
       const atNs = this.#lastNs.get(spoolFileName(source, incarnation)) ?? 0;
       return this.#gap(source, incarnation, nextSeq, nextSeq, atNs);

@@ -5,29 +5,29 @@
 import { eventId } from '../model/events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { Density } from './density.ts';
-import { FaultRows } from './fault-rows.ts';
-import { LogEntries } from './log-entries.ts';
+import { DensityWriter } from './density.ts';
+import { FaultTableWriter } from './fault-rows.ts';
+import { EntryTableWriter } from './log-entries.ts';
 import type { MessageCopy } from './message-copy.ts';
-import { MessageCopies } from './messages.ts';
-import { Operations } from './operations.ts';
+import { MessageTableWriter } from './messages.ts';
+import { OperationTableWriter } from './operations.ts';
 
-export class GatheredRows {
-  readonly messages: MessageCopies;
-  readonly operations: Operations;
-  readonly #density: Density;
-  readonly #entries: LogEntries;
-  readonly #faults: FaultRows;
+export class DerivedTables {
+  readonly messages: MessageTableWriter;
+  readonly operations: OperationTableWriter;
+  readonly #density: DensityWriter;
+  readonly #entries: EntryTableWriter;
+  readonly #faults: FaultTableWriter;
 
   /** @param counted The number of messages and operations already in the trace. */
   constructor(database: SqliteDatabase, counted: { messages: number; operations: number }) {
-    this.#density = new Density(database);
-    this.messages = new MessageCopies(database, this.#density);
+    this.#density = new DensityWriter(database);
+    this.messages = new MessageTableWriter(database, this.#density);
     this.messages.sent = counted.messages;
-    this.operations = new Operations(database, this.#density);
+    this.operations = new OperationTableWriter(database, this.#density);
     this.operations.invoked = counted.operations;
-    this.#entries = new LogEntries(database);
-    this.#faults = new FaultRows(database);
+    this.#entries = new EntryTableWriter(database);
+    this.#faults = new FaultTableWriter(database);
   }
 
   /** Processes an event. For a `send` event, returns the message's row. */

@@ -6,10 +6,10 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { STATE_KINDS, initialState, reduce } from '../model/reducer.ts';
 import type { ClusterState } from '../model/state.ts';
-import { forgottenToNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/forgotten.ts';
 import { readKeyframe, readStateEvents } from '../reader/rows.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { PacedWork } from './paced-work.ts';
+import { ThrottledTask } from './paced-work.ts';
 import { compareEvents } from './spool-folder.ts';
 
 /**
@@ -23,14 +23,14 @@ type Position = Pick<TraceEvent, 'atNs' | 'source' | 'incarnation' | 'seq'>;
 /** A position before the first event. No source has an empty name. */
 const START: Position = { atNs: 0, source: '', incarnation: 0, seq: 0 };
 
-export class Keyframes {
+export class KeyframeWriter {
   #state: ClusterState;
   #last: Position;
   #stateEvents = 0;
   #events = 0;
   /** True if an event arrived out of order, so the state must be recomputed. */
   #stale = false;
-  readonly #folding = new PacedWork(() => this.#fold());
+  readonly #folding = new ThrottledTask(() => this.#fold());
   readonly #isMade: boolean;
   readonly #beforeReading: () => void;
   readonly #database: SqliteDatabase;
@@ -99,7 +99,7 @@ export class Keyframes {
     const { atNs, source, incarnation, seq } = event;
     reduce(this.#state, event);
     // The events needed to recompute the state have been discarded.
-    if (!this.#isMade && atNs < forgottenToNs(this.#database)) return;
+    if (!this.#isMade && atNs < discardedUntilNs(this.#database)) return;
     this.#removeFrom.run(atNs, source, incarnation, seq);
     this.#stale = true;
   }

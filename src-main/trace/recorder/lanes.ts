@@ -1,13 +1,13 @@
 /** Maintains the `lane` table: the periods in which a node's status, role, term and lease did not change. */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
-import { nobodyLeads } from '../model/protocols.ts';
+import { isLeaderlessProtocol } from '../model/protocols.ts';
 import { initialState, reduce } from '../model/reducer.ts';
 import type { ClusterState, NodeState } from '../model/state.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
-import { protocolIn } from '../run-row.ts';
+import { readRunProtocol } from '../run-row.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { PacedWork } from './paced-work.ts';
+import { ThrottledTask } from './paced-work.ts';
 import { compareEvents } from './spool-folder.ts';
 
 /** The kinds of events that can change a node's status, role, term or lease. */
@@ -26,7 +26,7 @@ const LANE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'lease',
 ]);
 
-interface Stretch {
+interface Segment {
   node: NodeId;
   fromNs: Nanoseconds;
   status: string;
@@ -35,7 +35,7 @@ interface Stretch {
   lease: number;
 }
 
-export class Lanes {
+export class LaneTableWriter {
   readonly #database: SqliteDatabase;
   readonly #nodes: NodeId[];
   /** False for basic Paxos, where ballots change with every command, so lanes do not track them. */
@@ -45,16 +45,16 @@ export class Lanes {
   #last: TraceEvent | undefined;
   /** True if an event arrived out of order. */
   #stale = false;
-  readonly #making = new PacedWork(() => this.#makeAnew());
-  readonly #current = new Map<NodeId, Stretch>();
-  readonly #changed = new Set<Stretch>();
-  readonly #ended: (Stretch & { toNs: Nanoseconds })[] = [];
+  readonly #rebuilding = new ThrottledTask(() => this.#rebuild());
+  readonly #current = new Map<NodeId, Segment>();
+  readonly #changed = new Set<Segment>();
+  readonly #ended: (Segment & { toNs: Nanoseconds })[] = [];
 
   /** Resumes from the events that an earlier recorder wrote to the same file. */
   constructor(database: SqliteDatabase) {
     this.#database = database;
     this.#nodes = JSON.parse(database.prepare('SELECT nodes FROM run').pluck().get() as string) as NodeId[];
-    this.#hasTerms = !nobodyLeads(protocolIn(database));
+    this.#hasTerms = !isLeaderlessProtocol(readRunProtocol(database));
     this.#write = database.prepare(
       'INSERT OR REPLACE INTO lane (node, from_ns, to_ns, status, role, term, lease) VALUES (?, ?, ?, ?, ?, ?, ?)',
     );
@@ -71,19 +71,19 @@ export class Lanes {
 
   /** Writes the rows that changed. */
   flush(): void {
-    if (this.#stale && this.#making.due) this.#making.run();
+    if (this.#stale && this.#rebuilding.due) this.#rebuilding.run();
     this.#writeChanges();
   }
 
   /** Rebuilds the whole table from the recorded events. */
   rewrite(): void {
-    this.#making.run();
+    this.#rebuilding.run();
     this.#writeChanges();
   }
 
   /** Writes the final rows before the trace is closed. */
   finish(): void {
-    if (this.#stale) this.#making.run();
+    if (this.#stale) this.#rebuilding.run();
     this.#writeChanges();
   }
 
@@ -116,11 +116,11 @@ export class Lanes {
 
   #writeChanges(): void {
     for (const ended of this.#ended) this.#writeRow(ended, ended.toNs);
-    for (const stretch of this.#changed) this.#writeRow(stretch, null);
+    for (const segment of this.#changed) this.#writeRow(segment, null);
     this.#forgetChanges();
   }
 
-  #writeRow({ node, fromNs, status, role, term, lease }: Stretch, toNs: Nanoseconds | null): void {
+  #writeRow({ node, fromNs, status, role, term, lease }: Segment, toNs: Nanoseconds | null): void {
     this.#write.run(node, fromNs, toNs, status, role, term, lease);
   }
 
@@ -129,7 +129,7 @@ export class Lanes {
     this.#changed.clear();
   }
 
-  #makeAnew(): void {
+  #rebuild(): void {
     this.#database.exec('DELETE FROM lane');
     this.#state = initialState(this.#nodes);
     this.#current.clear();

@@ -1,7 +1,7 @@
 /** Enforces the size limits of a trace. Events are never dropped, so reaching a limit ends the run. */
 import { statSync, statfsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { shortSizeText } from '../model/amounts.ts';
+import { formatShortSize } from '../model/amounts.ts';
 import type { TraceLimits } from '../trace-messages.ts';
 
 /** The default free space to leave on the disk. Closing the trace needs some of it. */
@@ -10,14 +10,14 @@ export const FREE_BYTES_MIN = 256e6;
  * How often the limits are checked. Each check is a system call, and a busy cluster writes only a few
  * megabytes in between.
  */
-const LOOK_MS = 1_000;
+const CHECK_INTERVAL_MS = 1_000;
 
-export class Limits {
+export class TraceLimitChecker {
   readonly #file: string;
   readonly #traceBytesMax: number;
   readonly #freeBytesMin: number;
   readonly #freeBytes: (folder: string) => number;
-  #lookedMs = -Infinity;
+  #checkedMs = -Infinity;
   #reached: string | undefined;
 
   /** @param freeBytes Returns the free space on the disk that contains a folder. */
@@ -37,19 +37,19 @@ export class Limits {
    * stays reached.
    */
   reached(nowMs: number = performance.now()): string | undefined {
-    if (this.#reached !== undefined || nowMs - this.#lookedMs < LOOK_MS) return this.#reached;
-    this.#lookedMs = nowMs;
-    this.#reached = this.#look();
+    if (this.#reached !== undefined || nowMs - this.#checkedMs < CHECK_INTERVAL_MS) return this.#reached;
+    this.#checkedMs = nowMs;
+    this.#reached = this.#check();
     return this.#reached;
   }
 
-  #look(): string | undefined {
+  #check(): string | undefined {
     const bytes = traceBytes(this.#file);
     if (bytes >= this.#traceBytesMax)
-      return `the trace has reached its size limit (${shortSizeText(this.#traceBytesMax)}); raise the limit or record a shorter run`;
+      return `the trace has reached its size limit (${formatShortSize(this.#traceBytesMax)}); raise the limit or record a shorter run`;
     const free = this.#freeBytes(dirname(this.#file));
     if (free < this.#freeBytesMin)
-      return `only ${shortSizeText(free)} is left on the disk that holds ${this.#file}, and ${shortSizeText(this.#freeBytesMin)} must stay free; free up space or record to another disk`;
+      return `only ${formatShortSize(free)} is left on the disk that holds ${this.#file}, and ${formatShortSize(this.#freeBytesMin)} must stay free; free up space or record to another disk`;
     return undefined;
   }
 }

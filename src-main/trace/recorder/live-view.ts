@@ -2,17 +2,17 @@
  * Tracks what the live UI shows in addition to the cluster state: message rates, votes, notable events and
  * operations.
  */
-import { toldCommand } from '../model/told-command.ts';
+import { parseRecordedCommand } from '../model/told-command.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
 import { describeEvent } from '../model/describe.ts';
-import { operationBucket } from '../model/latency.ts';
+import { summarizeOperations } from '../model/latency.ts';
 import { NOTABLE_KINDS, isNotable } from '../model/notable.ts';
 import type { LiveSnapshot } from '../model/live-snapshot.ts';
 import type { OperationBucket } from '../model/timeline-rows.ts';
 import type { EventDetail, MessageRow } from '../model/rows.ts';
 import { RANK_ELECTION } from './message-facts.ts';
-import { messageRow } from './message-copy.ts';
+import { copyToMessageRow } from './message-copy.ts';
 import type { MessageCopy } from './message-copy.ts';
 import type { RecordingListener } from './recording.ts';
 
@@ -77,7 +77,7 @@ export class LiveView implements RecordingListener {
         this.#fired(event.atNs, event.lateNs);
         return;
       case 'operator':
-        if (toldCommand(event.command)?.kind === 'wait') this.#waited(eventId(event));
+        if (parseRecordedCommand(event.command)?.kind === 'wait') this.#waited(eventId(event));
         this.#note(event);
         return;
       default:
@@ -108,7 +108,7 @@ export class LiveView implements RecordingListener {
     for (const { lateNs } of this.#lateness) latestNs = Math.max(latestNs ?? 0, lateNs);
     return {
       links: this.#rates(nowNs),
-      votes: this.#votes.map(messageRow).filter((row): row is MessageRow => row !== undefined),
+      votes: this.#votes.map(copyToMessageRow).filter((row): row is MessageRow => row !== undefined),
       notable: [...this.#notable],
       waits: this.#waits.map(({ event, acknowledged }) => ({
         event,
@@ -192,7 +192,7 @@ export class LiveView implements RecordingListener {
       const bucket = this.#buckets.get(slot) ?? this.#bucket(slot * BUCKET_NS);
       const { invoked, failed, unknown, latenciesNs } = bucket;
       const span = { fromNs: slot * BUCKET_NS, toNs: (slot + 1) * BUCKET_NS };
-      buckets.push((bucket.summary ??= operationBucket(span, { invoked, failed, unknown }, latenciesNs)));
+      buckets.push((bucket.summary ??= summarizeOperations(span, { invoked, failed, unknown }, latenciesNs)));
     }
     return buckets;
   }

@@ -2,7 +2,7 @@
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { LogRun } from '../model/state.ts';
-import { forgottenToNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/forgotten.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
@@ -38,7 +38,7 @@ const LOG_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
  */
 const SLICE_NS = 20_000_000_000;
 
-export class LogEntries {
+export class EntryTableWriter {
   readonly #database: SqliteDatabase;
   readonly #lastIndex = new Map<NodeId, LogIndex>();
   /** The time of each node's latest log event. */
@@ -132,7 +132,7 @@ export class LogEntries {
    * discarded.
    */
   finish(): void {
-    if (this.#stale && forgottenToNs(this.#database) === 0) this.rewrite();
+    if (this.#stale && discardedUntilNs(this.#database) === 0) this.rewrite();
   }
 
   /** Rebuilds all rows from the recorded events. */

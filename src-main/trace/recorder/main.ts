@@ -3,18 +3,18 @@
  * run. If the lab dies, the trace is left open, and a later recorder can resume it.
  */
 import { setImmediate as breathe } from 'node:timers/promises';
-import { forkedByLab } from '../../runtime/forked.ts';
-import { reasonOf } from '../../runtime/reason.ts';
+import { connectToLab } from '../../runtime/forked.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import type { Nanoseconds } from '../model/events.ts';
 import type { RecordedSnapshot } from '../model/live-snapshot.ts';
 import type { BookmarkChange, NewFinding } from '../model/rows.ts';
-import type { FromRecorder, RecorderFold, RecorderStart, ToRecorder } from '../trace-messages.ts';
-import { foldSpools } from '../repair.ts';
-import { Limits, traceBytes } from './limits.ts';
+import type { FromRecorder, RecorderRecover, RecorderStart, ToRecorder } from '../trace-messages.ts';
+import { recoverFromSpools } from '../repair.ts';
+import { TraceLimitChecker, traceBytes } from './limits.ts';
 import { LiveView } from './live-view.ts';
-import { restMs, UNWATCHED, WATCHED } from './pace.ts';
+import { nextPollDelayMs, UNWATCHED_POLLING, WATCHED_POLLING } from './pace.ts';
 import { TraceRecording } from './recording.ts';
-import { Starvation } from './starvation.ts';
+import { StarvationDetector } from './starvation.ts';
 
 const ELECTIONS_MAX = 20;
 /**
@@ -22,13 +22,13 @@ const ELECTIONS_MAX = 20;
  * waiting.
  */
 const CLOSING_BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
-const CLOSING_TELL_MS = 1_000;
+const CLOSING_REPORT_MS = 1_000;
 
-const { say, leave } = forkedByLab<FromRecorder>();
+const { say, leave } = connectToLab<FromRecorder>();
 let recorder: Recorder | undefined;
 
-async function fold({ traceFile, spoolFolder, reason }: RecorderFold): Promise<void> {
-  const folded = await foldSpools(traceFile, spoolFolder, reason, (backlogBytes) =>
+async function recover({ traceFile, spoolFolder, reason }: RecorderRecover): Promise<void> {
+  const folded = await recoverFromSpools(traceFile, spoolFolder, reason, (backlogBytes) =>
     say({ kind: 'closing', backlogBytes }),
   );
   leave({ kind: 'closed', ...folded });
@@ -41,12 +41,12 @@ function bookmark({ id, change }: Extract<ToRecorder, { kind: 'bookmark' }>): Fr
     recorder.bookmark(change);
     return { kind: 'bookmarked', id };
   } catch (error) {
-    return { kind: 'bookmarked', id, error: reasonOf(error) };
+    return { kind: 'bookmarked', id, error: getErrorMessage(error) };
   }
 }
 
 function fail(error: unknown): void {
-  leave({ kind: 'failed', error: reasonOf(error) }, 1);
+  leave({ kind: 'failed', error: getErrorMessage(error) }, 1);
 }
 
 class Recorder {
@@ -54,12 +54,12 @@ class Recorder {
   readonly #runId: string;
   readonly #view: LiveView;
   /** Set only for a low-priority recorder. */
-  readonly #starvation: Starvation | undefined;
-  readonly #limits: Limits;
-  #toldLimit = false;
+  readonly #starvation: StarvationDetector | undefined;
+  readonly #limits: TraceLimitChecker;
+  #hasReportedLimit = false;
   #timer: NodeJS.Timeout | undefined;
-  #pace = UNWATCHED;
-  #waitMs = UNWATCHED.busyMs;
+  #pace = UNWATCHED_POLLING;
+  #waitMs = UNWATCHED_POLLING.busyMs;
   #closing = false;
   #hz = 0;
   #snapshotMs = 0;
@@ -68,8 +68,8 @@ class Recorder {
   constructor({ traceFile, spoolFolder, header, givesWay = false, limits = {}, windows }: RecorderStart) {
     this.#runId = header.runId;
     this.#view = new LiveView(header.protocol);
-    this.#starvation = givesWay ? new Starvation() : undefined;
-    this.#limits = new Limits(traceFile, limits);
+    this.#starvation = givesWay ? new StarvationDetector() : undefined;
+    this.#limits = new TraceLimitChecker(traceFile, limits);
     this.#recording = TraceRecording.start(traceFile, spoolFolder, header, { windows });
     this.#recording.listener = this.#view;
     say({ kind: 'ready' });
@@ -79,8 +79,8 @@ class Recorder {
   watch(hz: number): void {
     this.#hz = Math.min(30, Math.max(0, hz));
     this.#snapshotOut = false;
-    this.#pace = this.#hz > 0 ? WATCHED : UNWATCHED;
-    if (this.#pace === UNWATCHED || this.#closing) return;
+    this.#pace = this.#hz > 0 ? WATCHED_POLLING : UNWATCHED_POLLING;
+    if (this.#pace === UNWATCHED_POLLING || this.#closing) return;
     clearTimeout(this.#timer);
     this.#round();
   }
@@ -111,17 +111,17 @@ class Recorder {
       return;
     }
     await this.#catchUp();
-    const limit = this.#toldLimit ? this.#limits.reached() : undefined;
+    const limit = this.#hasReportedLimit ? this.#limits.reached() : undefined;
     await this.#recording.close(limit === undefined ? 'complete' : 'truncated', limit ?? reason);
     const { events, gaps } = this.#recording;
     leave({ kind: 'closed', events, gaps });
   }
 
   async #catchUp(): Promise<void> {
-    let toldMs = performance.now();
+    let reportedMs = performance.now();
     while (!this.#recording.closed && !this.#recording.round(true).caughtUp) {
-      if (performance.now() - toldMs < CLOSING_TELL_MS) continue;
-      toldMs = performance.now();
+      if (performance.now() - reportedMs < CLOSING_REPORT_MS) continue;
+      reportedMs = performance.now();
       say({ kind: 'closing', backlogBytes: this.#recording.backlogBytes });
       await breathe();
     }
@@ -141,11 +141,11 @@ class Recorder {
         return;
       }
       const round = this.#recording.round();
-      this.#tellSnapshot();
-      this.#tellLimit();
+      this.#sendSnapshot();
+      this.#reportLimit();
       // A low-priority recorder leaves its backlog in the spools.
       const backlogBytes = this.#starvation === undefined ? this.#recording.backlogBytes : 0;
-      this.#waitMs = restMs(this.#pace, { ...round, backlogBytes }, this.#waitMs);
+      this.#waitMs = nextPollDelayMs(this.#pace, { ...round, backlogBytes }, this.#waitMs);
       this.#starvation?.rest(this.#waitMs);
       this.#timer = setTimeout(this.#round, this.#waitMs);
     } catch (error) {
@@ -154,14 +154,14 @@ class Recorder {
     }
   };
 
-  #tellLimit(): void {
+  #reportLimit(): void {
     const reason = this.#limits.reached();
-    if (reason === undefined || this.#toldLimit) return;
-    this.#toldLimit = true;
+    if (reason === undefined || this.#hasReportedLimit) return;
+    this.#hasReportedLimit = true;
     say({ kind: 'limit', reason });
   }
 
-  #tellSnapshot(): void {
+  #sendSnapshot(): void {
     const nowMs = performance.now();
     if (this.#hz === 0 || this.#snapshotOut || nowMs - this.#snapshotMs < 1000 / this.#hz) return;
     this.#snapshotMs = nowMs;
@@ -191,7 +191,7 @@ class Recorder {
 process.on('message', (message: ToRecorder) => {
   try {
     if (message.kind === 'start') recorder = new Recorder(message);
-    else if (message.kind === 'fold') fold(message).catch(fail);
+    else if (message.kind === 'fold') recover(message).catch(fail);
     else if (message.kind === 'watch') recorder?.watch(message.hz);
     else if (message.kind === 'snapshotTaken') recorder?.snapshotTaken();
     else if (message.kind === 'bookmark') say(bookmark(message));

@@ -15,11 +15,11 @@ import { createDeferredIndexes, tableNames } from '../schema.ts';
 import { removeSideFiles } from '../side-files.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { makeTrace, syncFile, takeOver, withFileNamed } from './trace-file.ts';
+import { initializeTrace, syncFile, claimTrace, addFileNameToError } from './trace-file.ts';
 import type { StoredRun } from './trace-file.ts';
 
 /** Below this spool size, the work is finished before a second thread could start. */
-const APART_BYTES_MIN = 32 * 1024 * 1024;
+const WORKER_BYTES_MIN = 32 * 1024 * 1024;
 
 /**
  * Large enough for the events of one round. By default, V8 lets the young generation grow to more than 100
@@ -28,12 +28,12 @@ const APART_BYTES_MIN = 32 * 1024 * 1024;
 const WRITER_LIMITS = { maxYoungGenerationSizeMb: 24 };
 
 /** The progress of a build. `events` is the number written so far. */
-export type MakingProgress =
+export type TraceBuildProgress =
   | { readonly phase: 'writing'; readonly events: number }
   | { readonly phase: 'indexing' };
 
-export interface MakingOptions {
-  onProgress?: (progress: MakingProgress) => void;
+export interface TraceBuildOptions {
+  onProgress?: (progress: TraceBuildProgress) => void;
   /**
    * True if the spools already contain `gap` events, because they were recreated from a trace that has them.
    */
@@ -46,17 +46,17 @@ export interface MakingOptions {
 }
 
 /** The input of the thread that writes the events. */
-export interface EventsTask {
+export interface EventWriterTask {
   readonly file: string;
   readonly spoolFolder: string;
   readonly gapsSpooled: boolean;
 }
 
-export class Making {
+export class TraceBuilder {
   /** The database for all tables, except the events if a separate thread writes them. */
   readonly database: SqliteDatabase;
   readonly run: StoredRun;
-  readonly onProgress: (progress: MakingProgress) => void;
+  readonly onProgress: (progress: TraceBuildProgress) => void;
   readonly #file: string;
   /**
    * The file that becomes the trace. `#gathered` is the file of `database`, which is the same unless a
@@ -70,7 +70,7 @@ export class Making {
   readonly #claim: { release(): void };
 
   /** @throws With a user-facing message if the file cannot be created. */
-  constructor(file: string, spoolFolder: string, header: RunHeader, options: MakingOptions) {
+  constructor(file: string, spoolFolder: string, header: RunHeader, options: TraceBuildOptions) {
     const { gapsSpooled = false, eventsApart = isWorthAThread(spoolFolder) } = options;
     this.onProgress = options.onProgress ?? (() => undefined);
     this.#file = file;
@@ -80,17 +80,17 @@ export class Making {
     this.#claim = claimFiles(this.#whole);
     let database: SqliteDatabase | undefined;
     try {
-      database = openToMake(this.#gathered);
-      makeTrace(database, header);
-      this.run = takeOver(database, this.#gathered, header.runId);
+      database = openForBuild(this.#gathered);
+      initializeTrace(database, header);
+      this.run = claimTrace(database, this.#gathered, header.runId);
     } catch (error) {
       database?.close();
       this.#claim.release();
-      throw withFileNamed(error, file);
+      throw addFileNameToError(error, file);
     }
     this.database = database;
     if (!eventsApart) return;
-    const task: EventsTask = { file: this.#whole, spoolFolder, gapsSpooled };
+    const task: EventWriterTask = { file: this.#whole, spoolFolder, gapsSpooled };
     const writer = new Worker(writerFile(), { workerData: task, resourceLimits: WRITER_LIMITS });
     this.#writer = writer;
     this.#written = new Promise((resolve, reject) => {
@@ -146,7 +146,7 @@ export class Making {
 }
 
 /** Opens a new database for exclusive use by this process, without a journal. */
-export function openToMake(file: string): SqliteDatabase {
+export function openForBuild(file: string): SqliteDatabase {
   const database = openDatabase(file);
   database.pragma('locking_mode = EXCLUSIVE');
   writeWithoutJournal(database, 'main');
@@ -168,7 +168,7 @@ function isWorthAThread(spoolFolder: string): boolean {
   if (availableParallelism() < 2) return false;
   let bytes = 0;
   for (const name of readdirSync(spoolFolder)) bytes += statSync(path.join(spoolFolder, name)).size;
-  return bytes >= APART_BYTES_MIN;
+  return bytes >= WORKER_BYTES_MIN;
 }
 
 function removeWithJournal(file: string): void {

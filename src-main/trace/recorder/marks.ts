@@ -17,7 +17,7 @@ interface Mark {
   text: string;
 }
 
-export class Marks {
+export class MarkTableWriter {
   #waiting: Mark[] = [];
   readonly #write: SqliteStatement;
 

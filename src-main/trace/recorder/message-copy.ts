@@ -26,7 +26,7 @@ export interface MessageCopy {
 }
 
 /** Converts a message to its row. Returns undefined if its `send` event has not been read. */
-export function messageRow(copy: MessageCopy): MessageRow | undefined {
+export function copyToMessageRow(copy: MessageCopy): MessageRow | undefined {
   const { id, sender, receiver, sentNs } = copy;
   if (sender === null || receiver === null || sentNs === null) return undefined;
   return {
@@ -38,7 +38,7 @@ export function messageRow(copy: MessageCopy): MessageRow | undefined {
     sentNs,
     arrivedNs: copy.arrivedNs,
     deliveredNs: copy.deliveredNs,
-    fate: fateOf(copy),
+    fate: getMessageFate(copy),
     reason: copy.reason,
     bytes: copy.bytes ?? 0,
     entries: copy.entries ?? 0,
@@ -46,7 +46,7 @@ export function messageRow(copy: MessageCopy): MessageRow | undefined {
   };
 }
 
-export function emptyCopy(id: MessageId): MessageCopy {
+export function createMessageCopy(id: MessageId): MessageCopy {
   return {
     id,
     sender: null,
@@ -68,7 +68,7 @@ export function emptyCopy(id: MessageId): MessageCopy {
   };
 }
 
-export function fateOf(copy: MessageCopy): MessageFate {
+export function getMessageFate(copy: MessageCopy): MessageFate {
   if (copy.deliveredNs !== null) return 'delivered';
   if (copy.droppedNs !== null) return 'dropped';
   if (copy.lost) return 'lost';
@@ -76,13 +76,13 @@ export function fateOf(copy: MessageCopy): MessageFate {
 }
 
 /** Returns the last time the message is known to have been in flight, or null if it still is. */
-export function endOf(copy: MessageCopy, fate: MessageFate): Nanoseconds | null {
+export function getMessageEndNs(copy: MessageCopy, fate: MessageFate): Nanoseconds | null {
   if (fate === 'delivered') return copy.deliveredNs;
   if (fate === 'dropped') return copy.droppedNs;
   return fate === 'lost' ? (copy.arrivedNs ?? copy.sentNs) : null;
 }
 
-export interface StoredCopy {
+export interface StoredMessageCopy {
   id: string;
   sender: string | null;
   receiver: string | null;
@@ -100,7 +100,7 @@ export interface StoredCopy {
   rank: number | null;
 }
 
-export function copyOf(row: StoredCopy): MessageCopy {
+export function messageCopyFromRow(row: StoredMessageCopy): MessageCopy {
   const { id, sender, receiver, type, term, reason, bytes, entries, granted, rank } = row;
   return {
     id,

@@ -1,6 +1,6 @@
 /** Derives the columns of a message's row from its type and body. */
 import type { Nanoseconds } from '../model/events.ts';
-import { messageForm } from '../model/protocols.ts';
+import { getMessageTypeInfo } from '../model/protocols.ts';
 import { MESSAGE_SPANS_NS } from '../schema.ts';
 
 /**
@@ -12,7 +12,7 @@ export const RANK_ENTRIES = 1;
 export const RANK_HEARTBEAT = 2;
 
 export function messageRank(type: string, body: object): number {
-  const form = messageForm(type);
+  const form = getMessageTypeInfo(type);
   // External traces may contain messages of an unknown protocol.
   if (form === undefined) return type.includes('Vote') ? RANK_ELECTION : RANK_ENTRIES;
   if (form.isElection === true) return RANK_ELECTION;
@@ -20,8 +20,8 @@ export function messageRank(type: string, body: object): number {
 }
 
 /** For a reply, returns 1 if the request was granted and 0 if not. Returns null if not applicable. */
-export function grantedBy(type: string, body: object): number | null {
-  const form = messageForm(type);
+export function grantedColumn(type: string, body: object): number | null {
+  const form = getMessageTypeInfo(type);
   const granted = form === undefined ? grantedIn(body) : (form.granted?.(body) ?? null);
   return granted === null ? null : Number(granted);
 }
@@ -33,7 +33,7 @@ function grantedIn({ granted, success }: { granted?: unknown; success?: unknown 
 }
 
 /** Returns the class of a message's flight time. Messages still in flight are in the last class. */
-export function messageSpan(sentNs: Nanoseconds | null, endedNs: Nanoseconds | null): number {
+export function flightTimeClass(sentNs: Nanoseconds | null, endedNs: Nanoseconds | null): number {
   if (sentNs === null || endedNs === null) return MESSAGE_SPANS_NS.length;
   const tookNs = endedNs - sentNs;
   const span = MESSAGE_SPANS_NS.findIndex((bound) => tookNs <= bound);

@@ -2,13 +2,13 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { MessageFate } from '../model/rows.ts';
-import { forgottenToNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/forgotten.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import type { Density } from './density.ts';
-import { copyOf, emptyCopy, endOf, fateOf } from './message-copy.ts';
-import type { MessageCopy, StoredCopy } from './message-copy.ts';
-import { carriedEntries } from '../model/message-form.ts';
-import { grantedBy, messageRank, messageSpan } from './message-facts.ts';
+import type { DensityWriter } from './density.ts';
+import { messageCopyFromRow, createMessageCopy, getMessageEndNs, getMessageFate } from './message-copy.ts';
+import type { MessageCopy, StoredMessageCopy } from './message-copy.ts';
+import { countCarriedEntries } from '../model/message-form.ts';
+import { grantedColumn, messageRank, flightTimeClass } from './message-facts.ts';
 
 type SendEvent = Extract<TraceEvent, { kind: 'send' }>;
 type ReceiptEvent = Extract<TraceEvent, { kind: 'arrive' | 'deliver' }>;
@@ -36,7 +36,7 @@ const LOST_AT_ONCE = 5_000;
 const COLUMNS =
   'id, sender, receiver, type, term, sent_ns, arrived_ns, delivered_ns, ended_ns, fate, reason, bytes, entries, granted, rank, span';
 
-export class MessageCopies {
+export class MessageTableWriter {
   /** The total number of `send` events in the trace. */
   sent = 0;
   readonly #open = new Map<MessageId, MessageCopy>();
@@ -56,10 +56,10 @@ export class MessageCopies {
   readonly #remove: SqliteStatement;
   readonly #lost: SqliteStatement;
 
-  readonly #density: Density;
+  readonly #density: DensityWriter;
 
   /** Resumes from the open messages that an earlier recorder left in the same file. */
-  constructor(database: SqliteDatabase, density: Density) {
+  constructor(database: SqliteDatabase, density: DensityWriter) {
     this.#density = density;
     const marks = COLUMNS.replaceAll(/\w+/g, '?');
     const updates = COLUMNS.split(', ')
@@ -75,13 +75,13 @@ export class MessageCopies {
       `SELECT ${COLUMNS} FROM message WHERE fate IN ('under-way', 'arrived') OR sent_ns IS NULL`,
     );
     for (const row of open.iterate()) {
-      const copy = copyOf(row as StoredCopy);
+      const copy = messageCopyFromRow(row as StoredMessageCopy);
       this.#open.set(copy.id, copy);
     }
     this.#lost = database.prepare(
       `SELECT key, ${COLUMNS} FROM message WHERE fate = 'lost' AND sent_ns >= ? AND key > ? ORDER BY key LIMIT ?`,
     );
-    this.#forgottenNs = forgottenToNs(database);
+    this.#forgottenNs = discardedUntilNs(database);
     this.#remember(database);
   }
 
@@ -93,8 +93,8 @@ export class MessageCopies {
     copy.term = event.term;
     copy.sentNs = event.atNs;
     copy.bytes = event.bytes;
-    copy.entries = carriedEntries(event.body);
-    copy.granted = grantedBy(event.type, event.body);
+    copy.entries = countCarriedEntries(event.body);
+    copy.granted = grantedColumn(event.type, event.body);
     copy.rank = messageRank(event.type, event.body);
     this.sent++;
     this.#density.sent(event.source, event.to, copy.rank, event.atNs);
@@ -178,20 +178,20 @@ export class MessageCopies {
     this.flush(Infinity);
     let after = 0;
     for (let rows = this.#lostAfter(after); rows.length > 0; rows = this.#lostAfter(after)) {
-      for (const row of rows) this.#lose(copyOf(row));
+      for (const row of rows) this.#lose(messageCopyFromRow(row));
       this.flush(Infinity);
       after = rows.at(-1)?.key ?? Infinity;
     }
   }
 
-  #lostAfter(key: number): (StoredCopy & { key: number })[] {
-    return this.#lost.all(this.#forgottenNs, key, LOST_AT_ONCE) as (StoredCopy & { key: number })[];
+  #lostAfter(key: number): (StoredMessageCopy & { key: number })[] {
+    return this.#lost.all(this.#forgottenNs, key, LOST_AT_ONCE) as (StoredMessageCopy & { key: number })[];
   }
 
   #copy(id: MessageId): MessageCopy {
     let copy = this.#open.get(id);
     if (copy === undefined) {
-      copy = emptyCopy(id);
+      copy = createMessageCopy(id);
       this.#open.set(id, copy);
     }
     this.#touch(copy);
@@ -208,9 +208,9 @@ export class MessageCopies {
     copy.dirty = false;
     if (copy.sentNs === null) this.#recall(copy);
     const { sentNs } = copy;
-    const fate = fateOf(copy);
-    const endedNs = endOf(copy, fate);
-    const span = messageSpan(sentNs, endedNs);
+    const fate = getMessageFate(copy);
+    const endedNs = getMessageEndNs(copy, fate);
+    const span = flightTimeClass(sentNs, endedNs);
     this.#countLoss(copy, fate);
     this.#write.run(
       copy.id,
@@ -243,9 +243,9 @@ export class MessageCopies {
 
   /** Reloads a message's stored row when a receipt arrives after the message was marked as lost. */
   #recall(copy: MessageCopy): void {
-    const row = this.#read.get(copy.id) as StoredCopy | undefined;
+    const row = this.#read.get(copy.id) as StoredMessageCopy | undefined;
     if (row === undefined) return;
-    const stored = copyOf(row);
+    const stored = messageCopyFromRow(row);
     const { arrivedNs, deliveredNs, droppedNs, reason } = copy;
     Object.assign(copy, stored, {
       arrivedNs: stored.arrivedNs ?? arrivedNs,

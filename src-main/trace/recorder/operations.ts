@@ -2,7 +2,7 @@
 import type { OperationId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import type { Density } from './density.ts';
+import type { DensityWriter } from './density.ts';
 
 type InvokeEvent = Extract<TraceEvent, { kind: 'invoke' }>;
 type CompleteEvent = Extract<TraceEvent, { kind: 'complete' }>;
@@ -16,18 +16,18 @@ interface Operation {
 const INVOKE_COLUMNS = ['client', 'call', 'op_key', 'value', 'expected', 'stale', 'invoked_ns'];
 const COMPLETE_COLUMNS = ['completed_ns', 'outcome', 'log_index', 'node', 'result', 'attempts', 'error'];
 
-export class Operations {
+export class OperationTableWriter {
   /** The total number of invocations in the trace. */
   invoked = 0;
   /** The invocation time of each operation that has not completed. */
   readonly #invokedNs = new Map<OperationId, Nanoseconds>();
-  readonly #density: Density;
+  readonly #density: DensityWriter;
   #changed = new Map<OperationId, Operation>();
   readonly #write: SqliteStatement;
   readonly #complete: SqliteStatement;
 
   /** Resumes from the open operations that an earlier recorder left in the same file. */
-  constructor(database: SqliteDatabase, density: Density) {
+  constructor(database: SqliteDatabase, density: DensityWriter) {
     this.#density = density;
     const open = database.prepare(
       'SELECT id, invoked_ns FROM operation WHERE completed_ns IS NULL AND invoked_ns IS NOT NULL',

@@ -3,7 +3,7 @@
  * few events.
  */
 
-export interface Pace {
+export interface PollingPolicy {
   /** The delay between polls while events are arriving. */
   readonly busyMs: number;
   /** While no events arrive, the delay doubles up to this limit. */
@@ -15,8 +15,8 @@ export interface Pace {
   readonly backlogEvents: number;
 }
 
-export const WATCHED: Pace = { busyMs: 40, idleMsMax: 160, backlogEvents: 5_000 };
-export const UNWATCHED: Pace = { busyMs: 250, idleMsMax: 500, backlogEvents: 25_000 };
+export const WATCHED_POLLING: PollingPolicy = { busyMs: 40, idleMsMax: 160, backlogEvents: 5_000 };
+export const UNWATCHED_POLLING: PollingPolicy = { busyMs: 250, idleMsMax: 500, backlogEvents: 25_000 };
 
 /**
  * A round reads at most 1 MB per spool, so its event count alone does not show whether there is a backlog.
@@ -33,14 +33,14 @@ export interface RecordedRound {
 /**
  * Returns the delay before the next poll.
  *
- * @param restedMs The previous delay.
+ * @param previousDelayMs The previous delay.
  */
-export function restMs(
-  { busyMs, idleMsMax, backlogEvents }: Pace,
+export function nextPollDelayMs(
+  { busyMs, idleMsMax, backlogEvents }: PollingPolicy,
   { recorded, caughtUp, backlogBytes }: RecordedRound,
-  restedMs: number,
+  previousDelayMs: number,
 ): number {
   if (recorded > backlogEvents || (recorded > 0 && backlogBytes > BACKLOG_BYTES_MAX)) return 0;
   if (recorded > 0 || !caughtUp) return busyMs;
-  return Math.min(idleMsMax, Math.max(busyMs, restedMs * 2));
+  return Math.min(idleMsMax, Math.max(busyMs, previousDelayMs * 2));
 }

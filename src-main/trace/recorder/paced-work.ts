@@ -6,7 +6,7 @@
 /** The maximum fraction of time to spend on the work. */
 const SHARE = 0.05;
 
-export class PacedWork {
+export class ThrottledTask {
   #restUntilMs = 0;
   readonly #work: () => void;
 

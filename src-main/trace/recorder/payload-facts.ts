@@ -5,7 +5,7 @@
  */
 import type { EventId, EventPayload, TraceEvent } from '../model/events.ts';
 
-export interface PayloadFacts {
+export interface PayloadColumns {
   readonly kind: string;
   readonly term: number | null;
   /** For a receipt, the id of its message, even if the source recorded no cause. */
@@ -14,7 +14,7 @@ export interface PayloadFacts {
 
 const KIND = '{"kind":"';
 
-export function factsOf(json: string): PayloadFacts {
+export function columnsFromJson(json: string): PayloadColumns {
   const kindEnd = json.indexOf('"', KIND.length);
   if (!json.startsWith(KIND) || kindEnd === -1) return parsedFacts(json);
   const kind = json.slice(KIND.length, kindEnd);
@@ -23,15 +23,15 @@ export function factsOf(json: string): PayloadFacts {
   return term === undefined || cause === undefined ? parsedFacts(json) : { kind, term, cause };
 }
 
-export function factsOfEvent(event: TraceEvent | EventPayload): PayloadFacts {
+export function columnsFromEvent(event: TraceEvent | EventPayload): PayloadColumns {
   const { kind } = event;
   const cause = kind === 'arrive' || kind === 'deliver' || kind === 'drop' ? event.message : null;
   const term = kind === 'term' ? event.to : 'term' in event ? event.term : null;
   return { kind, term, cause };
 }
 
-function parsedFacts(json: string): PayloadFacts {
-  return factsOfEvent(JSON.parse(json) as EventPayload);
+function parsedFacts(json: string): PayloadColumns {
+  return columnsFromEvent(JSON.parse(json) as EventPayload);
 }
 
 function isReceipt(kind: string): boolean {

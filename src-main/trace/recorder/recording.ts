@@ -8,26 +8,32 @@ import { writeFindings } from '../findings.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { BookmarkChange, NewFinding } from '../model/rows.ts';
 import { spoolFileName } from '../trace-messages.ts';
-import type { RunHeader, WindowsKept } from '../trace-messages.ts';
+import type { RunHeader, RetentionPolicy } from '../trace-messages.ts';
 import { dropDeferredIndexes } from '../schema.ts';
-import { spoolOwner } from '../spool/reader.ts';
+import { parseSpoolFileName } from '../spool/reader.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { ElectionRows } from './election-rows.ts';
-import { EventRows, toTraceEvent } from './event-rows.ts';
-import { Forgetting } from './forgetting.ts';
-import { GatheredRows } from './gathered-rows.ts';
-import { Gaps, gapJson } from './gaps.ts';
-import { Keyframes } from './keyframes.ts';
-import { Lanes } from './lanes.ts';
-import { Making } from './making.ts';
-import type { MakingOptions } from './making.ts';
+import { ElectionTableWriter } from './election-rows.ts';
+import { EventTableWriter, toTraceEvent } from './event-rows.ts';
+import { Retention } from './forgetting.ts';
+import { DerivedTables } from './gathered-rows.ts';
+import { GapTracker, gapJson } from './gaps.ts';
+import { KeyframeWriter } from './keyframes.ts';
+import { LaneTableWriter } from './lanes.ts';
+import { TraceBuilder } from './making.ts';
+import type { TraceBuildOptions } from './making.ts';
 import type { MessageCopy } from './message-copy.ts';
-import { factsOfEvent } from './payload-facts.ts';
+import { columnsFromEvent } from './payload-facts.ts';
 import { SpoolFolder } from './spool-folder.ts';
 import type { SpoolProgress } from './spool-folder.ts';
 import { keepWalBounded } from './wal.ts';
-import { closeFile, openForRecording, openToFinish, syncFile, withFileNamed } from './trace-file.ts';
+import {
+  closeTraceFile,
+  openForRecording,
+  openForRecovery,
+  syncFile,
+  addFileNameToError,
+} from './trace-file.ts';
 import type { StoredRun } from './trace-file.ts';
 
 /**
@@ -39,7 +45,7 @@ const WAL_BYTES_MAX = 128 * 1024 * 1024;
 export interface RecordingOptions {
   walBytesMax?: number;
   /** The retention policy. If set, only the time windows around findings are kept in full. */
-  windows?: WindowsKept | undefined;
+  windows?: RetentionPolicy | undefined;
 }
 
 /** Receives every event in the order in which it is recorded. */
@@ -51,25 +57,25 @@ export interface RecordingListener {
 
 export class TraceRecording {
   readonly file: string;
-  readonly keyframes: Keyframes;
-  readonly elections: ElectionRows;
+  readonly keyframes: KeyframeWriter;
+  readonly elections: ElectionTableWriter;
   listener: RecordingListener | undefined;
   /** Events after this time are not discarded, because the checks have not processed them yet. */
   checkedNs: Nanoseconds = Infinity;
   readonly #database: SqliteDatabase;
   readonly #spools: SpoolFolder;
   /** Undefined if a separate thread writes the events. */
-  readonly #events: EventRows | undefined;
-  readonly #gaps: Gaps;
-  readonly #gathered: GatheredRows;
-  readonly #lanes: Lanes;
+  readonly #events: EventTableWriter | undefined;
+  readonly #gaps: GapTracker;
+  readonly #gathered: DerivedTables;
+  readonly #lanes: LaneTableWriter;
   readonly #begin: SqliteStatement;
   readonly #commit: SqliteStatement;
   readonly #setProgress: SqliteStatement;
   readonly #setCounts: SqliteStatement;
   /** Set only if the trace is built offline, after its run has ended. */
-  readonly #making: Making | undefined;
-  readonly #forgetting: Forgetting | undefined;
+  readonly #making: TraceBuilder | undefined;
+  readonly #forgetting: Retention | undefined;
   readonly #walBytesMax: number;
   #closed: boolean;
   #newestNs: Nanoseconds;
@@ -81,8 +87,8 @@ export class TraceRecording {
     spoolFolder: string,
     database: SqliteDatabase,
     run: StoredRun,
-    making?: Making,
-    { walBytesMax = WAL_BYTES_MAX, gapsSpooled = false, windows }: RecordingOptions & MakingOptions = {},
+    making?: TraceBuilder,
+    { walBytesMax = WAL_BYTES_MAX, gapsSpooled = false, windows }: RecordingOptions & TraceBuildOptions = {},
   ) {
     this.#walBytesMax = walBytesMax;
     this.file = file;
@@ -92,14 +98,14 @@ export class TraceRecording {
     this.#newestNs = run.duration_ns;
     this.#eventCount = run.events;
     this.#findingCount = database.prepare('SELECT count(*) FROM finding').pluck().get() as number;
-    if (making?.eventsApart !== true) this.#events = new EventRows(database);
-    this.#gathered = new GatheredRows(database, run);
-    this.#lanes = new Lanes(database);
-    this.keyframes = new Keyframes(database, {
+    if (making?.eventsApart !== true) this.#events = new EventTableWriter(database);
+    this.#gathered = new DerivedTables(database, run);
+    this.#lanes = new LaneTableWriter(database);
+    this.keyframes = new KeyframeWriter(database, {
       isMade: making !== undefined,
       beforeReading: () => this.#events?.flush(),
     });
-    this.elections = new ElectionRows(database);
+    this.elections = new ElectionTableWriter(database);
     this.#begin = database.prepare('BEGIN IMMEDIATE');
     this.#commit = database.prepare('COMMIT');
     this.#setProgress = database.prepare(
@@ -110,10 +116,10 @@ export class TraceRecording {
       'UPDATE run SET duration_ns = ?, events = ?, messages = ?, operations = ?, gaps = ?, recorder_seq = ?',
     );
     const { positions, lastNs } = readProgress(database);
-    this.#gaps = new Gaps({ count: run.gaps, seq: run.recorder_seq, lastNs, spooled: gapsSpooled });
+    this.#gaps = new GapTracker({ count: run.gaps, seq: run.recorder_seq, lastNs, spooled: gapsSpooled });
     this.#spools = new SpoolFolder(spoolFolder, positions);
     this.#forgetting =
-      windows === undefined ? undefined : new Forgetting(database, windows, () => this.#gaps.nextSeq());
+      windows === undefined ? undefined : new Retention(database, windows, () => this.#gaps.nextSeq());
     if (making !== undefined) dropDeferredIndexes(database);
   }
 
@@ -142,9 +148,9 @@ export class TraceRecording {
     file: string,
     spoolFolder: string,
     header: RunHeader,
-    options: MakingOptions = {},
+    options: TraceBuildOptions = {},
   ): TraceRecording {
-    const making = new Making(file, spoolFolder, header, options);
+    const making = new TraceBuilder(file, spoolFolder, header, options);
     return new TraceRecording(file, spoolFolder, making.database, making.run, making, options);
   }
 
@@ -154,7 +160,7 @@ export class TraceRecording {
    * @throws With a user-facing message.
    */
   static resume(file: string, spoolFolder: string): TraceRecording {
-    const { database, run } = openToFinish(file);
+    const { database, run } = openForRecovery(file);
     return new TraceRecording(file, spoolFolder, database, run);
   }
 
@@ -235,10 +241,10 @@ export class TraceRecording {
       this.#closed = true;
     }
     this.#spools.close();
-    await closeFile(this.#database, this.file);
+    await closeTraceFile(this.#database, this.file);
   }
 
-  async #make(making: Making, status: 'complete' | 'truncated', reason: string | null): Promise<void> {
+  async #make(making: TraceBuilder, status: 'complete' | 'truncated', reason: string | null): Promise<void> {
     try {
       while (!this.round(true).caughtUp) {
         making.onProgress({ phase: 'writing', events: this.#eventCount });
@@ -254,7 +260,7 @@ export class TraceRecording {
     } catch (error) {
       this.#spools.close();
       await making.abandon();
-      throw withFileNamed(error, this.file);
+      throw addFileNameToError(error, this.file);
     }
   }
 
@@ -275,7 +281,7 @@ export class TraceRecording {
       this.#commit.run();
     } catch (error) {
       if (this.#database.inTransaction) this.#database.exec('ROLLBACK');
-      throw withFileNamed(error, this.file);
+      throw addFileNameToError(error, this.file);
     }
   }
 
@@ -301,7 +307,7 @@ export class TraceRecording {
   }
 
   #recordEvent(event: TraceEvent, cause: string | null, json: string): void {
-    this.#events?.insert(event, cause, factsOfEvent(event), json);
+    this.#events?.insert(event, cause, columnsFromEvent(event), json);
     this.#eventCount++;
     if (event.atNs > this.#newestNs) this.#newestNs = event.atNs;
     const copy = this.#gathered.feed(event);
@@ -312,7 +318,7 @@ export class TraceRecording {
     this.listener?.event(event);
   }
 
-  #forget(forgetting: Forgetting): void {
+  #forget(forgetting: Retention): void {
     const untilNs = forgetting.due(Math.min(this.#newestNs, this.checkedNs));
     if (untilNs === undefined) return;
     this.#transaction(() => {
@@ -357,7 +363,7 @@ function readProgress(database: SqliteDatabase): {
   const rows = database.prepare('SELECT file, offset, next_seq, at_ns FROM spool').all();
   for (const row of rows as { file: string; offset: number; next_seq: number; at_ns: number }[]) {
     positions.set(row.file, { offset: row.offset, seq: row.next_seq });
-    const owner = spoolOwner(row.file);
+    const owner = parseSpoolFileName(row.file);
     if (owner === undefined) continue;
     const first = spoolFileName(owner.source, owner.incarnation);
     lastNs.set(first, Math.max(lastNs.get(first) ?? 0, row.at_ns));

@@ -3,7 +3,7 @@ import type { Nanoseconds } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
 /** Describes a table with one row per time slot: `(slot_ns, slot, …columns)`. */
-export interface SlotKind<V> {
+export interface TimeSlotTable<V> {
   readonly table: string;
   readonly columns: readonly string[];
   readonly widthsNs: readonly number[];
@@ -20,8 +20,8 @@ export interface SlotKind<V> {
  * stored rows, deriving each width from the previous one. Order does not matter, so late events need no
  * special handling.
  */
-export class Slots<V> {
-  readonly #kind: SlotKind<V>;
+export class TimeSlotAggregator<V> {
+  readonly #kind: TimeSlotTable<V>;
   readonly #finestNs: number;
   readonly #read: SqliteStatement;
   readonly #write: SqliteStatement;
@@ -29,7 +29,7 @@ export class Slots<V> {
   /** The highest slot of each width that may have a stored row. */
   readonly #written: number[];
 
-  constructor(database: SqliteDatabase, kind: SlotKind<V>) {
+  constructor(database: SqliteDatabase, kind: TimeSlotTable<V>) {
     const { table, columns, widthsNs } = kind;
     this.#kind = kind;
     this.#finestNs = widthsNs[0] ?? 1;

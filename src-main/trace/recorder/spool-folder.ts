@@ -3,7 +3,7 @@ import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Nanoseconds } from '../model/events.ts';
 import { spoolFileName } from '../trace-messages.ts';
-import { SpoolReader, spoolOwner } from '../spool/reader.ts';
+import { SpoolReader, parseSpoolFileName } from '../spool/reader.ts';
 import type { SpooledEvent, SpoolPosition } from '../spool/reader.ts';
 
 /** One spool file, with the events that have been read but not yet returned. */
@@ -27,7 +27,7 @@ export interface SpoolProgress extends SpoolPosition {
 }
 
 /** A spool that ends in corrupt data, as opposed to a complete frame or one torn by a crash. */
-export interface DamagedEnd {
+export interface DamagedSpoolEnd {
   source: string;
   incarnation: number;
   nextSeq: number;
@@ -116,14 +116,14 @@ export class SpoolFolder {
     if (caughtUp && !readAnything) untilNs = Infinity;
     this.#previousRoundNs = this.#sinceOrigin(started);
     this.#reachedNs = untilNs === Infinity ? this.#previousRoundNs : untilNs;
-    const { events, progress } = this.#handOut(untilNs);
+    const { events, progress } = this.#takeUntil(untilNs);
     for (const { queue, next } of this.#streams.values()) if (next < queue.length) caughtUp = false;
     return { events, progress, caughtUp };
   }
 
   /** Returns the spools that end in corrupt data. */
-  damagedEnds(): DamagedEnd[] {
-    const ends: DamagedEnd[] = [];
+  damagedEnds(): DamagedSpoolEnd[] {
+    const ends: DamagedSpoolEnd[] = [];
     for (const { reader } of this.#streams.values()) {
       if (reader.tail !== 'damaged') continue;
       ends.push({ source: reader.source, incarnation: reader.incarnation, nextSeq: reader.nextSeq });
@@ -171,7 +171,7 @@ export class SpoolFolder {
     if (this.#removed.size > 0) this.#removed = new Set(files.filter((file) => this.#removed.has(file)));
     for (const file of files) {
       const isKnown = this.#streams.has(file) || this.#ended.has(file) || this.#removed.has(file);
-      if (isKnown || spoolOwner(file) === undefined) continue;
+      if (isKnown || parseSpoolFileName(file) === undefined) continue;
       const reader = new SpoolReader(join(this.#folder, file), this.#positions.get(file));
       reader.continueFrom(this.#seqBefore(reader));
       const stream = { file, reader, queue: [], next: 0, readNs: 0, atEnd: false };
@@ -254,7 +254,7 @@ export class SpoolFolder {
     return true;
   }
 
-  #handOut(untilNs: Nanoseconds): { events: SpooledEvent[]; progress: SpoolProgress[] } {
+  #takeUntil(untilNs: Nanoseconds): { events: SpooledEvent[]; progress: SpoolProgress[] } {
     const events: SpooledEvent[] = [];
     const progress: SpoolProgress[] = [];
     for (const stream of this.#streams.values()) {

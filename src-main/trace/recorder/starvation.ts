@@ -12,7 +12,7 @@ const SHARE_MIN = 0.05;
  * Detects whether a low-priority process is starved, by comparing its CPU time with the time for which it
  * wanted to run.
  */
-export class Starvation {
+export class StarvationDetector {
   readonly #clock: () => Milliseconds;
   /** Returns the CPU time that this process has used. */
   readonly #usedMs: () => Milliseconds;
@@ -21,7 +21,7 @@ export class Starvation {
   #restedMs: Milliseconds = 0;
   #rest: { fromMs: Milliseconds; forMs: Milliseconds } | undefined;
 
-  constructor(clock: () => Milliseconds = () => performance.now(), usedMs: () => Milliseconds = processorMs) {
+  constructor(clock: () => Milliseconds = () => performance.now(), usedMs: () => Milliseconds = cpuTimeMs) {
     this.#clock = clock;
     this.#usedMs = usedMs;
     this.#sinceMs = clock();
@@ -49,7 +49,7 @@ export class Starvation {
   }
 }
 
-function processorMs(): Milliseconds {
+function cpuTimeMs(): Milliseconds {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 }

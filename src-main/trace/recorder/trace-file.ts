@@ -2,11 +2,11 @@
 import { closeSync, existsSync, fsyncSync, openSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RunHeader } from '../trace-messages.ts';
-import { migrate, schemaOf } from '../migrate/migrate.ts';
+import { migrate, schemaForVersion } from '../migrate/migrate.ts';
 import { APPLICATION_ID, SCHEMA_VERSION, createTables } from '../schema.ts';
-import { openDatabase, syncToPlatter } from '../sqlite.ts';
+import { openDatabase, enableFullSync } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
-import { recorderAlive, recorderToken } from '../../runtime/liveness.ts';
+import { isRecorderAlive, recorderToken } from '../../runtime/liveness.ts';
 import { insertCoverage } from '../coverage-rows.ts';
 
 /** The size to which the write-ahead log is truncated after a reader has made it grow. */
@@ -26,31 +26,31 @@ export interface StoredRun {
 /**
  * Opens or creates a trace for recording.
  *
- * @param spoolsGo True if spools are deleted during the run, once they have been read.
+ * @param deletesSpools True if spools are deleted during the run, once they have been read.
  * @throws If the file belongs to another run, is not a trace, or is being recorded by another process.
  */
 export function openForRecording(
   file: string,
   header: RunHeader,
-  spoolsGo = false,
+  deletesSpools = false,
 ): { database: SqliteDatabase; run: StoredRun } {
   let database: SqliteDatabase | undefined;
   try {
     database = openDatabase(file);
-    prepareConnection(database, spoolsGo ? 'NORMAL' : 'OFF');
+    prepareConnection(database, deletesSpools ? 'NORMAL' : 'OFF');
     const id: unknown = database.pragma('application_id', { simple: true });
     if (id === 0 && database.prepare('SELECT count(*) FROM sqlite_schema').pluck().get() === 0) {
-      makeTrace(database, header);
+      initializeTrace(database, header);
     }
-    return { database, run: takeOver(database, file, header.runId) };
+    return { database, run: claimTrace(database, file, header.runId) };
   } catch (error) {
     database?.close();
-    throw withFileNamed(error, file);
+    throw addFileNameToError(error, file);
   }
 }
 
 /** Adds the file name to an SQLite error, which does not include it. */
-export function withFileNamed(error: unknown, file: string): unknown {
+export function addFileNameToError(error: unknown, file: string): unknown {
   if (!(error instanceof Error) || !('code' in error) || !String(error.code).startsWith('SQLITE_'))
     return error;
   const why =
@@ -65,14 +65,14 @@ export function withFileNamed(error: unknown, file: string): unknown {
  *
  * @throws If the file is not a trace or is still being recorded.
  */
-export function openToFinish(file: string): { database: SqliteDatabase; run: StoredRun } {
+export function openForRecovery(file: string): { database: SqliteDatabase; run: StoredRun } {
   if (!existsSync(file)) throw new Error(`The trace ${file} does not exist.`);
   const database = openDatabase(file);
   try {
     // Sync here: under a retention policy the spools no longer hold every event, and no measurement can be
     // disturbed.
     prepareConnection(database, 'NORMAL');
-    return { database, run: takeOver(database, file) };
+    return { database, run: claimTrace(database, file) };
   } catch (error) {
     database.close();
     throw error;
@@ -93,12 +93,12 @@ function prepareConnection(database: SqliteDatabase, synchronous: 'OFF' | 'NORMA
   database.pragma('cache_size = -65536');
 }
 
-export function takeOver(database: SqliteDatabase, file: string, runId?: string): StoredRun {
+export function claimTrace(database: SqliteDatabase, file: string, runId?: string): StoredRun {
   const id: unknown = database.pragma('application_id', { simple: true });
   const version = Number(database.pragma('user_version', { simple: true }));
   if (id !== APPLICATION_ID)
     throw new Error(`${file} is not a trace; choose another name for the recording.`);
-  if (schemaOf(version) === undefined)
+  if (schemaForVersion(version) === undefined)
     throw new Error(
       `${file} has trace version ${version}, but this version of Quorum Lab writes version ${SCHEMA_VERSION}.`,
     );
@@ -115,7 +115,7 @@ export function takeOver(database: SqliteDatabase, file: string, runId?: string)
       `${file} contains a different run (${row.run_id}); choose another name for the recording.`,
     );
   }
-  if (row.recorder_pid !== process.pid && recorderAlive(row.recorder_pid, row.recorder_token)) {
+  if (row.recorder_pid !== process.pid && isRecorderAlive(row.recorder_pid, row.recorder_token)) {
     throw new Error(`${file} is being recorded by process ${row.recorder_pid}; wait for it to end.`);
   }
   migrate(database);
@@ -130,7 +130,7 @@ function claim(database: SqliteDatabase): void {
   database.prepare('UPDATE run SET recorder_pid = ?, recorder_token = ?').run(process.pid, recorderToken());
 }
 
-export function makeTrace(database: SqliteDatabase, header: RunHeader): void {
+export function initializeTrace(database: SqliteDatabase, header: RunHeader): void {
   database.transaction(() => {
     createTables(database);
     insertRun(database, header);
@@ -165,11 +165,11 @@ function insertRun(database: SqliteDatabase, header: RunHeader): void {
  * Closes the trace as a single synced file. Readers keep a live trace open only briefly. If one still has it
  * open after ten seconds, the side files remain, but the trace is complete.
  */
-export async function closeFile(database: SqliteDatabase, file: string): Promise<void> {
-  syncToPlatter(database);
+export async function closeTraceFile(database: SqliteDatabase, file: string): Promise<void> {
+  enableFullSync(database);
   database.pragma('busy_timeout = 0');
-  const giveUpMs = Date.now() + CLOSE_WAIT_MS_MAX;
-  while (!leftWal(database) && Date.now() < giveUpMs) await delay(20);
+  const deadlineMs = Date.now() + CLOSE_WAIT_MS_MAX;
+  while (!leftWal(database) && Date.now() < deadlineMs) await delay(20);
   database.close();
   syncFile(file);
 }

@@ -9,11 +9,11 @@ import type { SqliteDatabase } from '../sqlite.ts';
 export function keepWalBounded(database: SqliteDatabase, file: string, bytesMax: number): boolean {
   const bytes = statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
   if (bytes <= bytesMax) return true;
-  const patience: unknown = database.pragma('busy_timeout', { simple: true });
+  const busyTimeout: unknown = database.pragma('busy_timeout', { simple: true });
   database.pragma('busy_timeout = 0');
   try {
     return database.pragma('wal_checkpoint(TRUNCATE)', { simple: true }) === 0;
   } finally {
-    database.pragma(`busy_timeout = ${Number(patience)}`);
+    database.pragma(`busy_timeout = ${Number(busyTimeout)}`);
   }
 }

@@ -20,7 +20,7 @@ export interface SpoolHeader {
   originNs: bigint;
 }
 
-export type FrameAt =
+export type FrameCheck =
   /** A complete frame. `next` is the offset after it. */
   | { state: 'whole'; bodyFrom: number; next: number }
   /** The data ends inside the frame: it is still being written, or its writer died. */
@@ -29,7 +29,7 @@ export type FrameAt =
   | { state: 'damaged' };
 
 /** Checks the frame that starts at `offset`. `end` is the end of the valid data in `bytes`. */
-export function frameAt(bytes: Buffer, offset: number, end: number): FrameAt {
+export function checkFrame(bytes: Buffer, offset: number, end: number): FrameCheck {
   if (end - offset < FRAME_HEAD_BYTES) return { state: 'torn' };
   const length = bytes.readUInt32LE(offset);
   if (length === 0 || length > FRAME_BODY_BYTES_MAX) return { state: 'damaged' };
@@ -46,7 +46,7 @@ export function sealFrame(bytes: Buffer, end: number): void {
   bytes.writeUInt32LE(crc32(bytes.subarray(FRAME_HEAD_BYTES, end)), 4);
 }
 
-export function headerText(header: SpoolHeader): string {
+export function serializeSpoolHeader(header: SpoolHeader): string {
   const { source, incarnation, originNs } = header;
   return JSON.stringify({
     format: FORMAT,
@@ -59,7 +59,7 @@ export function headerText(header: SpoolHeader): string {
 
 /** Builds the first frame of a spool. */
 export function headerFrame(header: SpoolHeader): Buffer {
-  const body = Buffer.from(headerText(header));
+  const body = Buffer.from(serializeSpoolHeader(header));
   const frame = Buffer.concat([Buffer.alloc(FRAME_HEAD_BYTES), body]);
   sealFrame(frame, frame.length);
   return frame;
@@ -70,7 +70,7 @@ export function headerFrame(header: SpoolHeader): Buffer {
  *
  * @throws If the text is not a header or has an unsupported version.
  */
-export function parseHeader(text: string): SpoolHeader {
+export function parseSpoolHeader(text: string): SpoolHeader {
   const value: unknown = JSON.parse(text);
   if (typeof value !== 'object' || value === null) throw new Error('the spool has no header');
   const { format, version, source, incarnation, originNs } = value as Record<string, unknown>;

@@ -2,7 +2,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { EventId, Nanoseconds, SourceId } from '../model/events.ts';
-import { FRAME_HEAD_BYTES, frameAt, parseHeader } from './frame.ts';
+import { FRAME_HEAD_BYTES, checkFrame, parseSpoolHeader } from './frame.ts';
 import type { SpoolHeader } from './frame.ts';
 
 /** An event as stored in a spool. `json` is its unparsed payload. */
@@ -39,7 +39,7 @@ export type SpoolTail = 'clean' | 'torn' | 'damaged';
 const CHUNK = Buffer.allocUnsafe(1024 * 1024);
 
 /** Parses a spool file name into its source, incarnation and part. Returns undefined for any other file. */
-export function spoolOwner(
+export function parseSpoolFileName(
   file: string,
 ): { source: SourceId; incarnation: number; part: number } | undefined {
   const found = /^(.+)-(\d+)(?:\.(\d+))?\.spool$/.exec(basename(file));
@@ -63,7 +63,7 @@ export class SpoolReader {
 
   /** @throws If the file cannot be opened or is not named like a spool. */
   constructor(file: string, from: SpoolPosition = { offset: 0, seq: 1 }) {
-    const owner = spoolOwner(file);
+    const owner = parseSpoolFileName(file);
     if (!owner) throw new Error(`${file} is not named like a spool (source-incarnation.spool)`);
     this.file = file;
     this.source = owner.source;
@@ -111,7 +111,7 @@ export class SpoolReader {
     let filled = this.#fill(size);
     let at = 0;
     while (at < filled) {
-      const frame = frameAt(this.#bytes, at, filled);
+      const frame = checkFrame(this.#bytes, at, filled);
       if (frame.state === 'whole') {
         this.#take(this.#bytes.toString('utf8', frame.bodyFrom, frame.next), this.#offset + at, events);
         at = frame.next;
@@ -146,7 +146,7 @@ export class SpoolReader {
     const rest = Buffer.allocUnsafe(size - from);
     const filled = readSync(this.#fd, rest, 0, rest.length, from);
     for (let offset = 1; offset + FRAME_HEAD_BYTES < filled; offset++) {
-      const frame = frameAt(rest, offset, filled);
+      const frame = checkFrame(rest, offset, filled);
       if (frame.state !== 'whole') continue;
       const first = Number.parseInt(rest.toString('latin1', frame.bodyFrom, frame.bodyFrom + 16), 10);
       if (first >= this.#seq) return from + offset;
@@ -160,7 +160,7 @@ export class SpoolReader {
    */
   #take(body: string, frame: number, events: SpooledEvent[]): void {
     if (frame === 0) {
-      this.header = parseHeader(body);
+      this.header = parseSpoolHeader(body);
       return;
     }
     let from = body.indexOf('\n') + 1;
@@ -193,7 +193,8 @@ export class SpoolReader {
 
   #readHeader(): void {
     const head = Buffer.allocUnsafe(4096);
-    const frame = frameAt(head, 0, readSync(this.#fd, head, 0, head.length, 0));
-    if (frame.state === 'whole') this.header = parseHeader(head.toString('utf8', frame.bodyFrom, frame.next));
+    const frame = checkFrame(head, 0, readSync(this.#fd, head, 0, head.length, 0));
+    if (frame.state === 'whole')
+      this.header = parseSpoolHeader(head.toString('utf8', frame.bodyFrom, frame.next));
   }
 }

@@ -12,11 +12,11 @@ export type Spool = Pick<SpoolWriter, 'now' | 'nextId' | 'record' | 'flush' | 'c
  * @throws If the file cannot be created.
  */
 export function openSpool(options: SpoolOptions, untraced = false): Spool {
-  return untraced ? new Unrecorded(options) : new SpoolWriter(options);
+  return untraced ? new NullSpool(options) : new SpoolWriter(options);
 }
 
 /** Numbers events, so that they can still refer to each other, and discards them. */
-export class Unrecorded implements Spool {
+export class NullSpool implements Spool {
   readonly source: SourceId;
   readonly incarnation: number;
   readonly #originNs: bigint;

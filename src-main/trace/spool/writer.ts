@@ -3,10 +3,16 @@
  */
 import { closeSync, ftruncateSync, openSync, renameSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { reasonOf } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/reason.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import type { EventHead, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
-import { FRAME_BODY_BYTES_MAX, FRAME_HEAD_BYTES, headerFrame, headerText, sealFrame } from './frame.ts';
+import {
+  FRAME_BODY_BYTES_MAX,
+  FRAME_HEAD_BYTES,
+  headerFrame,
+  serializeSpoolHeader,
+  sealFrame,
+} from './frame.ts';
 
 export interface SpoolOptions {
   /** The run's spool folder, which must exist. */
@@ -69,7 +75,7 @@ export class SpoolWriter {
     this.#options = options;
     this.#file = join(options.folder, spoolFileName(options.source, options.incarnation));
     this.#fd = openSync(this.#file, 'wx');
-    this.#write(headerText(options));
+    this.#write(serializeSpoolHeader(options));
   }
 
   /** The path of the file that is being written. */
@@ -180,7 +186,7 @@ export class SpoolWriter {
       }
     } catch (error) {
       ftruncateSync(this.#fd, this.#writtenBytes);
-      const why = reasonOf(error);
+      const why = getErrorMessage(error);
       throw new Error(`cannot record events to ${this.file} (${why}): free up space on that disk`, {
         cause: error,
       });

@@ -2,14 +2,14 @@
  * The entry point of the writer process, which makes one change to a finished trace. It may be killed at any
  * time.
  */
-import { answerOnce } from '../../runtime/forked.ts';
+import { handleSingleRequest } from '../../runtime/forked.ts';
 import { writeFindings } from '../findings.ts';
 import type { FromWriter, ToWriter } from '../trace-messages.ts';
-import { migrateForeign } from './migrate-foreign.ts';
+import { migrateExternalTrace } from './migrate-foreign.ts';
 import { writeBookmark } from './write-bookmark.ts';
-import { writeTrace } from './write-trace.ts';
+import { updateSavedTrace } from './write-trace.ts';
 
-answerOnce<ToWriter, FromWriter>(
+handleSingleRequest<ToWriter, FromWriter>(
   (message) => {
     write(message);
     return { kind: 'done' };
@@ -19,7 +19,7 @@ answerOnce<ToWriter, FromWriter>(
 
 function write(message: ToWriter): void {
   if (message.kind === 'migrate') {
-    migrateForeign(message.traceFile);
+    migrateExternalTrace(message.traceFile);
     return;
   }
   const { traceFile, runId } = message;
@@ -28,5 +28,5 @@ function write(message: ToWriter): void {
     return;
   }
   const { findings } = message;
-  writeTrace(traceFile, runId, 'findings', (database) => writeFindings(database, findings));
+  updateSavedTrace(traceFile, runId, 'findings', (database) => writeFindings(database, findings));
 }

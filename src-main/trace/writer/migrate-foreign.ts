@@ -1,17 +1,17 @@
-import { migrateFile } from '../migrate/migrate-file.ts';
+import { migrateTraceFile } from '../migrate/migrate-file.ts';
 import { TraceConnection } from '../reader/connection.ts';
-import { refusalOf } from '../reader/refusal.ts';
+import { toTraceOpenError } from '../reader/refusal.ts';
 
 /**
  * Migrates an external trace in place, after checking its schema and value sizes.
  *
  * @throws TraceRefused if the file is invalid or cannot be migrated.
  */
-export function migrateForeign(file: string): void {
+export function migrateExternalTrace(file: string): void {
   new TraceConnection(file, { foreign: true, anyVersion: true }).close();
   try {
-    migrateFile(file);
+    migrateTraceFile(file);
   } catch (error) {
-    throw refusalOf(error, file);
+    throw toTraceOpenError(error, file);
   }
 }

@@ -1,6 +1,6 @@
 import { changeBookmarks } from '../bookmarks.ts';
 import type { BookmarkChange } from '../model/rows.ts';
-import { writeTrace } from './write-trace.ts';
+import { updateSavedTrace } from './write-trace.ts';
 
 /**
  * Applies one bookmark change to a saved trace.
@@ -8,5 +8,5 @@ import { writeTrace } from './write-trace.ts';
  * @throws With a message that names the file and says what to do.
  */
 export function writeBookmark(file: string, runId: string, change: BookmarkChange): void {
-  writeTrace(file, runId, 'bookmarks', (database) => changeBookmarks(database, change));
+  updateSavedTrace(file, runId, 'bookmarks', (database) => changeBookmarks(database, change));
 }

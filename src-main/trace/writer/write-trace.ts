@@ -2,12 +2,12 @@
  * Applies one change to a saved trace, treating the file as untrusted. The reader process does not make such
  * changes.
  */
-import { isEarlier } from '../migrate/migrate-file.ts';
+import { needsMigration } from '../migrate/migrate-file.ts';
 import type { TraceStatus } from '../model/queries.ts';
-import { checkBytes, refusalOf } from '../reader/refusal.ts';
-import { checkTables } from '../reader/tables.ts';
-import { recorderAlive } from '../../runtime/liveness.ts';
-import { openDatabase, syncToPlatter } from '../sqlite.ts';
+import { checkTraceHeader, toTraceOpenError } from '../reader/refusal.ts';
+import { checkTraceSchema } from '../reader/tables.ts';
+import { isRecorderAlive } from '../../runtime/liveness.ts';
+import { openDatabase, enableFullSync } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /**
@@ -16,7 +16,7 @@ import type { SqliteDatabase } from '../sqlite.ts';
  * @param what What is being saved, for error messages.
  * @throws If the file is not this run's trace, is being recorded, or cannot be written.
  */
-export function writeTrace(
+export function updateSavedTrace(
   file: string,
   runId: string,
   what: 'bookmarks' | 'findings',
@@ -24,14 +24,14 @@ export function writeTrace(
 ): void {
   let database: SqliteDatabase | undefined;
   try {
-    checkBytes(file);
+    checkTraceHeader(file);
     database = openDatabase(file);
     // The reader migrates a trace in place if it can, so a trace that still has an old version must be
     // read-only.
-    if (isEarlier(database)) throw readOnly(file, what);
-    checkTables(database, file);
+    if (needsMigration(database)) throw readOnly(file, what);
+    checkTraceSchema(database, file);
     checkRun(database, file, runId);
-    syncToPlatter(database);
+    enableFullSync(database);
     const opened = database;
     opened.transaction(() => change(opened)).immediate();
   } catch (error) {
@@ -50,7 +50,7 @@ function checkRun(database: SqliteDatabase, file: string, runId: string): void {
   };
   if (run.run_id !== runId)
     throw new Error(`${file} now contains a different run. Open it again before you add bookmarks.`);
-  if (run.status === 'recording' && recorderAlive(run.recorder_pid, run.recorder_token))
+  if (run.status === 'recording' && isRecorderAlive(run.recorder_pid, run.recorder_token))
     throw new Error(`${file} is being recorded by another process. Add bookmarks after the run has ended.`);
 }
 
@@ -68,5 +68,5 @@ function unwritable(error: unknown, file: string, what: string): Error | undefin
     return new Error(
       `Cannot save ${what} to ${file}, because the disk is full. Free up space and try again.`,
     );
-  return code.startsWith('SQLITE_') || code === 'EACCES' ? refusalOf(error, file) : undefined;
+  return code.startsWith('SQLITE_') || code === 'EACCES' ? toTraceOpenError(error, file) : undefined;
 }

@@ -2,11 +2,11 @@
 import type { Chart, ChartConfiguration, Plugin, Scale } from 'chart.js';
 import { ref } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
-import type { Box } from './boxes.ts';
-import { tooltipLook, useChartLook } from './chart-look.ts';
-import type { ChartLook } from './chart-look.ts';
+import type { BoxPlotStats } from './boxes.ts';
+import { tooltipStyle, useChartStyle } from './chart-look.ts';
+import type { ChartStyle } from './chart-look.ts';
 import { useChart } from './chart.ts';
-import { logarithmicEnds } from './curves.ts';
+import { logAxisRange } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';
 
 /**
@@ -19,9 +19,9 @@ export interface BoxRow {
   /**
    * The box statistics. A value that falls on a timed-out trial is Infinity and is drawn at the right edge.
    */
-  readonly box: Box;
+  readonly box: BoxPlotStats;
   /** The same statistics with each timed-out trial counted at its timeout, which gives a lower bound. */
-  readonly least: Box;
+  readonly least: BoxPlotStats;
   /** The trial of each outlier, in the order of `box.outliers`. */
   readonly outliers: readonly number[];
   /** The number of trials that timed out. */
@@ -37,7 +37,7 @@ const props = defineProps<{ label: string; unit: string; quantity: string; rows:
 /** `outlier` is the index among the row's outliers, or null if the box itself was clicked. */
 const emit = defineEmits<{ choose: [row: number, outlier: number | null] }>();
 
-const look = useChartLook();
+const look = useChartStyle();
 const canvas = ref<HTMLCanvasElement | null>(null);
 const HIT_PX = 8;
 
@@ -97,7 +97,7 @@ function configuration(): ChartConfiguration<'bar'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipLook(look.value),
+          ...tooltipStyle(look.value),
           callbacks: {
             label: (item) => {
               const row = props.rows[item.dataIndex];
@@ -128,7 +128,7 @@ function configuration(): ChartConfiguration<'bar'> {
  * A plugin that turns the bars into box plots. It draws the median, whiskers and outliers, and the published
  * quartiles as a dashed line above the box.
  */
-function whiskers({ colour, scale }: ChartLook): Plugin<'bar'> {
+function whiskers({ colour, scale }: ChartStyle): Plugin<'bar'> {
   return {
     id: 'whiskers',
     afterDatasetsDraw(chart: Chart<'bar'>) {
@@ -186,7 +186,7 @@ function whiskers({ colour, scale }: ChartLook): Plugin<'bar'> {
 function update(chart: Chart<'bar'>): void {
   const { scale } = look.value;
   const { rows } = props;
-  const ends = logarithmicEnds(
+  const ends = logAxisRange(
     rows.map(({ box, least, outliers }) =>
       [box.low, box.high, least.low, least.high, ...outliers]
         .filter(Number.isFinite)

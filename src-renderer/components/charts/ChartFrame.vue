@@ -8,16 +8,16 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed, ref } from 'vue';
-import { csvFile } from '../../../src-main/api/index.ts';
-import { fileStem, handOut } from '../../bridge/hand-out.ts';
+import { addBomIfNeeded } from '../../../src-main/api/index.ts';
+import { toFileStem, downloadFile } from '../../bridge/hand-out.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import type { LegendEntry } from './chart-picture.ts';
-import { measureOn, pictureOf, vectorOf } from './chart-picture.ts';
+import { createTextMeasurer, renderChartPng, renderChartSvg } from './chart-picture.ts';
 import type { ChartTable } from './chart-table.ts';
-import { tableCsv } from './chart-table.ts';
-import type { DrawnChart } from './chart.ts';
+import { tableToCsv } from './chart-table.ts';
+import type { RenderedChart } from './chart.ts';
 import ChartSql from './ChartSql.vue';
 import FiguresTable from './FiguresTable.vue';
 
@@ -42,24 +42,24 @@ const props = defineProps<{
   /** The prefix for the names of exported files. */
   file: string;
   /** The chart in the slot, or null if there is nothing to draw. */
-  chart?: { drawn(): DrawnChart | null } | null;
+  chart?: { drawn(): RenderedChart | null } | null;
 }>();
 
 const appearance = useAppearanceStore();
 const announcer = useAnnouncer();
 const sqlOpen = ref(false);
-const stem = computed(() => `${fileStem(props.file)}-${fileStem(props.title)}`);
+const stem = computed(() => `${toFileStem(props.file)}-${toFileStem(props.title)}`);
 const isLine = ({ form }: LegendEntry): boolean => form === 'line' || form === 'dashed';
 const isDrawn = computed(() => !props.asTable && Boolean(props.chart));
 
 function saveTable(name: string, table: ChartTable): void {
-  handOut(`${name}.csv`, new Blob([csvFile(tableCsv(table))], { type: 'text/csv' }));
+  downloadFile(`${name}.csv`, new Blob([addBomIfNeeded(tableToCsv(table))], { type: 'text/csv' }));
 }
 async function saveRaw(): Promise<void> {
   try {
     if (props.raw) saveTable(`${stem.value}-trials`, await props.raw());
   } catch (cause) {
-    announcer.announce(sentenceOf(cause));
+    announcer.announce(getErrorMessage(cause));
   }
 }
 
@@ -74,11 +74,11 @@ async function savePicture(form: 'png' | 'svg'): Promise<void> {
     const { title, legend = [], source } = props;
     const head = { title, legend, ...(source === undefined ? {} : { source }) };
     const colours = { ground: colour.s0, ink: colour.t1 };
-    if (form === 'png') return pictureOf(head, drawn, colours);
-    const text = vectorOf(head, drawn, colours, measureOn(ruler), EMBEDDED_FONTS);
+    if (form === 'png') return renderChartPng(head, drawn, colours);
+    const text = renderChartSvg(head, drawn, colours, createTextMeasurer(ruler), EMBEDDED_FONTS);
     return new Blob([text], { type: 'image/svg+xml' });
   });
-  if (content) handOut(`${stem.value}.${form}`, content);
+  if (content) downloadFile(`${stem.value}.${form}`, content);
 }
 </script>
 

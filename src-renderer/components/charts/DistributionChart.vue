@@ -2,11 +2,11 @@
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { ref } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
-import { tooltipLook, useChartLook } from './chart-look.ts';
+import { tooltipStyle, useChartStyle } from './chart-look.ts';
 import { useChart } from './chart.ts';
-import { curveLabels } from './curve-labels.ts';
-import type { Bin, Curve } from './curves.ts';
-import { bandOf, binsOf, logarithmicEdges, logarithmicEnds, thinned } from './curves.ts';
+import { curveLabelsPlugin } from './curve-labels.ts';
+import type { HistogramBin, Curve } from './curves.ts';
+import { confidenceBandEdge, curveToBins, logBinEdges, logAxisRange, downsampleCurve } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';
 
 /**
@@ -36,7 +36,7 @@ const props = defineProps<{
 }>();
 const emit = defineEmits<{ choose: [series: number, value: number] }>();
 
-const look = useChartLook();
+const look = useChartStyle();
 const canvas = ref<HTMLCanvasElement | null>(null);
 const BINS = 48;
 
@@ -47,7 +47,7 @@ function configuration(): ChartConfiguration<'line'> {
   return {
     type: 'line',
     data: { datasets: [] },
-    plugins: [curveLabels(() => props.series.map(({ label }) => label ?? null), look.value)],
+    plugins: [curveLabelsPlugin(() => props.series.map(({ label }) => label ?? null), look.value)],
     options: {
       animation: false,
       responsive: true,
@@ -105,7 +105,7 @@ function configuration(): ChartConfiguration<'line'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipLook(look.value),
+          ...tooltipStyle(look.value),
           filter: ({ datasetIndex }) => datasetIndex < props.series.length,
           callbacks: {
             title: ([item]) => item?.dataset.label ?? '',
@@ -131,7 +131,7 @@ function rising(curve: Curve, least: number): Place[] {
   const places = curve.map(({ value, share }) => ({ x: Math.max(value, least), y: share * 100 }));
   return first ? [{ x: Math.max(first.value, least), y: 0 }, ...places] : places;
 }
-function steps(bins: readonly Bin[]): Place[] {
+function steps(bins: readonly HistogramBin[]): Place[] {
   const last = bins.at(-1);
   const places = bins.map(({ from, share }) => ({ x: from, y: share * 100 }));
   return last ? [...places, { x: last.to, y: last.share * 100 }] : places;
@@ -143,7 +143,7 @@ type Datasets = Chart<'line'>['data']['datasets'];
 function bandsOf({ curve, colour, values }: DistributionSeries, least: number): Datasets {
   if (values === undefined || values === null) return [];
   const edge = (side: -1 | 1): Datasets[number] => ({
-    data: rising(bandOf(thinned(curve), values, side), least),
+    data: rising(confidenceBandEdge(downsampleCurve(curve), values, side), least),
     borderWidth: 0,
     pointRadius: 0,
     pointHitRadius: 0,
@@ -158,11 +158,15 @@ function bandsOf({ curve, colour, values }: DistributionSeries, least: number): 
 function update(chart: Chart<'line'>): void {
   const { scale } = look.value;
   const isFunction = props.form === 'cdf';
-  const ends = logarithmicEnds(props.series.map(({ curve }) => curve));
-  const edges = logarithmicEdges(ends, BINS);
+  const ends = logAxisRange(props.series.map(({ curve }) => curve));
+  const edges = logBinEdges(ends, BINS);
   const curves: Datasets = props.series.map(({ name, colour, curve, published }) => ({
     label: name,
-    data: isFunction ? rising(thinned(curve), ends.min) : published ? [] : steps(binsOf(curve, edges)),
+    data: isFunction
+      ? rising(downsampleCurve(curve), ends.min)
+      : published
+        ? []
+        : steps(curveToBins(curve, edges)),
     borderColor: colour,
     backgroundColor: `${colour}${isFunction ? '' : '26'}`,
     fill: !isFunction,

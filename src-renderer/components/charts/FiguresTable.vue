@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { ChartTable } from './chart-table.ts';
-import { readCell } from './chart-table.ts';
+import { formatCell } from './chart-table.ts';
 
 /** Shows a chart's data as a table of at most `ROWS_MAX` rows. The CSV export contains all rows. */
 const props = defineProps<{ label: string; table: ChartTable }>();
@@ -38,9 +38,9 @@ const rows = computed(() => props.table.rows.slice(0, ROWS_MAX));
               class="cursor-pointer text-accent hover:underline"
               @click="row.go()"
             >
-              {{ readCell(cell, table.columns[at]) }}
+              {{ formatCell(cell, table.columns[at]) }}
             </button>
-            <template v-else>{{ readCell(cell, table.columns[at]) }}</template>
+            <template v-else>{{ formatCell(cell, table.columns[at]) }}</template>
           </td>
         </tr>
       </tbody>

@@ -3,7 +3,7 @@ import type { Chart, ChartConfiguration } from 'chart.js';
 import { computed, ref } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { tooltipLook, useChartLook } from './chart-look.ts';
+import { tooltipStyle, useChartStyle } from './chart-look.ts';
 import { useChart } from './chart.ts';
 
 /**
@@ -25,7 +25,7 @@ const props = defineProps<{ bars: readonly PhaseBar[] }>();
 const emit = defineEmits<{ choose: [at: number] }>();
 
 const run = useRunStore();
-const look = useChartLook();
+const look = useChartStyle();
 const canvas = ref<HTMLCanvasElement | null>(null);
 
 function configuration(): ChartConfiguration<'bar'> {
@@ -82,7 +82,7 @@ function configuration(): ChartConfiguration<'bar'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipLook(look.value),
+          ...tooltipStyle(look.value),
           callbacks: {
             title: (items) => props.bars[items[0]?.dataIndex ?? -1]?.title ?? '',
             label: (item) => `${item.dataset.label ?? ''} ${formatMillisecondsValue(Number(item.raw))} ms`,

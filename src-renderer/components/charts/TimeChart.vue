@@ -4,14 +4,14 @@ import { computed, ref, shallowRef } from 'vue';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { chooseTicks } from '../../drawing/ticks.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { tooltipLook, useChartLook } from './chart-look.ts';
+import { tooltipStyle, useChartStyle } from './chart-look.ts';
 import { useChart } from './chart.ts';
-import { curveLabels } from './curve-labels.ts';
+import { curveLabelsPlugin } from './curve-labels.ts';
 import type { ChartMarks } from './marks.ts';
 import { marksPlugin } from './marks.ts';
-import { isIsolated } from './operation-series.ts';
+import { isIsolatedPoint } from './operation-series.ts';
 import type { TimePoint } from './operation-series.ts';
-import { decadesAround } from './series.ts';
+import { decadeRange } from './series.ts';
 
 /**
  * A time-series chart of a run, with faults and elections in the background and the shared cursor on top.
@@ -28,7 +28,7 @@ const props = defineProps<{
 }>();
 
 const cursor = useCursorStore();
-const look = useChartLook();
+const look = useChartStyle();
 const canvas = ref<HTMLCanvasElement | null>(null);
 /** The position of the plot area within the canvas, updated after each layout. */
 const plot = shallowRef({ left: 0, width: 0, top: 0, height: 0, toNs: 1 });
@@ -46,7 +46,10 @@ function configuration(): ChartConfiguration<'line'> {
       datasets: [],
     },
     plugins: [
-      curveLabels(() => (props.lines.length > 1 ? props.lines.map(({ name }) => name) : []), look.value),
+      curveLabelsPlugin(
+        () => (props.lines.length > 1 ? props.lines.map(({ name }) => name) : []),
+        look.value,
+      ),
       marksPlugin<'line'>(() => props.marks, look.value, true),
       {
         id: 'plot-place',
@@ -123,7 +126,7 @@ function configuration(): ChartConfiguration<'line'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipLook(look.value),
+          ...tooltipStyle(look.value),
           callbacks: {
             title: (items) => formatTimestamp((items[0]?.parsed.x ?? 0) * 1e9),
             label: (item) =>
@@ -145,14 +148,14 @@ function update(chart: Chart<'line'>): void {
     borderColor: colour,
     backgroundColor: colour,
     borderWidth: 1.5 * scale,
-    pointRadius: points.map((_, at) => (isIsolated(points, at) ? 1.5 * scale : 0)),
+    pointRadius: points.map((_, at) => (isIsolatedPoint(points, at) ? 1.5 * scale : 0)),
     pointHitRadius: 0,
     spanGaps: false,
   }));
   const scales = chart.options.scales;
   if (scales?.['x']) scales['x'].max = Math.max(props.marks.endNs / 1e9, 0.001);
   if (props.logarithmic && scales?.['y']) {
-    Object.assign(scales['y'], decadesAround(props.lines.flatMap(({ points }) => points.map(({ y }) => y))));
+    Object.assign(scales['y'], decadeRange(props.lines.flatMap(({ points }) => points.map(({ y }) => y))));
   }
 }
 

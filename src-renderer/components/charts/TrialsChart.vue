@@ -2,11 +2,11 @@
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { computed, ref, shallowRef } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
-import type { Brush, PlotPlace } from './brush.ts';
-import { boxOfBrush, brushBetween, isWithin } from './brush.ts';
-import { tooltipLook, useChartLook } from './chart-look.ts';
+import type { Brush, PlotBounds } from './brush.ts';
+import { brushToRect, brushFromCorners, isInBrush } from './brush.ts';
+import { tooltipStyle, useChartStyle } from './chart-look.ts';
 import { useChart } from './chart.ts';
-import { logarithmicEnds } from './curves.ts';
+import { logAxisRange } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';
 
 /**
@@ -28,9 +28,9 @@ const props = defineProps<{
 }>();
 const emit = defineEmits<{ brush: [brush: Brush | null]; choose: [trial: number] }>();
 
-const look = useChartLook();
+const look = useChartStyle();
 const canvas = ref<HTMLCanvasElement | null>(null);
-const plot = shallowRef<PlotPlace | null>(null);
+const plot = shallowRef<PlotBounds | null>(null);
 /** The start and current position of the pointer during a drag. */
 const drag = shallowRef<{ from: readonly [number, number]; to: readonly [number, number] } | null>(null);
 /** A shorter pointer movement counts as a click. */
@@ -83,7 +83,7 @@ function configuration(): ChartConfiguration<'scatter'> {
       },
       plugins: {
         tooltip: {
-          ...tooltipLook(look.value),
+          ...tooltipStyle(look.value),
           callbacks: {
             title: ([item]) => `trial ${item?.parsed.x ?? ''}`,
             label: (item) => {
@@ -101,9 +101,9 @@ function configuration(): ChartConfiguration<'scatter'> {
 function update(chart: Chart<'scatter'>): void {
   const { colour, scale } = look.value;
   const { dots, brush } = props;
-  const isIn = ({ trial, value }: TrialDot): boolean => brush === null || isWithin(brush, trial, value);
+  const isIn = ({ trial, value }: TrialDot): boolean => brush === null || isInBrush(brush, trial, value);
   const rising = dots.map(({ value }) => ({ value, share: 1 })).sort((one, other) => one.value - other.value);
-  const ends = logarithmicEnds([rising]);
+  const ends = logAxisRange([rising]);
   const hues = dots.map((dot) => (isIn(dot) ? props.colour : colour.down));
   chart.data.datasets = [
     {
@@ -126,8 +126,8 @@ defineExpose({ drawn });
 
 const shown = computed(() => {
   if (!plot.value) return null;
-  const brush = drag.value ? brushBetween(drag.value.from, drag.value.to, plot.value) : props.brush;
-  return brush && boxOfBrush(brush, plot.value);
+  const brush = drag.value ? brushFromCorners(drag.value.from, drag.value.to, plot.value) : props.brush;
+  return brush && brushToRect(brush, plot.value);
 });
 
 function placeOf(event: PointerEvent): [number, number] {
@@ -148,7 +148,7 @@ function onUp(): void {
   if (!ended || !plot.value) return;
   const [[fromX, fromY], [toX, toY]] = [ended.from, ended.to];
   if (Math.hypot(toX - fromX, toY - fromY) >= DRAG_PX_MIN) {
-    emit('brush', brushBetween(ended.from, ended.to, plot.value));
+    emit('brush', brushFromCorners(ended.from, ended.to, plot.value));
     return;
   }
   const nearest = dotNear(ended.from);
@@ -161,7 +161,7 @@ function dotNear([x, y]: readonly [number, number]): TrialDot | undefined {
   const place = plot.value;
   if (!place) return undefined;
   const distance = ({ trial, value }: TrialDot): number => {
-    const { left, top } = boxOfBrush({ trials: [trial, trial], values: [value, value] }, place);
+    const { left, top } = brushToRect({ trials: [trial, trial], values: [value, value] }, place);
     return Math.hypot(left - x, top - y);
   };
   const [first, ...others] = props.dots;

@@ -1,6 +1,6 @@
 /** Computes box plot statistics (Tukey, Exploratory Data Analysis, 1977). */
 
-export interface Box {
+export interface BoxPlotStats {
   /** The ends of the whiskers: the outermost values within 1.5 interquartile ranges of the box. */
   readonly low: number;
   readonly high: number;
@@ -11,13 +11,13 @@ export interface Box {
   readonly outliers: readonly number[];
 }
 
-const REACH = 1.5;
+const WHISKER_IQR_FACTOR = 1.5;
 
 /**
  * Computes the box plot statistics, or returns null if there are no values. Nulls are ignored, and Infinity
  * represents a trial that timed out. Outlier indexes refer to `values`.
  */
-export function boxOf(values: readonly (number | null)[]): Box | null {
+export function computeBoxPlot(values: readonly (number | null)[]): BoxPlotStats | null {
   const sorted = values
     .flatMap((value, at) => (value === null ? [] : [{ value, at }]))
     .sort((one, other) => one.value - other.value);
@@ -25,7 +25,7 @@ export function boxOf(values: readonly (number | null)[]): Box | null {
   const quantile = (share: number): number =>
     sorted[Math.max(0, Math.ceil(share * sorted.length - 1e-9) - 1)]?.value ?? 0;
   const [quarter, median, threeQuarters] = [quantile(0.25), quantile(0.5), quantile(0.75)];
-  const reach = REACH * (threeQuarters - quarter);
+  const reach = WHISKER_IQR_FACTOR * (threeQuarters - quarter);
   const isNear = ({ value }: { value: number }): boolean =>
     threeQuarters === Infinity || (value >= quarter - reach && value <= threeQuarters + reach);
   return {

@@ -7,7 +7,7 @@ export interface Brush {
 }
 
 /** The pixel bounds of a plot on its canvas, and the ranges of its axes. The value axis is logarithmic. */
-export interface PlotPlace {
+export interface PlotBounds {
   readonly left: number;
   readonly top: number;
   readonly width: number;
@@ -17,35 +17,39 @@ export interface PlotPlace {
 }
 
 /** Returns the selection between two corners given in pixels, clamped to the plot. */
-export function brushBetween(
+export function brushFromCorners(
   [oneX, oneY]: readonly [number, number],
   [otherX, otherY]: readonly [number, number],
-  { left, top, width, height, trials, values }: PlotPlace,
+  { left, top, width, height, trials, values }: PlotBounds,
 ): Brush {
-  const trialAt = (x: number): number => trials[0] + within((x - left) / width) * (trials[1] - trials[0]);
-  const valueAt = (y: number): number => values[1] * (values[0] / values[1]) ** within((y - top) / height);
+  const trialAt = (x: number): number =>
+    trials[0] + clampFraction((x - left) / width) * (trials[1] - trials[0]);
+  const valueAt = (y: number): number =>
+    values[1] * (values[0] / values[1]) ** clampFraction((y - top) / height);
   return {
     trials: [Math.ceil(trialAt(Math.min(oneX, otherX))), Math.floor(trialAt(Math.max(oneX, otherX)))],
     values: [valueAt(Math.max(oneY, otherY)), valueAt(Math.min(oneY, otherY))],
   };
 }
 
-export function boxOfBrush(
+export function brushToRect(
   brush: Brush,
-  { left, top, width, height, trials, values }: PlotPlace,
+  { left, top, width, height, trials, values }: PlotBounds,
 ): { left: number; top: number; width: number; height: number } {
-  const x = (trial: number): number => left + within((trial - trials[0]) / (trials[1] - trials[0])) * width;
+  const x = (trial: number): number =>
+    left + clampFraction((trial - trials[0]) / (trials[1] - trials[0])) * width;
   const y = (value: number): number =>
-    top + within(Math.log(values[1] / Math.max(value, 1e-9)) / Math.log(values[1] / values[0])) * height;
+    top +
+    clampFraction(Math.log(values[1] / Math.max(value, 1e-9)) / Math.log(values[1] / values[0])) * height;
   const [from, to] = [x(brush.trials[0]), x(brush.trials[1])];
   const [above, below] = [y(brush.values[1]), y(brush.values[0])];
   return { left: from, top: above, width: to - from, height: below - above };
 }
 
-export function isWithin({ trials, values }: Brush, trial: number, value: number): boolean {
+export function isInBrush({ trials, values }: Brush, trial: number, value: number): boolean {
   return trial >= trials[0] && trial <= trials[1] && value >= values[0] && value <= values[1];
 }
 
-function within(share: number): number {
+function clampFraction(share: number): number {
   return Math.min(Math.max(share, 0), 1);
 }

@@ -4,7 +4,7 @@ import type { ColourName } from '../../drawing/tokens.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 
 /** The colours, fonts and scale of a chart, derived from the design tokens. */
-export interface ChartLook {
+export interface ChartStyle {
   readonly colour: Record<ColourName, string>;
   readonly scale: number;
   /** True if the chart is being exported, in which case every axis gets a full title. */
@@ -13,7 +13,7 @@ export interface ChartLook {
   readonly sans: { family: string; size: number };
 }
 
-export function useChartLook(): ComputedRef<ChartLook> {
+export function useChartStyle(): ComputedRef<ChartStyle> {
   const appearance = useAppearanceStore();
   return computed(() => {
     const scale = appearance.tokens.rem / 16;
@@ -28,7 +28,7 @@ export function useChartLook(): ComputedRef<ChartLook> {
 }
 
 /** Returns the tooltip style that all charts share. */
-export function tooltipLook(look: ChartLook): object {
+export function tooltipStyle(look: ChartStyle): object {
   return {
     animation: false,
     backgroundColor: look.colour.s1,

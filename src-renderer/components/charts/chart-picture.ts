@@ -1,6 +1,6 @@
 /** Exports a chart as a PNG or SVG image with its title and legend on a white background. */
-import { escaped } from '../../wording/escape-markup.ts';
-import type { DrawnChart } from './chart.ts';
+import { escapeMarkup } from '../../wording/escape-markup.ts';
+import type { RenderedChart } from './chart.ts';
 
 export interface LegendEntry {
   readonly name: string;
@@ -10,20 +10,20 @@ export interface LegendEntry {
 }
 
 /** The title, legend and source line of an exported chart. */
-export interface ChartHead {
+export interface ChartCaption {
   readonly title: string;
   readonly legend: readonly LegendEntry[];
   /** The source of the data, printed below the chart. */
   readonly source?: string;
 }
 
-export interface PictureColours {
+export interface ChartImageColours {
   readonly ground: string;
   readonly ink: string;
 }
 
 /** Returns the width of `text` in `font`, in pixels. */
-export type Measure = (text: string, font: string) => number;
+export type TextMeasurer = (text: string, font: string) => number;
 
 const LINE_PX = 22;
 const MARGIN_PX = 16;
@@ -39,7 +39,7 @@ interface Placed extends LegendEntry {
 }
 
 /** Lays out the legend, which starts next to the title and wraps onto as many lines as it needs. */
-function headOf({ title, legend }: ChartHead, widthPx: number, measure: Measure) {
+function layOutHeader({ title, legend }: ChartCaption, widthPx: number, measure: TextMeasurer) {
   const placed: Placed[] = [];
   let x = MARGIN_PX + measure(title, TITLE_FONT) + 20;
   let y = MARGIN_PX + LINE_PX / 2;
@@ -58,16 +58,16 @@ function headOf({ title, legend }: ChartHead, widthPx: number, measure: Measure)
 const DASHES = '4 3';
 
 /** Renders the chart with its title and legend as a PNG. */
-export function pictureOf(
-  head: ChartHead,
-  { canvas, drawing }: DrawnChart,
-  { ground, ink }: PictureColours,
+export function renderChartPng(
+  head: ChartCaption,
+  { canvas, drawing }: RenderedChart,
+  { ground, ink }: ChartImageColours,
 ): Promise<Blob | null> {
   const ratio = canvas.width / Math.max(drawing.width, 1);
   const picture = document.createElement('canvas');
   const context = picture.getContext('2d');
   if (!context) return Promise.resolve(null);
-  const { placed, heightPx } = headOf(head, drawing.width, measureOn(context));
+  const { placed, heightPx } = layOutHeader(head, drawing.width, createTextMeasurer(context));
   picture.width = (drawing.width + 2 * MARGIN_PX) * ratio;
   const source = head.source ?? '';
   picture.height = (heightPx + drawing.height + MARGIN_PX + (source === '' ? 0 : LINE_PX)) * ratio;
@@ -104,37 +104,37 @@ export function pictureOf(
  * Renders the chart with its title and legend as an SVG document.
  * @param style CSS rules that embed the fonts.
  */
-export function vectorOf(
-  head: ChartHead,
-  { drawing }: Pick<DrawnChart, 'drawing'>,
-  { ground, ink }: PictureColours,
-  measure: Measure,
+export function renderChartSvg(
+  head: ChartCaption,
+  { drawing }: Pick<RenderedChart, 'drawing'>,
+  { ground, ink }: ChartImageColours,
+  measure: TextMeasurer,
   style = '',
 ): string {
-  const { placed, heightPx } = headOf(head, drawing.width, measure);
+  const { placed, heightPx } = layOutHeader(head, drawing.width, measure);
   const width = drawing.width + 2 * MARGIN_PX;
   const { source = '' } = head;
   const height = heightPx + drawing.height + MARGIN_PX + (source === '' ? 0 : LINE_PX);
   const legend = placed.map(({ name, colour, form, x, y }) => {
     const swatch =
       form === 'line' || form === 'dashed'
-        ? `<path d="M${x} ${y}h${SWATCH_PX}" stroke="${escaped(colour)}" stroke-width="2"${form === 'dashed' ? ` stroke-dasharray="${DASHES}"` : ''}/>`
-        : `<rect x="${x + 3}" y="${y - 5}" width="10" height="10" fill="${escaped(colour)}"${form === 'band' ? ' opacity="0.25"' : ''}/>`;
-    return `${swatch}<text x="${x + SWATCH_PX + 6}" y="${y + 4.5}" fill="${escaped(ink)}" style="font:${LEGEND_FONT}">${escaped(name)}</text>`;
+        ? `<path d="M${x} ${y}h${SWATCH_PX}" stroke="${escapeMarkup(colour)}" stroke-width="2"${form === 'dashed' ? ` stroke-dasharray="${DASHES}"` : ''}/>`
+        : `<rect x="${x + 3}" y="${y - 5}" width="10" height="10" fill="${escapeMarkup(colour)}"${form === 'band' ? ' opacity="0.25"' : ''}/>`;
+    return `${swatch}<text x="${x + SWATCH_PX + 6}" y="${y + 4.5}" fill="${escapeMarkup(ink)}" style="font:${LEGEND_FONT}">${escapeMarkup(name)}</text>`;
   });
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">
-<title>${escaped(head.title)}</title>${style === '' ? '' : `\n<style>${style}</style>`}
-<rect width="100%" height="100%" fill="${escaped(ground)}"/>
-<text x="${MARGIN_PX}" y="${MARGIN_PX + LINE_PX / 2 + 5}" fill="${escaped(ink)}" style="font:${TITLE_FONT}">${escaped(head.title)}</text>
+<title>${escapeMarkup(head.title)}</title>${style === '' ? '' : `\n<style>${style}</style>`}
+<rect width="100%" height="100%" fill="${escapeMarkup(ground)}"/>
+<text x="${MARGIN_PX}" y="${MARGIN_PX + LINE_PX / 2 + 5}" fill="${escapeMarkup(ink)}" style="font:${TITLE_FONT}">${escapeMarkup(head.title)}</text>
 ${legend.join('\n')}
 <g transform="translate(${MARGIN_PX} ${heightPx})">
 ${drawing.markup}
-</g>${source === '' ? '' : `\n<text x="${MARGIN_PX}" y="${heightPx + drawing.height + LINE_PX / 2 + 8}" fill="${escaped(ink)}" style="font:${SOURCE_FONT}">${escaped(source)}</text>`}
+</g>${source === '' ? '' : `\n<text x="${MARGIN_PX}" y="${heightPx + drawing.height + LINE_PX / 2 + 8}" fill="${escapeMarkup(ink)}" style="font:${SOURCE_FONT}">${escapeMarkup(source)}</text>`}
 </svg>
 `;
 }
 
-export function measureOn(context: CanvasRenderingContext2D): Measure {
+export function createTextMeasurer(context: CanvasRenderingContext2D): TextMeasurer {
   return (text, font) => {
     context.font = font;
     return context.measureText(text).width;

@@ -1,5 +1,5 @@
 /** The data behind a chart, for its table view and for CSV export. */
-import { csvLine, formatMillisecondsValue } from '../../../src-main/api/index.ts';
+import { formatCsvRow, formatMillisecondsValue } from '../../../src-main/api/index.ts';
 
 export interface TableColumn {
   readonly name: string;
@@ -18,11 +18,11 @@ export interface ChartTable {
   readonly rows: readonly TableRow[];
 }
 
-export function readCell(cell: string | number | null, column: TableColumn | undefined): string {
+export function formatCell(cell: string | number | null, column: TableColumn | undefined): string {
   if (cell === null) return '–';
   return typeof cell === 'string' ? cell : (column?.read ?? formatMillisecondsValue)(cell);
 }
 
-export function tableCsv({ columns, rows }: ChartTable): string {
-  return [columns.map(({ name }) => name), ...rows.map(({ cells }) => cells)].map(csvLine).join('');
+export function tableToCsv({ columns, rows }: ChartTable): string {
+  return [columns.map(({ name }) => name), ...rows.map(({ cells }) => cells)].map(formatCsvRow).join('');
 }

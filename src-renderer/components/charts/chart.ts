@@ -33,7 +33,7 @@ Chart.register(
 );
 
 /** A chart rendered for export. */
-export interface DrawnChart {
+export interface RenderedChart {
   /** The bitmap, at a higher resolution than the screen. */
   readonly canvas: HTMLCanvasElement;
   /** The SVG markup and its size, without the enclosing `<svg>` element. */
@@ -53,7 +53,7 @@ export function useChart<T extends ChartType>(
   canvas: Ref<HTMLCanvasElement | null>,
   configure: () => ChartConfiguration<T>,
   update: (chart: Chart<T>) => void,
-): () => DrawnChart | null {
+): () => RenderedChart | null {
   const chart: ShallowRef<Chart<T> | null> = shallowRef(null);
 
   watch(
@@ -79,8 +79,8 @@ export function useChart<T extends ChartType>(
     if (!chart.value) return null;
     const { width, height } = chart.value;
     return {
-      canvas: pixelsOf(configure(), update, width, height),
-      drawing: { width, height, markup: markupOf(configure(), update, width, height) },
+      canvas: renderBitmap(configure(), update, width, height),
+      drawing: { width, height, markup: renderMarkup(configure(), update, width, height) },
     };
   };
 }
@@ -89,7 +89,7 @@ export function useChart<T extends ChartType>(
 const PIXEL_RATIO = 3;
 
 /** Renders the chart again at print resolution. */
-function pixelsOf<T extends ChartType>(
+function renderBitmap<T extends ChartType>(
   configuration: ChartConfiguration<T>,
   update: (chart: Chart<T>) => void,
   width: number,
@@ -98,7 +98,7 @@ function pixelsOf<T extends ChartType>(
   const canvas = document.createElement('canvas');
   canvas.width = width;
   canvas.height = height;
-  const chart = drawnOn(canvas, configuration, PIXEL_RATIO);
+  const chart = createOffscreenChart(canvas, configuration, PIXEL_RATIO);
   update(chart);
   chart.update('none');
   const copy = document.createElement('canvas');
@@ -111,7 +111,7 @@ function pixelsOf<T extends ChartType>(
 }
 
 /** Creates a fixed-size chart that is not attached to the page. */
-function drawnOn<T extends ChartType>(
+function createOffscreenChart<T extends ChartType>(
   canvas: HTMLCanvasElement,
   configuration: ChartConfiguration<T>,
   devicePixelRatio: number,
@@ -128,7 +128,7 @@ function drawnOn<T extends ChartType>(
 }
 
 /** Renders the chart as SVG markup by recording its drawing calls. */
-function markupOf<T extends ChartType>(
+function renderMarkup<T extends ChartType>(
   configuration: ChartConfiguration<T>,
   update: (chart: Chart<T>) => void,
   width: number,
@@ -140,7 +140,7 @@ function markupOf<T extends ChartType>(
     ruler.font = font;
     return ruler.measureText(text).width;
   });
-  const chart = drawnOn(context.canvas as unknown as HTMLCanvasElement, configuration, 1);
+  const chart = createOffscreenChart(context.canvas as unknown as HTMLCanvasElement, configuration, 1);
   update(chart);
   // Without `segment`, Chart.js draws lines as `Path2D` objects, whose contents cannot be read.
   for (const dataset of chart.data.datasets) Object.assign(dataset, { segment: {} });

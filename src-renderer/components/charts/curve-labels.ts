@@ -3,7 +3,7 @@
  * colours.
  */
 import type { Chart, Plugin } from 'chart.js';
-import type { ChartLook } from './chart-look.ts';
+import type { ChartStyle } from './chart-look.ts';
 
 interface Box {
   readonly left: number;
@@ -23,7 +23,9 @@ function isIn(
 const STEP_PX = 6;
 
 /** Returns sample positions along a curve, interpolated between its points. */
-function along(points: readonly { readonly x: number; readonly y: number }[]): { x: number; y: number }[] {
+function sampleCurve(
+  points: readonly { readonly x: number; readonly y: number }[],
+): { x: number; y: number }[] {
   return points.flatMap((point, at) => {
     const next = points[at + 1] ?? point;
     const [dx, dy] = [next.x - point.x, next.y - point.y];
@@ -39,7 +41,7 @@ function along(points: readonly { readonly x: number; readonly y: number }[]): {
 const PLACES = [1, 0.97, 0.93, 0.88, 0.8, 0.72, 0.64, 0.56, 0.48, 0.4, 0.3, 0.2];
 const GAP_PX = 7;
 
-function meet(one: Box, other: Box): boolean {
+function overlaps(one: Box, other: Box): boolean {
   return (
     one.left < other.left + other.width &&
     other.left < one.left + one.width &&
@@ -75,7 +77,7 @@ export function placeLabel(
         box.top >= plot.top &&
         box.left + box.width <= plot.left + plot.width &&
         box.top + box.height <= plot.top + plot.height;
-      if (isInside && !others.some((other) => meet(box, other)) && !drawn.some((one) => isIn(one, box)))
+      if (isInside && !others.some((other) => overlaps(box, other)) && !drawn.some((one) => isIn(one, box)))
         return box;
     }
   }
@@ -86,9 +88,9 @@ export function placeLabel(
  * A Chart.js plugin that labels curves.
  * @param names Returns the label of each dataset, in order, or null for a dataset without one.
  */
-export function curveLabels(
+export function curveLabelsPlugin(
   names: () => readonly (string | null)[],
-  { colour, sans, scale }: ChartLook,
+  { colour, sans, scale }: ChartStyle,
 ): Plugin<'line'> {
   return {
     id: 'curve-labels',
@@ -100,7 +102,7 @@ export function curveLabels(
       ctx.textBaseline = 'middle';
       const placed: Box[] = [];
       const pointsOf = (at: number) => chart.getDatasetMeta(at).data.map(({ x, y }) => ({ x, y }));
-      const drawn = names().flatMap((_, at) => along(pointsOf(at)));
+      const drawn = names().flatMap((_, at) => sampleCurve(pointsOf(at)));
       for (const [at, name] of names().entries()) {
         const dataset = chart.data.datasets[at];
         if (name === null || dataset === undefined) continue;

@@ -14,7 +14,7 @@ export type Curve = readonly CurvePoint[];
  * Builds the CDF of `values`. `open` is the number of additional samples that timed out, which rank above all
  * values.
  */
-export function curveOfValues(values: readonly number[], open = 0): Curve {
+export function cdfFromValues(values: readonly number[], open = 0): Curve {
   const sorted = Float64Array.from(values).sort();
   const all = sorted.length + open;
   return Array.from(sorted, (value, at) => ({ value, share: (at + 1) / all }));
@@ -27,7 +27,7 @@ const DRAWN_MAX = 400;
  * Downsamples a curve evenly for drawing, keeping both ends. Compute bins and quantiles from the full curve
  * instead.
  */
-export function thinned(curve: Curve): Curve {
+export function downsampleCurve(curve: Curve): Curve {
   if (curve.length <= DRAWN_MAX) return curve;
   const step = (curve.length - 1) / (DRAWN_MAX - 1);
   return Array.from({ length: DRAWN_MAX }, (_, at) => curve[Math.round(at * step)]).filter(
@@ -36,7 +36,7 @@ export function thinned(curve: Curve): Curve {
 }
 
 /** Builds a CDF from histogram buckets, each with the upper bound `toMs`. */
-export function curveOfClasses(classes: readonly { toMs: number; count: number }[]): Curve {
+export function cdfFromBuckets(classes: readonly { toMs: number; count: number }[]): Curve {
   const all = classes.reduce((sum, { count }) => sum + count, 0);
   let upTo = 0;
   return classes.map(({ toMs, count }) => {
@@ -48,19 +48,19 @@ export function curveOfClasses(classes: readonly { toMs: number; count: number }
 /**
  * About 1.36. With 95% confidence, an empirical CDF of n samples is within this value / √n of the true CDF.
  */
-const STRAY = Math.sqrt(Math.log(2 / 0.05) / 2);
+const DKW_COEFFICIENT = Math.sqrt(Math.log(2 / 0.05) / 2);
 
 /**
  * Returns the lower or upper edge of the 95% confidence band of a CDF (Dvoretzky, Kiefer, Wolfowitz;
  * Massart).
  */
-export function bandOf(curve: Curve, values: number, side: -1 | 1): Curve {
-  const by = (side * STRAY) / Math.sqrt(Math.max(1, values));
+export function confidenceBandEdge(curve: Curve, values: number, side: -1 | 1): Curve {
+  const by = (side * DKW_COEFFICIENT) / Math.sqrt(Math.max(1, values));
   return curve.map(({ value, share }) => ({ value, share: Math.min(1, Math.max(0, share + by)) }));
 }
 
 /** Returns the fraction of samples that are at most `value`. */
-export function shareAt(curve: Curve, value: number): number {
+export function cumulativeFractionAt(curve: Curve, value: number): number {
   let low = 0;
   let high = curve.length;
   while (low < high) {
@@ -72,12 +72,12 @@ export function shareAt(curve: Curve, value: number): number {
 }
 
 /** Returns the quantile for the fraction `share`, or null if it falls among the samples that timed out. */
-export function quantileOf(curve: Curve, share: number): number | null {
+export function curveQuantile(curve: Curve, share: number): number | null {
   return curve.find((point) => point.share >= share - 1e-9)?.value ?? null;
 }
 
 /** Returns a logarithmic axis range that contains all curves. Each end is 1, 2 or 5 times a power of ten. */
-export function logarithmicEnds(curves: readonly Curve[]): { min: number; max: number } {
+export function logAxisRange(curves: readonly Curve[]): { min: number; max: number } {
   let [low, high] = [Infinity, 0];
   for (const curve of curves) {
     const first = curve.find(({ value }) => value > 0)?.value;
@@ -104,11 +104,11 @@ function roundAbove(value: number): number {
 }
 
 /** Returns the edges of bins that are equally wide on a logarithmic axis, including both ends. */
-export function logarithmicEdges({ min, max }: { min: number; max: number }, bins: number): number[] {
+export function logBinEdges({ min, max }: { min: number; max: number }, bins: number): number[] {
   return Array.from({ length: bins + 1 }, (_, at) => min * (max / min) ** (at / bins));
 }
 
-export interface Bin {
+export interface HistogramBin {
   /** The lower edge, exclusive. */
   readonly from: number;
   readonly to: number;
@@ -116,10 +116,10 @@ export interface Bin {
 }
 
 /** Converts a CDF to histogram bins. Values below the first edge are counted in the first bin. */
-export function binsOf(curve: Curve, edges: readonly number[]): Bin[] {
+export function curveToBins(curve: Curve, edges: readonly number[]): HistogramBin[] {
   let before = 0;
   return edges.slice(1).map((to, at) => {
-    const upTo = shareAt(curve, to * (1 + 1e-9));
+    const upTo = cumulativeFractionAt(curve, to * (1 + 1e-9));
     const bin = { from: edges[at] ?? 0, to, share: upTo - before };
     before = upTo;
     return bin;
@@ -127,7 +127,7 @@ export function binsOf(curve: Curve, edges: readonly number[]): Bin[] {
 }
 
 /** Returns the index of the value that is nearest on a logarithmic scale, or -1 if there are no values. */
-export function nearest(values: readonly (number | null)[], value: number): number {
+export function findNearestIndex(values: readonly (number | null)[], value: number): number {
   let found = -1;
   let least = Infinity;
   for (const [at, one] of values.entries()) {
@@ -144,9 +144,10 @@ export function nearest(values: readonly (number | null)[], value: number): numb
  * Returns the Kolmogorov–Smirnov distance between two complete CDFs. The maximum is always at a point of one
  * of them.
  */
-export function distanceBetween(one: Curve, other: Curve): number | null {
+export function ksDistance(one: Curve, other: Curve): number | null {
   if (one.length === 0 || other.length === 0) return null;
-  const distanceAt = ({ value }: CurvePoint): number => Math.abs(shareAt(one, value) - shareAt(other, value));
+  const distanceAt = ({ value }: CurvePoint): number =>
+    Math.abs(cumulativeFractionAt(one, value) - cumulativeFractionAt(other, value));
   return [one, other].flat().reduce((most, point) => Math.max(most, distanceAt(point)), 0);
 }
 
@@ -154,7 +155,10 @@ export function distanceBetween(one: Curve, other: Curve): number | null {
  * Returns the largest distance to a CDF of which only some points are known, such as a published curve. The
  * distance is evaluated only at those points.
  */
-export function distanceTo(curve: Curve, other: Curve): number | null {
+export function ksDistanceAtPoints(curve: Curve, other: Curve): number | null {
   if (curve.length === 0 || other.length === 0) return null;
-  return other.reduce((most, { value, share }) => Math.max(most, Math.abs(shareAt(curve, value) - share)), 0);
+  return other.reduce(
+    (most, { value, share }) => Math.max(most, Math.abs(cumulativeFractionAt(curve, value) - share)),
+    0,
+  );
 }

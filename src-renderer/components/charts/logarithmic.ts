@@ -1,5 +1,5 @@
 import type { Scale } from 'chart.js';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 
 const ROUND = new Set([1, 2, 5]);
 /** An axis that spans more decades than this has grid lines only at powers of ten. */
@@ -16,6 +16,6 @@ export const logarithmicTicks = {
   },
   read: (value: number | string): string => {
     const number = Number(Number(value).toPrecision(3));
-    return number >= 1 ? count(number) : String(number);
+    return number >= 1 ? formatCount(number) : String(number);
   },
 } as const;

@@ -3,9 +3,9 @@
  */
 import type { Chart, Plugin } from 'chart.js';
 import type { ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
-import { isInstant } from '../../drawing/spans.ts';
+import { isInstantFault } from '../../drawing/spans.ts';
 import { faultTitle } from '../../wording/faults.ts';
-import type { ChartLook } from './chart-look.ts';
+import type { ChartStyle } from './chart-look.ts';
 
 export interface ChartMarks {
   readonly faults: readonly FaultRow[];
@@ -19,7 +19,7 @@ export interface ChartMarks {
  */
 export function marksPlugin<T extends 'line' | 'bar'>(
   marks: () => ChartMarks,
-  look: ChartLook,
+  look: ChartStyle,
   labelled: boolean,
 ): Plugin<T> {
   return {
@@ -40,7 +40,7 @@ export function marksPlugin<T extends 'line' | 'bar'>(
         const width = Math.max(x(fault.toNs ?? endNs) - left, 1);
         ctx.fillStyle = look.colour.fault;
         // An instantaneous fault is only a thin line, so it needs more opacity.
-        ctx.globalAlpha = isInstant(fault) ? 0.6 : 0.1;
+        ctx.globalAlpha = isInstantFault(fault) ? 0.6 : 0.1;
         ctx.fillRect(left, chartArea.top, width, chartArea.bottom - chartArea.top);
         ctx.globalAlpha = 1;
         const title = faultTitle(fault);

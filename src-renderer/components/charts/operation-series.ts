@@ -3,7 +3,7 @@
  * view and the report.
  */
 import type { OperationBucket } from '../../../src-main/api/index.ts';
-import { STEPS_NS } from '../../drawing/ticks.ts';
+import { TICK_INTERVALS_NS } from '../../drawing/ticks.ts';
 import { median } from './series.ts';
 
 export interface TimePoint {
@@ -47,7 +47,7 @@ const GAP_FACTOR = 3;
  * @param buckets Contiguous buckets of equal width, in order.
  * @param endNs The end of the recording.
  */
-export function operationSeries(buckets: readonly OperationBucket[], endNs: number): OperationSeries {
+export function buildOperationSeries(buckets: readonly OperationBucket[], endNs: number): OperationSeries {
   const recorded = buckets.filter(({ fromNs }) => fromNs < endNs);
   const served = recorded.filter(({ acknowledged }) => acknowledged > 0);
   // For each bucket with operations, the time since the previous one.
@@ -74,7 +74,7 @@ export function operationSeries(buckets: readonly OperationBucket[], endNs: numb
 }
 
 /** Returns true if no line segment touches this point, so that it must be drawn as a dot. */
-export function isIsolated(points: readonly TimePoint[], at: number): boolean {
+export function isIsolatedPoint(points: readonly TimePoint[], at: number): boolean {
   const hasValue = (position: number): boolean => typeof points[position]?.y === 'number';
   return hasValue(at) && !hasValue(at - 1) && !hasValue(at + 1);
 }
@@ -113,7 +113,7 @@ function intervalWidth(buckets: readonly OperationBucket[], spacingNs: number | 
   const widestNs = (buckets.length * bucketNs) / INTERVALS_MIN;
   const widths = [
     bucketNs,
-    ...STEPS_NS.filter((ns) => ns > bucketNs && ns % bucketNs === 0 && ns <= widestNs),
+    ...TICK_INTERVALS_NS.filter((ns) => ns > bucketNs && ns % bucketNs === 0 && ns <= widestNs),
   ];
   const isEnough = (ns: number): boolean =>
     ns / spacingNs >= (ns >= SECOND_NS ? OPERATIONS_PER_LONG_INTERVAL : OPERATIONS_PER_INTERVAL);

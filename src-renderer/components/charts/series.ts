@@ -1,9 +1,9 @@
 /** Summary statistics and axis ranges for the charts of a run. */
-import { ascending, quantile } from '../../../src-main/api/index.ts';
+import { sortAscending, quantile } from '../../../src-main/api/index.ts';
 import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
 import { leaderlessTimes } from './subjects.ts';
 
-export interface LatencyFigures {
+export interface ElectionSummary {
   readonly elections: number;
   /** The median length of all leaderless periods that have ended, with or without an election. */
   readonly medianLeaderlessMs: number | null;
@@ -11,10 +11,10 @@ export interface LatencyFigures {
   readonly splitVotes: number;
 }
 
-export function electionFigures(
+export function summarizeElections(
   elections: readonly ElectionRow[],
   leaderless: readonly LeaderlessRow[],
-): LatencyFigures {
+): ElectionSummary {
   const downtimes = elections.flatMap((row) => (row.downtimeMs === null ? [] : [row.downtimeMs]));
   return {
     elections: elections.length,
@@ -26,11 +26,11 @@ export function electionFigures(
 
 /** Returns the median, by the same definition as experiments use, or null if there are no values. */
 export function median(values: readonly number[]): number | null {
-  return values.length === 0 ? null : quantile(ascending(values), 0.5);
+  return values.length === 0 ? null : quantile(sortAscending(values), 0.5);
 }
 
 /** Returns a logarithmic axis range that contains the values and ends at powers of ten. */
-export function decadesAround(values: readonly (number | null)[]): { min: number; max: number } {
+export function decadeRange(values: readonly (number | null)[]): { min: number; max: number } {
   let low = Infinity;
   let high = 0;
   for (const value of values) {

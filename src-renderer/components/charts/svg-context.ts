@@ -2,7 +2,7 @@
  * A stand-in for `CanvasRenderingContext2D` that records drawing calls as SVG, so that the same chart code
  * can draw on screen and export a vector image. It implements only what the charts use.
  */
-import { escaped } from '../../wording/escape-markup.ts';
+import { escapeMarkup } from '../../wording/escape-markup.ts';
 
 /** A 2D transform (a, b, c, d, e, f), as in the canvas API. */
 type Matrix = readonly [number, number, number, number, number, number];
@@ -153,7 +153,7 @@ export class SvgContext {
     this.#clip = id;
   }
   fill(): void {
-    this.#draw(this.#path, `fill="${escaped(this.fillStyle)}"`);
+    this.#draw(this.#path, `fill="${escapeMarkup(this.fillStyle)}"`);
   }
   stroke(): void {
     const dash =
@@ -163,7 +163,7 @@ export class SvgContext {
     const ends = `stroke-linecap="${this.lineCap}" stroke-linejoin="${this.lineJoin}"`;
     this.#draw(
       this.#path,
-      `fill="none" stroke="${escaped(this.strokeStyle)}" stroke-width="${short(this.lineWidth)}" ${ends}${dash}`,
+      `fill="none" stroke="${escapeMarkup(this.strokeStyle)}" stroke-width="${short(this.lineWidth)}" ${ends}${dash}`,
     );
   }
   fillRect(x: number, y: number, width: number, height: number): void {
@@ -198,9 +198,9 @@ export class SvgContext {
     const place = isTurned
       ? `transform="matrix(${this.#matrix.map(short).join(' ')})" x="${short(x)}" y="${short(y + below)}"`
       : `x="${short(x + this.#matrix[4])}" y="${short(y + below + this.#matrix[5])}"`;
-    const look = `style="font:${escaped(this.font)}" fill="${escaped(this.fillStyle)}"`;
+    const look = `style="font:${escapeMarkup(this.font)}" fill="${escapeMarkup(this.fillStyle)}"`;
     this.#parts.push(
-      `<text ${place} text-anchor="${ANCHORS[this.textAlign] ?? 'start'}" ${look}${this.#faded()}${this.#clipped()}>${escaped(String(text))}</text>`,
+      `<text ${place} text-anchor="${ANCHORS[this.textAlign] ?? 'start'}" ${look}${this.#faded()}${this.#clipped()}>${escapeMarkup(String(text))}</text>`,
     );
   }
 

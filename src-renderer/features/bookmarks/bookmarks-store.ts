@@ -8,11 +8,11 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { useTried } from '../../stores/tried.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { useAttempt } from '../../stores/tried.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 
 /** A new or edited bookmark that has not been saved to the trace yet. */
-export interface Draft {
+export interface BookmarkDraft {
   /** The id of the bookmark being edited, or null for a new one. */
   id: string | null;
   atNs: Nanoseconds;
@@ -29,9 +29,9 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
   const timeline = useTimelineStore();
   const announcer = useAnnouncer();
   const bookmarks = shallowRef<BookmarkRow[]>([]);
-  const draft = ref<Draft | null>(null);
+  const draft = ref<BookmarkDraft | null>(null);
   /** `error` also reports a failure to load the bookmarks. */
-  const { error, attempt } = useTried();
+  const { error, attempt } = useAttempt();
   const busy = ref(false);
 
   async function load(): Promise<void> {
@@ -41,7 +41,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
       const answer = await run.query('bookmarks', {});
       if (run.runId === runId) bookmarks.value = answer.bookmarks;
     } catch (cause) {
-      if (run.runId === runId) error.value = sentenceOf(cause);
+      if (run.runId === runId) error.value = getErrorMessage(cause);
     }
   }
 

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { count, counted } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/figures.ts';
 import { useChecksStore } from './checks-store.ts';
 
 /** Shows the progress of a check, a summary of the last one, or why it failed. */
@@ -11,11 +11,11 @@ const run = useRunStore();
 const checks = useChecksStore();
 
 const PHASES = { rules: 'Checking rules', orders: 'Checking linearizability' } as const;
-const under = computed(() => {
+const progressText = computed(() => {
   const { progress } = checks;
   return progress === null ? null : `${PHASES[progress.phase]}, ${Math.floor(100 * progress.share)} %`;
 });
-const said = computed(() => {
+const summary = computed(() => {
   const { check, live } = checks;
   if (live !== null) return `checking live, ${formatDuration(live.behindMs * 1e6)} behind`;
   if (check === null) return run.live ? 'This run is in progress. Click Check now to check it.' : '';
@@ -25,7 +25,7 @@ const said = computed(() => {
   const { operations, keys, model } = linearizability;
   // The lab's own runs always use `kv`. For an imported history, the chosen model is worth showing.
   const judged = model === null || model === 'kv' ? '' : `, ${model} model`;
-  return `${until}${count(events)} events, ${counted(operations, 'operation')} on ${counted(keys, 'key')}${judged}, in ${formatDuration(ms * 1e6)}`;
+  return `${until}${formatCount(events)} events, ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')}${judged}, in ${formatDuration(ms * 1e6)}`;
 });
 const action = computed(() => {
   if (checks.error !== null) return 'Try again';
@@ -36,19 +36,19 @@ const action = computed(() => {
 
 <template>
   <div class="flex min-h-7 min-w-0 items-center gap-3">
-    <template v-if="under !== null">
+    <template v-if="progressText !== null">
       <progress
         class="h-1 w-32 accent-(--accent)"
         :value="checks.progress?.share ?? 0"
         max="1"
-        :aria-label="under"
+        :aria-label="progressText"
       ></progress>
-      <span class="text-t2 tabular-nums">{{ under }}</span>
+      <span class="text-t2 tabular-nums">{{ progressText }}</span>
       <button type="button" class="button" @click="checks.stop()">Cancel</button>
     </template>
     <template v-else>
       <span v-if="checks.error" class="min-w-0 text-fault" role="alert">{{ checks.error }}</span>
-      <span v-else class="min-w-0 truncate text-t2">{{ said }}</span>
+      <span v-else class="min-w-0 truncate text-t2">{{ summary }}</span>
       <CommandButton v-if="run.live || checks.check === null" command="checks.again">{{
         action
       }}</CommandButton>

@@ -4,7 +4,7 @@ import { computed, useTemplateRef } from 'vue';
 import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
 import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import type { Bar } from './contradiction-layout.ts';
+import type { OperationBar } from './contradiction-layout.ts';
 import { BAR_PX, layoutContradiction } from './contradiction-layout.ts';
 
 /** Draws the contradicting operations as intervals, and marks the point at which every order fails. */
@@ -31,7 +31,7 @@ const LOOKS = {
   origin: { fill: 'var(--s0)', stroke: 'var(--t3)', dash: '4 3' },
 } as const;
 
-function describe({ operation, role }: Bar): string {
+function describe({ operation, role }: OperationBar): string {
   const { text, process, invoked, completed } = operation;
   const place = props.explanation.lastOrder.findIndex(({ id }) => id === operation.id) + 1;
   const says = {
@@ -43,7 +43,7 @@ function describe({ operation, role }: Bar): string {
   return `${process}: ${text}, called at ${formatEventTimestamp(invoked)}, ${returned}; ${says}. Follow it in the Timeline`;
 }
 
-function follow({ operation }: Bar): void {
+function follow({ operation }: OperationBar): void {
   // An operation that represents the initial state does not exist in the Timeline.
   if (operation.invoked >= 0) emit('follow', operation);
 }

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import type { EventId, Evidence } from '../../../src-main/api/index.ts';
 import { formatEventTimestamp } from '../../../src-main/api/index.ts';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
@@ -15,13 +15,13 @@ const cursor = useCursorStore();
 const selection = useSelectionStore();
 // Findings stored in a trace have only event ids, so their descriptions must be queried. A full check
 // includes them.
-const asked = props.evidence ? [] : props.events.map((id) => useAsked('event', () => ({ id })));
+const asked = props.evidence ? [] : props.events.map((id) => useTraceQuery('event', () => ({ id })));
 const rows = computed(() => {
-  const told = asked.flatMap(({ answer }) => {
+  const queried = asked.flatMap(({ answer }) => {
     const detail = answer.value;
     return detail === null ? [] : [{ id: detail.id, atNs: detail.event.atNs, text: detail.text }];
   });
-  return [...(props.evidence ?? told)].sort((a, b) => a.atNs - b.atNs);
+  return [...(props.evidence ?? queried)].sort((a, b) => a.atNs - b.atNs);
 });
 
 function go({ id, atNs }: Evidence): void {

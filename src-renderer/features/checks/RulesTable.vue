@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { outcomeOf } from '../../../src-main/api/index.ts';
+import { getRuleOutcome } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { count } from '../../wording/figures.ts';
-import { ruleIdsOf, ruleSection, ruleText } from '../../wording/verdicts.ts';
+import { formatCount } from '../../wording/figures.ts';
+import { ruleIdsForProtocol, ruleHelpAnchor, ruleText } from '../../wording/verdicts.ts';
 import type { RuleRow } from './known-checks.ts';
 import VerdictMark from './VerdictMark.vue';
 
@@ -20,8 +20,12 @@ const view = useViewStore();
 const rows = computed(() => {
   const known: readonly RuleRow[] = props.rules;
   if (known.length > 0)
-    return known.map((rule) => ({ ...rule, outcome: outcomeOf(rule), ...ruleText(rule.id, run.protocol) }));
-  return ruleIdsOf(run.protocol).map((id) => ({
+    return known.map((rule) => ({
+      ...rule,
+      outcome: getRuleOutcome(rule),
+      ...ruleText(rule.id, run.protocol),
+    }));
+  return ruleIdsForProtocol(run.protocol).map((id) => ({
     id,
     outcome: null,
     checked: null,
@@ -50,7 +54,7 @@ const rows = computed(() => {
             type="button"
             class="mr-2 cursor-pointer font-semibold hover:underline"
             :title="`${row.name}: see how it is checked, in Help`"
-            @click="view.showHelp('checks', ruleSection(row.id))"
+            @click="view.showHelp('checks', ruleHelpAnchor(row.id))"
           >
             {{ row.name }}
           </button>
@@ -63,7 +67,7 @@ const rows = computed(() => {
             class="ml-1 cursor-pointer whitespace-nowrap text-violation underline"
             @click="emit('findings', row.id)"
           >
-            {{ row.violations === 1 ? 'violated once' : `violated ${count(row.violations)} times` }}
+            {{ row.violations === 1 ? 'violated once' : `violated ${formatCount(row.violations)} times` }}
           </button>
           <span v-if="row.outcome === 'unknown' && row.reason" class="block text-t2">
             Unknown because {{ row.reason }}.
@@ -71,7 +75,7 @@ const rows = computed(() => {
           <span v-if="row.measured" class="block text-t2">{{ row.measured }}</span>
         </td>
         <td class="mono align-top text-right !leading-7">
-          {{ row.checked === null ? '–' : count(row.checked) }}
+          {{ row.checked === null ? '–' : formatCount(row.checked) }}
         </td>
       </tr>
     </tbody>

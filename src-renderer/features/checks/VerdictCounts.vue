@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { countOutcomes } from '../../../src-main/api/index.ts';
-import { counted } from '../../wording/figures.ts';
-import { OUTCOMES } from '../../wording/verdicts.ts';
+import { pluralize } from '../../wording/figures.ts';
+import { RULE_OUTCOMES } from '../../wording/verdicts.ts';
 import type { RuleRow } from './known-checks.ts';
 import VerdictMark from './VerdictMark.vue';
 
@@ -10,7 +10,9 @@ import VerdictMark from './VerdictMark.vue';
 const props = defineProps<{ rules: readonly RuleRow[] }>();
 const counts = computed(() => {
   const byOutcome = countOutcomes(props.rules);
-  return OUTCOMES.map((outcome) => ({ outcome, rules: byOutcome[outcome] })).filter(({ rules }) => rules > 0);
+  return RULE_OUTCOMES.map((outcome) => ({ outcome, rules: byOutcome[outcome] })).filter(
+    ({ rules }) => rules > 0,
+  );
 });
 </script>
 
@@ -18,7 +20,7 @@ const counts = computed(() => {
   <ul class="flex min-h-7 items-center gap-4" aria-label="Verdicts">
     <li v-for="one in counts" :key="one.outcome" class="flex items-center gap-1.5">
       <VerdictMark :outcome="one.outcome" />
-      <span>{{ counted(one.rules, 'rule') }}</span>
+      <span>{{ pluralize(one.rules, 'rule') }}</span>
     </li>
     <li v-if="counts.length === 0" class="text-t2">Not checked yet</li>
   </ul>

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { CheckProgress, FindingRow, TraceCheck } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { allFindings, ruleRows } from './known-checks.ts';
+import { mergeFindings, buildRuleRows } from './known-checks.ts';
 
 /**
  * The check results for the open run: findings stored in its trace, findings of the live checker, and the
@@ -22,8 +22,8 @@ export const useChecksStore = defineStore('checks', () => {
   const recorded = shallowRef<readonly FindingRow[]>([]);
   /** The status from the live checker, or null if the run is not being checked live. */
   const live = computed(() => run.snapshot?.checks ?? null);
-  const rules = computed(() => ruleRows(check.value, live.value));
-  const findings = computed(() => allFindings(check.value, recorded.value));
+  const rules = computed(() => buildRuleRows(check.value, live.value));
+  const findings = computed(() => mergeFindings(check.value, recorded.value));
   /** The number of known violations. */
   const violations = computed(() => {
     const broken = rules.value.reduce((sum, rule) => sum + rule.violations, 0);

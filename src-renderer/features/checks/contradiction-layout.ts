@@ -14,7 +14,7 @@ import { stackSpans } from '../../drawing/spans.ts';
  */
 export type BarRole = 'step' | 'failing' | 'origin';
 
-export interface Bar {
+export interface OperationBar {
   readonly operation: ExplainedOperation;
   readonly role: BarRole;
   readonly x: number;
@@ -32,7 +32,7 @@ export interface OrderPoint {
   readonly y: number;
 }
 
-export interface Held {
+export interface ValueInterval {
   readonly x: number;
   readonly width: number;
   readonly text: string;
@@ -44,11 +44,11 @@ export interface ContradictionLayout {
   readonly plotX: number;
   readonly lanes: readonly { readonly name: string; readonly y: number }[];
   readonly ticks: readonly { readonly x: number; readonly text: string | null }[];
-  readonly bars: readonly Bar[];
+  readonly bars: readonly OperationBar[];
   readonly order: readonly OrderPoint[];
   /** The y coordinate of the `held` row. */
   readonly heldY: number;
-  readonly held: readonly Held[];
+  readonly held: readonly ValueInterval[];
   readonly failsX: number;
 }
 
@@ -73,13 +73,13 @@ export function layoutContradiction(explanation: Explanation, widthPx: number): 
   const operations = [...(isShown ? [origin] : []), ...contradiction];
   const xOf = scaleOf(operations, failsAt, widthPx);
   const rows = laneRows(operations);
-  const bars = rows.map(({ operation, row }): Bar => {
+  const bars = rows.map(({ operation, row }): OperationBar => {
     const { id, completed, invoked, text } = operation;
     const open = completed === null || completed > failsAt;
     const x = xOf(invoked);
     const width = (open ? widthPx : xOf(completed)) - x;
     const role = id === stuckAt ? 'failing' : operation === origin && isShown ? 'origin' : 'step';
-    return { operation, role, x, width, y: laneY(row), text: fitting(text, width - PAD_PX), open };
+    return { operation, role, x, width, y: laneY(row), text: truncateToFit(text, width - PAD_PX), open };
   });
   const order = orderPoints(lastOrder, bars);
   const failsX = xOf(failsAt);
@@ -152,7 +152,7 @@ function laneNames(rows: readonly LaneRow[]): ContradictionLayout['lanes'] {
  * Positions the numbered points from left to right, each within its operation's bar and leaving room for the
  * next.
  */
-function orderPoints(order: Explanation['lastOrder'], bars: readonly Bar[]): readonly OrderPoint[] {
+function orderPoints(order: Explanation['lastOrder'], bars: readonly OperationBar[]): readonly OrderPoint[] {
   const steps = order.flatMap(({ id }) => bars.filter(({ operation }) => operation.id === id));
   const latest: number[] = [];
   let until = Infinity;
@@ -175,11 +175,11 @@ function heldOver(
   lastOrder: Explanation['lastOrder'],
   order: readonly OrderPoint[],
   failsX: number,
-): readonly Held[] {
+): readonly ValueInterval[] {
   const changes = order.filter((_, at) => at === 0 || lastOrder[at]?.leaves !== lastOrder[at - 1]?.leaves);
   return changes.map(({ x, number }, at) => {
     const width = (changes[at + 1]?.x ?? failsX) - x;
-    return { x, width, text: fitting(lastOrder[number - 1]?.leaves ?? '', width - PAD_PX) };
+    return { x, width, text: truncateToFit(lastOrder[number - 1]?.leaves ?? '', width - PAD_PX) };
   });
 }
 
@@ -202,7 +202,7 @@ function ticksOf(
   });
 }
 
-function fitting(text: string, px: number): string {
+function truncateToFit(text: string, px: number): string {
   const letters = Math.floor(px / LETTER_PX);
   if (text.length <= letters) return text;
   return letters < 3 ? '' : `${text.slice(0, letters - 1)}…`;

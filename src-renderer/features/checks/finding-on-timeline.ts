@@ -3,7 +3,7 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import type { ListedFinding } from './known-checks.ts';
-import { selectedBy } from './known-checks.ts';
+import { selectionForFinding } from './known-checks.ts';
 
 /** The widest time range to show for a finding. In a wider one its events would shrink to dots. */
 const FINDING_NS_MAX = 20e9;
@@ -24,7 +24,7 @@ export function useFindingOnTimeline(): (finding: ListedFinding) => void {
     cursor.pause();
     timeline.show(Math.max(sinceNs, atNs - FINDING_NS_MAX), atNs + FINDING_NS_MIN);
     cursor.seek(atNs);
-    selection.item = selectedBy(finding);
+    selection.item = selectionForFinding(finding);
     view.show('timeline');
   };
 }

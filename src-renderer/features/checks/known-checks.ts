@@ -5,12 +5,17 @@ import type {
   LiveChecks,
   LiveRule,
   OperationId,
-  ShownFinding,
+  FindingWithEvidence,
   TraceCheck,
 } from '../../../src-main/api/index.ts';
-import { LINEARIZABILITY, outcomeOf, stalenessText, wordsOf } from '../../../src-main/api/index.ts';
+import {
+  LINEARIZABILITY,
+  getRuleOutcome,
+  describeStaleness,
+  getVocabulary,
+} from '../../../src-main/api/index.ts';
 import type { SelectedItem } from '../../stores/selection.ts';
-import { OUTCOMES, RULE_IDS } from '../../wording/verdicts.ts';
+import { RULE_OUTCOMES, RULE_IDS } from '../../wording/verdicts.ts';
 
 export interface RuleRow extends LiveRule {
   /** Why the verdict is unknown. */
@@ -27,7 +32,7 @@ export interface ListedFinding extends FindingRow {
 }
 
 /** Returns the item to select for a finding. */
-export function selectedBy({ event, operation }: ListedFinding): SelectedItem | null {
+export function selectionForFinding({ event, operation }: ListedFinding): SelectedItem | null {
   if (operation !== undefined) return { kind: 'operation', id: operation };
   return event === null ? null : { kind: 'event', id: event };
 }
@@ -36,7 +41,7 @@ export function selectedBy({ event, operation }: ListedFinding): SelectedItem | 
  * Returns the rules sorted by outcome, violated rules first, then in documentation order. Live results take
  * precedence because they are newer than any check.
  */
-export function ruleRows(check: TraceCheck | null, live: LiveChecks | null): readonly RuleRow[] {
+export function buildRuleRows(check: TraceCheck | null, live: LiveChecks | null): readonly RuleRow[] {
   const reasons = new Map(check?.rules.map(({ id, reason }) => [id, reason]));
   const known: readonly RuleRow[] = live?.rules.map((rule) => ({
     ...rule,
@@ -45,11 +50,11 @@ export function ruleRows(check: TraceCheck | null, live: LiveChecks | null): rea
   const staleness = check?.staleness ?? null;
   const rows = known.map((rule) =>
     rule.id === 'stale-reads' && staleness !== null
-      ? { ...rule, measured: stalenessText(staleness, wordsOf(check?.protocol ?? 'raft')) }
+      ? { ...rule, measured: describeStaleness(staleness, getVocabulary(check?.protocol ?? 'raft')) }
       : rule,
   );
   const place = (rule: RuleRow): number =>
-    OUTCOMES.indexOf(outcomeOf(rule)) * RULE_IDS.length + RULE_IDS.indexOf(rule.id);
+    RULE_OUTCOMES.indexOf(getRuleOutcome(rule)) * RULE_IDS.length + RULE_IDS.indexOf(rule.id);
   return rows.toSorted((a, b) => place(a) - place(b));
 }
 
@@ -66,20 +71,21 @@ function linearizabilityRow({ linearizability }: TraceCheck): RuleRow {
 }
 
 /** Merges the findings of the check with those stored in the trace, in time order. */
-export function allFindings(
+export function mergeFindings(
   check: TraceCheck | null,
   recorded: readonly FindingRow[],
 ): readonly ListedFinding[] {
-  const found: ListedFinding[] = check?.rules.flatMap(({ findings }) => findings as ShownFinding[]) ?? [];
+  const found: ListedFinding[] =
+    check?.rules.flatMap(({ findings }) => findings as FindingWithEvidence[]) ?? [];
   const contradiction = check === null ? null : contradictionFound(check);
   if (contradiction !== null) found.push(contradiction);
   const known = new Set(found.map(placeOf));
   // The live checker may have reported the same violation with a different timestamp.
-  const said = new Set(found.map(({ rule, text }) => `${rule} ${text}`));
+  const knownTexts = new Set(found.map(({ rule, text }) => `${rule} ${text}`));
   const others = recorded.filter(
     (finding) =>
       !known.has(placeOf(finding)) &&
-      !said.has(`${finding.rule} ${finding.text}`) &&
+      !knownTexts.has(`${finding.rule} ${finding.text}`) &&
       !isExplainedBy(check, finding),
   );
   return [...found, ...others].toSorted((a, b) => a.atNs - b.atNs);

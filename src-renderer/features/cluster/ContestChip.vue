@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { contendersIn } from '../../wording/ballots.ts';
-import { listed } from '../../wording/figures.ts';
+import { findCompetingProposers } from '../../wording/ballots.ts';
+import { formatList } from '../../wording/figures.ts';
 
 /**
  * In basic Paxos, shows which proposers are competing for a slot at the cursor, and which ballot is the
  * highest.
  */
 const run = useRunStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
-const contest = computed(() => contendersIn(displayed.nodes));
+const contest = computed(() => findCompetingProposers(displayed.nodes));
 </script>
 
 <template>
@@ -22,7 +22,9 @@ const contest = computed(() => contendersIn(displayed.nodes));
     class="flex min-h-7 items-center gap-1.5 rounded border border-line bg-s1 px-2.5"
     data-testid="contest-chip"
   >
-    <span>{{ listed(contest.nodes) }} are competing for slot {{ contest.slot }}; the highest ballot is</span>
+    <span
+      >{{ formatList(contest.nodes) }} are competing for slot {{ contest.slot }}; the highest ballot is</span
+    >
     <button
       type="button"
       class="mono cursor-pointer text-accent hover:underline"

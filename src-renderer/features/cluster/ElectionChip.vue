@@ -2,27 +2,27 @@
 import { computed } from 'vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
-import { electionBanner, stretchSentence } from '../../stores/elections.ts';
-import { useHistoryStore } from '../../stores/history.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { electionBanner, describeLeaderlessPeriod } from '../../stores/elections.ts';
+import { useRunHistoryStore } from '../../stores/history.ts';
 import { replayElection } from '../../stores/replays.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { electionSum } from '../../wording/election-times.ts';
+import { formatElectionBreakdown } from '../../wording/election-times.ts';
 
 /**
  * Summarizes the latest election at the cursor, with a button to replay it. If the leader could not commit
  * for a while, shows that instead.
  */
-const history = useHistoryStore();
+const history = useRunHistoryStore();
 const run = useRunStore();
 const cursor = useCursorStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
 const election = computed(() => history.latest);
 const parts = computed(() => {
   const it = election.value;
-  return it ? `${run.words.named(it.term)}: ${electionSum(it, run.words, run.coverage)}` : '';
+  return it ? `${run.words.named(it.term)}: ${formatElectionBreakdown(it, run.words, run.coverage)}` : '';
 });
 const sentence = computed(() =>
   election.value ? electionBanner(election.value, displayed.atNs, run.coverage) : '',
@@ -51,7 +51,7 @@ function replay(): void {
     data-testid="election-chip"
   >
     <span
-      >{{ stretchSentence(history.interruption, displayed.atNs, run.words, run.coverage)
+      >{{ describeLeaderlessPeriod(history.interruption, displayed.atNs, run.words, run.coverage)
       }}{{ whileHeld }}</span
     >
   </div>

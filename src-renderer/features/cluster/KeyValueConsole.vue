@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import type { ReadHow } from '../../../src-main/api/index.ts';
+import type { ClientReadMode } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
@@ -21,7 +21,7 @@ const reason = computed(() => (control.ready === true ? null : control.ready));
 const HINT = 'put lamp on · put lamp off --to n2 · get lamp · help · Esc to leave';
 
 /** The read modes and the guarantee that each one gives. */
-const READS: { value: ReadHow | 'default'; word: string; promise: string }[] = [
+const READS: { value: ClientReadMode | 'default'; word: string; promise: string }[] = [
   { value: 'default', word: 'as configured', promise: 'Uses the read mode in the cluster options.' },
   {
     value: 'log',
@@ -49,7 +49,7 @@ const READS: { value: ReadHow | 'default'; word: string; promise: string }[] = [
 const reads = computed(() =>
   run.words.isLed ? READS : READS.filter(({ value }) => value !== 'read-index' && value !== 'lease'),
 );
-const promise = computed(() => READS.find(({ value }) => value === store.reads)?.promise);
+const guarantee = computed(() => READS.find(({ value }) => value === store.reads)?.promise);
 
 const TONES = {
   input: 'text-t1',
@@ -131,7 +131,7 @@ function recall(by: -1 | 1): void {
       />
     </form>
   </div>
-  <label class="mt-1.5 flex items-center gap-2 text-t2" :title="promise">
+  <label class="mt-1.5 flex items-center gap-2 text-t2" :title="guarantee">
     reads
     <select v-model="store.reads" class="field min-h-6.5" aria-label="Read mode">
       <option v-for="choice in reads" :key="choice.value" :value="choice.value">{{ choice.word }}</option>

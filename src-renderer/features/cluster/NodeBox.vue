@@ -1,13 +1,20 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { ActiveFault, ConfigurationInForce, NodeState } from '../../../src-main/api/index.ts';
+import type { ActiveFault, ActiveConfiguration, NodeState } from '../../../src-main/api/index.ts';
 import RoleGlyph from '../../components/RoleGlyph.vue';
-import { termVariable } from '../../drawing/tokens.ts';
+import { termCssColour } from '../../drawing/tokens.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { faultWhat } from '../../wording/faults.ts';
-import { isOutsider, standingWord } from '../../wording/membership.ts';
-import { CANNOT_COMMIT, isDown, nodeDetail, nodeLabel, roleWord, waitingWords } from '../../wording/nodes.ts';
-import type { BoxForm } from './topology/layout.ts';
+import { describeFaultEffect } from '../../wording/faults.ts';
+import { isNonMember, membershipLabel } from '../../wording/membership.ts';
+import {
+  CANNOT_COMMIT,
+  isNodeDown,
+  nodeDetail,
+  nodeAriaLabel,
+  roleOrStatusLabel,
+  describeUncommitted,
+} from '../../wording/nodes.ts';
+import type { NodeBoxSize } from './topology/layout.ts';
 
 /**
  * One node in the topology. The icon shows its role, the colour its term, and the bar how much of the log it
@@ -17,8 +24,8 @@ const props = defineProps<{
   node: NodeState;
   number: number;
   /** The cluster's active configuration. */
-  configuration: ConfigurationInForce | null;
-  form: BoxForm;
+  configuration: ActiveConfiguration | null;
+  form: NodeBoxSize;
   highestIndex: number;
   atNs: number;
   selected: boolean;
@@ -31,27 +38,27 @@ const props = defineProps<{
 }>();
 
 const run = useRunStore();
-const SIZES: Record<BoxForm, string> = {
+const SIZES: Record<NodeBoxSize, string> = {
   full: 'h-21 w-36',
   compact: 'h-11.5 w-30',
   mini: 'h-11.5 w-22',
 };
 
-const standing = computed(() => standingWord(props.node, props.configuration));
+const membership = computed(() => membershipLabel(props.node, props.configuration));
 /**
  * A leader without a quorum shows a warning instead of its role, since the star already marks it as leader.
  */
 const word = computed(() =>
-  [props.cutOff ? CANNOT_COMMIT : roleWord(props.node, run.words), standing.value]
+  [props.cutOff ? CANNOT_COMMIT : roleOrStatusLabel(props.node, run.words), membership.value]
     .filter(Boolean)
     .join(' · '),
 );
-const outside = computed(() => isOutsider(props.node, props.configuration));
-const waiting = computed(() => (props.cutOff ? waitingWords(props.node, run.words) : null));
+const outside = computed(() => isNonMember(props.node, props.configuration));
+const waiting = computed(() => (props.cutOff ? describeUncommitted(props.node, run.words) : null));
 const detail = computed(
   () => waiting.value ?? nodeDetail(props.node, props.highestIndex, props.atNs, run.words),
 );
-const down = computed(() => isDown(props.node) || props.node.status === 'absent');
+const down = computed(() => isNodeDown(props.node) || props.node.status === 'absent');
 const paused = computed(() => props.node.status === 'paused');
 const leads = computed(() => props.node.status === 'running' && props.node.role === 'leader');
 const campaigns = computed(
@@ -68,7 +75,7 @@ const LINE_LENGTH = 16;
  */
 const line = computed(() => {
   if (props.form === 'mini' && props.cutOff) return { word: 'no quorum', detail: '' };
-  if (props.form === 'mini' || standing.value !== null) return { word: word.value, detail: '' };
+  if (props.form === 'mini' || membership.value !== null) return { word: word.value, detail: '' };
   if (`${word.value} ${detail.value}`.length <= LINE_LENGTH)
     return { word: word.value, detail: detail.value };
   const follows = props.node.status === 'running' && props.node.role === 'follower';
@@ -92,28 +99,28 @@ const hasTermWord = computed(() => {
 /** In basic Paxos, the box shows the node's own ballot, and each node has a fixed colour. */
 const term = computed(() => (run.words.isLed ? props.node.term : (props.node.ownBallot?.ballot ?? 0)));
 const hue = computed(() =>
-  termVariable(run.words.isLed ? run.words.hue(props.node.term) : Number(props.node.id.slice(1))),
+  termCssColour(run.words.isLed ? run.words.hue(props.node.term) : Number(props.node.id.slice(1))),
 );
 const IN_STATUS: ReadonlySet<string> = new Set(['pause', 'stop', 'crash']);
-const suffers = computed(() => {
+const faultText = computed(() => {
   const own = (props.faults ?? []).filter(
     ({ type, targets }) => targets.includes(props.node.id) && !IN_STATUS.has(type),
   );
   // Leave out a kill, because the status in the box already shows it.
   return own
-    .filter(({ type }) => type !== 'kill' || !isDown(props.node))
-    .map(faultWhat)
+    .filter(({ type }) => type !== 'kill' || !isNodeDown(props.node))
+    .map(describeFaultEffect)
     .join(' · ');
 });
 /** The problems to append to the accessible description. */
-const troubles = computed(() =>
-  [props.cutOff && CANNOT_COMMIT, waiting.value, suffers.value].filter(Boolean),
+const problems = computed(() =>
+  [props.cutOff && CANNOT_COMMIT, waiting.value, faultText.value].filter(Boolean),
 );
 const share = (index: number): string =>
   `scaleX(${props.highestIndex > 0 ? Math.min(1, index / props.highestIndex) : 0})`;
 const wordTone = computed(() => {
   if (props.node.status === 'stopped') return 'text-t2';
-  if (isDown(props.node) || paused.value) return 'text-fault';
+  if (isNodeDown(props.node) || paused.value) return 'text-fault';
   if (leads.value) return 'text-leader';
   if (outside.value) return 'text-t2';
   if (learns.value) return 'text-learner';
@@ -143,12 +150,14 @@ const wordTone = computed(() => {
       SIZES[form],
     ]"
     :aria-pressed="selected"
-    :aria-description="[nodeLabel(node, highestIndex, atNs, standing, run.words), ...troubles].join(', ')"
+    :aria-description="
+      [nodeAriaLabel(node, highestIndex, atNs, membership, run.words), ...problems].join(', ')
+    "
     :data-node="node.id"
     :data-role="node.role"
     :data-status="node.status"
     :data-term="node.term"
-    :data-standing="standing ?? undefined"
+    :data-standing="membership ?? undefined"
   >
     <span
       v-if="!down && !outside"
@@ -156,12 +165,12 @@ const wordTone = computed(() => {
       :style="{ background: hue }"
     ></span>
     <span
-      v-if="suffers"
+      v-if="faultText"
       class="absolute top-full left-1/2 mt-1 max-w-48 -translate-x-1/2 truncate rounded-full border border-fault bg-s0 px-2 text-small text-fault"
-      :title="suffers"
+      :title="faultText"
       aria-hidden="true"
       data-testid="node-fault"
-      >{{ suffers }}</span
+      >{{ faultText }}</span
     >
     <span
       class="absolute -top-1 left-full ml-0.5 rounded-sm bg-s0 px-0.5 text-small text-t3"

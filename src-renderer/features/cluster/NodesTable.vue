@@ -1,35 +1,35 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { allLinks, endsOf, linkName, standingOf } from '../../../src-main/api/index.ts';
+import { allLinks, parseLinkName, linkName, getMembershipStatus } from '../../../src-main/api/index.ts';
 import type { NodeState } from '../../../src-main/api/index.ts';
 import RoleGlyph from '../../components/RoleGlyph.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { ownBallotWords } from '../../wording/ballots.ts';
-import { capital, count } from '../../wording/figures.ts';
-import { configurationOf, standingWord } from '../../wording/membership.ts';
-import { appliedText, indexText } from '../../wording/node-facts.ts';
-import { CANNOT_COMMIT, roleWord } from '../../wording/nodes.ts';
-import { useSidesStore } from '../faults/sides-store.ts';
-import { troubles } from './topology/links.ts';
+import { describeOwnBallot } from '../../wording/ballots.ts';
+import { capitalize, formatCount } from '../../wording/figures.ts';
+import { getClusterConfiguration, membershipLabel } from '../../wording/membership.ts';
+import { formatAppliedIndex, formatLogIndex } from '../../wording/node-facts.ts';
+import { CANNOT_COMMIT, roleOrStatusLabel } from '../../wording/nodes.ts';
+import { usePartitionSidesStore } from '../faults/sides-store.ts';
+import { collectLinkFaults } from './topology/links.ts';
 
 /**
  * The table version of the topology: one table of nodes, and one of links with their current message rates.
  */
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const run = useRunStore();
-const sides = useSidesStore();
+const sides = usePartitionSidesStore();
 const selection = useSelectionStore();
 const cursor = useCursorStore();
-const configuration = computed(() => configurationOf(displayed.nodes));
+const configuration = computed(() => getClusterConfiguration(displayed.nodes));
 /** Returns the node's membership status (`voter`, `learner`, `joining`…), and whether it holds a lease. */
-function part(node: NodeState): string {
+function describeMembership(node: NodeState): string {
   const inForce = configuration.value;
   if (!inForce) return '—';
-  const known = standingOf(inForce.configuration, node.id);
-  const standing = standingWord(node, inForce) ?? (known === 'voter' ? run.words.voter : known);
+  const known = getMembershipStatus(inForce.configuration, node.id);
+  const standing = membershipLabel(node, inForce) ?? (known === 'voter' ? run.words.voter : known);
   return node.lease ? `${standing}, lease` : standing;
 }
 /** The links that have traffic or an active fault. */
@@ -40,13 +40,13 @@ const links = computed(() => {
       perSecond,
     ]),
   );
-  const suffered = troubles(displayed.faults, displayed.nodes);
+  const linkFaults = collectLinkFaults(displayed.faults, displayed.nodes);
   return allLinks(displayed.nodes.map(({ id }) => id)).flatMap((name) => {
     const perSecond = rates.get(name) ?? 0;
-    const trouble = suffered.get(name);
+    const trouble = linkFaults.get(name);
     if (perSecond === 0 && !trouble) return [];
     const words = [...(trouble?.stopped ? ['blocked'] : []), ...(trouble?.words ?? [])];
-    return [{ name, ...endsOf(name), perSecond, words: words.join(', '), held: trouble?.held ?? 0 }];
+    return [{ name, ...parseLinkName(name), perSecond, words: words.join(', '), held: trouble?.held ?? 0 }];
   });
 });
 </script>
@@ -62,14 +62,14 @@ const links = computed(() => {
           <th scope="col">Node</th>
           <th scope="col">Role</th>
           <th scope="col">Membership</th>
-          <th scope="col" class="text-right">{{ capital(run.words.term) }}</th>
-          <th scope="col">{{ capital(run.words.vote) }}</th>
+          <th scope="col" class="text-right">{{ capitalize(run.words.term) }}</th>
+          <th scope="col">{{ capitalize(run.words.vote) }}</th>
           <th scope="col">{{ run.words.isLed ? 'Leader' : 'Own ballot' }}</th>
           <th scope="col" class="text-right">Snapshot</th>
           <th scope="col" class="text-right">First</th>
           <th scope="col" class="text-right">Last</th>
           <th scope="col" class="text-right">Durable</th>
-          <th scope="col" class="text-right">{{ capital(run.words.commit) }}</th>
+          <th scope="col" class="text-right">{{ capitalize(run.words.commit) }}</th>
           <th scope="col" class="text-right">Applied</th>
         </tr>
       </thead>
@@ -85,22 +85,22 @@ const links = computed(() => {
             </button>
           </td>
           <td>
-            {{ roleWord(node, run.words)
+            {{ roleOrStatusLabel(node, run.words)
             }}<template v-if="sides.cutOff.has(node.id)">, {{ CANNOT_COMMIT }}</template>
           </td>
-          <td>{{ part(node) }}</td>
+          <td>{{ describeMembership(node) }}</td>
           <td class="mono text-right">{{ run.words.number(node.term) }}</td>
           <td class="mono">{{ node.votedFor ?? '—' }}</td>
           <td v-if="run.words.isLed" class="mono">{{ node.leader ?? '—' }}</td>
-          <td v-else>{{ node.ownBallot ? ownBallotWords(node.ownBallot, run.words) : '—' }}</td>
-          <td class="mono text-right">{{ node.snapshot ? count(node.snapshot.index) : '—' }}</td>
+          <td v-else>{{ node.ownBallot ? describeOwnBallot(node.ownBallot, run.words) : '—' }}</td>
+          <td class="mono text-right">{{ node.snapshot ? formatCount(node.snapshot.index) : '—' }}</td>
           <td class="mono text-right">
-            {{ node.lastIndex > node.compacted ? count(node.compacted + 1) : '—' }}
+            {{ node.lastIndex > node.compacted ? formatCount(node.compacted + 1) : '—' }}
           </td>
-          <td class="mono text-right">{{ indexText(node, 'lastIndex') }}</td>
-          <td class="mono text-right">{{ indexText(node, 'durableIndex') }}</td>
-          <td class="mono text-right">{{ indexText(node, 'commit') }}</td>
-          <td class="mono text-right">{{ appliedText(node) }}</td>
+          <td class="mono text-right">{{ formatLogIndex(node, 'lastIndex') }}</td>
+          <td class="mono text-right">{{ formatLogIndex(node, 'durableIndex') }}</td>
+          <td class="mono text-right">{{ formatLogIndex(node, 'commit') }}</td>
+          <td class="mono text-right">{{ formatAppliedIndex(node) }}</td>
         </tr>
       </tbody>
     </table>
@@ -123,7 +123,7 @@ const links = computed(() => {
               {{ link.from }} → {{ link.to }}
             </button>
           </td>
-          <td class="mono text-right">{{ count(Math.round(link.perSecond)) }}</td>
+          <td class="mono text-right">{{ formatCount(Math.round(link.perSecond)) }}</td>
           <td class="text-fault">{{ link.words }}</td>
           <td class="mono text-right">{{ link.held || '' }}</td>
         </tr>

@@ -4,7 +4,7 @@ import type { EventDetail, EventKind, Role } from '../../../src-main/api/index.t
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
@@ -14,15 +14,15 @@ import { useSelectionStore } from '../../stores/selection.ts';
  */
 const run = useRunStore();
 const cursor = useCursorStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
-const asked = shallowRef<EventDetail[]>([]);
+const loaded = shallowRef<EventDetail[]>([]);
 const SHOWN = 30;
 /**
  * Fetch more than are shown, because every node reports each configuration change and the duplicates are
  * removed.
  */
-const ASKED = 3 * SHOWN;
+const QUERY_LIMIT = 3 * SHOWN;
 
 /** A run can have thousands of ballots, so show only a few from the last seconds. */
 const BALLOTS_SHOWN = 10;
@@ -53,25 +53,25 @@ const KINDS: EventKind[] = [
  * Keeps only the first node's report of each stage of a configuration change. Input and output are newest
  * first.
  */
-function withoutEchoes(newestFirst: readonly EventDetail[]): EventDetail[] {
-  const said = new Set<string>();
+function withoutDuplicates(newestFirst: readonly EventDetail[]): EventDetail[] {
+  const seen = new Set<string>();
   const kept: EventDetail[] = [];
   for (const detail of [...newestFirst].reverse()) {
     const { event } = detail;
     if (event.kind === 'configuration') {
       const what = `${event.stage} ${event.index}`;
-      if (said.has(what)) continue;
-      said.add(what);
+      if (seen.has(what)) continue;
+      seen.add(what);
     }
     kept.push(detail);
   }
   return kept.reverse();
 }
 
-let underWay = false;
-async function ask(): Promise<void> {
-  if (underWay) return;
-  underWay = true;
+let isLoading = false;
+async function load(): Promise<void> {
+  if (isLoading) return;
+  isLoading = true;
   try {
     for (;;) {
       const toNs = displayed.atNs + 1;
@@ -79,11 +79,11 @@ async function ask(): Promise<void> {
       const answer = await run.query('events', {
         fromNs: 0,
         toNs,
-        limit: ASKED,
+        limit: QUERY_LIMIT,
         newestFirst: true,
         filter: { kinds: KINDS, notable: true },
       });
-      const outbid = run.words.isLed
+      const preempted = run.words.isLed
         ? []
         : (
             await run.query('events', {
@@ -91,7 +91,7 @@ async function ask(): Promise<void> {
               filter: { kinds: ['ballot'], notable: true },
             })
           ).events;
-      asked.value = [...withoutEchoes(answer.events), ...outbid]
+      loaded.value = [...withoutDuplicates(answer.events), ...preempted]
         .sort((a, b) => b.event.atNs - a.event.atNs)
         .slice(0, SHOWN);
       if (displayed.atNs + 1 === toNs) return;
@@ -99,12 +99,12 @@ async function ask(): Promise<void> {
   } catch {
     // The query for the state at the cursor fails for the same reason, and reports the error.
   } finally {
-    underWay = false;
+    isLoading = false;
   }
 }
 watch(
   () => [run.info, cursor.atEdge, cursor.atEdge ? 0 : displayed.atNs],
-  () => void ask(),
+  () => void load(),
   { immediate: true },
 );
 
@@ -114,7 +114,7 @@ const events = computed(() =>
         .filter(({ event }) => event.kind === 'ballot' || KINDS.includes(event.kind))
         .reverse()
         .slice(0, SHOWN)
-    : asked.value,
+    : loaded.value,
 );
 
 const ROLE_TONES: Record<Role, string> = {

@@ -3,13 +3,13 @@ import { Table2 } from '@lucide/vue';
 import { useDocumentVisibility, useElementSize } from '@vueuse/core';
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { formatMilliseconds, formatTimestamp } from '../../../src-main/api/index.ts';
-import { operationSeries } from '../../components/charts/operation-series.ts';
+import { buildOperationSeries } from '../../components/charts/operation-series.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { useHistoryStore } from '../../stores/history.ts';
+import { useRunHistoryStore } from '../../stores/history.ts';
 import { faultTitle } from '../../wording/faults.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import { useOperationWindow } from './operation-window.ts';
-import { drawStrip } from './topology/strip.ts';
+import { drawOperationsStrip } from './topology/strip.ts';
 import type { FaultBand } from './topology/strip.ts';
 
 /**
@@ -17,7 +17,7 @@ import type { FaultBand } from './topology/strip.ts';
  * It is redrawn only when something changes.
  */
 const appearance = useAppearanceStore();
-const history = useHistoryStore();
+const history = useRunHistoryStore();
 const visibility = useDocumentVisibility();
 const room = useTemplateRef('room');
 const canvas = useTemplateRef('canvas');
@@ -29,12 +29,12 @@ const shown = useOperationWindow();
 const last = computed(
   () => shown.value.buckets.findLast((bucket) => bucket.toNs <= shown.value.atNs) ?? null,
 );
-const series = computed(() => operationSeries(shown.value.buckets, shown.value.toNs));
+const series = computed(() => buildOperationSeries(shown.value.buckets, shown.value.toNs));
 /** The throughput in the last complete interval before the cursor. */
 const rate = computed(() => {
   const { intervals, intervalNs } = series.value;
   const full = intervals.findLast(({ fromNs }) => fromNs + intervalNs <= shown.value.atNs);
-  return count(Math.round(full?.perSecond ?? 0));
+  return formatCount(Math.round(full?.perSecond ?? 0));
 });
 const p99 = computed(() =>
   last.value && last.value.p99Ms !== null ? formatMilliseconds(last.value.p99Ms) : '—',
@@ -62,7 +62,7 @@ function draw(): void {
   if (element.height !== pixels.height) element.height = pixels.height;
   context.setTransform(scale, 0, 0, scale, 0, 0);
   const { fromNs, toNs } = shown.value;
-  drawStrip(
+  drawOperationsStrip(
     context,
     {
       size: { width: width.value, height: height.value },
@@ -112,9 +112,9 @@ onMounted(draw);
         <tbody>
           <tr v-for="bucket in rows" :key="bucket.fromNs" class="mono">
             <td>{{ formatTimestamp(bucket.fromNs) }}</td>
-            <td class="text-right">{{ count(bucket.acknowledged) }}</td>
-            <td class="text-right">{{ count(bucket.failed) }}</td>
-            <td class="text-right">{{ count(bucket.unknown) }}</td>
+            <td class="text-right">{{ formatCount(bucket.acknowledged) }}</td>
+            <td class="text-right">{{ formatCount(bucket.failed) }}</td>
+            <td class="text-right">{{ formatCount(bucket.unknown) }}</td>
             <td class="text-right">{{ bucket.p50Ms === null ? '—' : formatMilliseconds(bucket.p50Ms) }}</td>
             <td class="text-right">{{ bucket.p99Ms === null ? '—' : formatMilliseconds(bucket.p99Ms) }}</td>
           </tr>

@@ -1,29 +1,29 @@
 <script setup lang="ts">
 import { useDocumentVisibility, useElementSize } from '@vueuse/core';
 import { computed, onMounted, onUnmounted, ref, useTemplateRef, watch } from 'vue';
-import { endsOf, linkName } from '../../../src-main/api/index.ts';
+import { parseLinkName, linkName } from '../../../src-main/api/index.ts';
 import type { LinkName } from '../../../src-main/api/index.ts';
-import { contextOf } from '../../components/surface.ts';
+import { getAnimationContext } from '../../components/surface.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { configurationOf, isOutsider } from '../../wording/membership.ts';
+import { getClusterConfiguration, isNonMember } from '../../wording/membership.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
-import { groupWords } from '../faults/partitions.ts';
-import { useSidesStore } from '../faults/sides-store.ts';
+import { formatGroups } from '../faults/partitions.ts';
+import { usePartitionSidesStore } from '../faults/sides-store.ts';
 import { useLinkRates } from './link-rates.ts';
-import { useMessageWindow } from './message-window.ts';
+import { useMessagesInFlight } from './message-window.ts';
 import { useNodeDrag } from './node-drag.ts';
 import NodeBox from './NodeBox.vue';
 import { drawTopology } from './topology/draw.ts';
-import type { Flight } from './topology/flights.ts';
+import type { MessageInFlight } from './topology/flights.ts';
 import { layoutTopology } from './topology/layout.ts';
 import type { Point } from './topology/layout.ts';
-import { linkAt, placeLinks, troubles } from './topology/links.ts';
-import { LiveVotes } from './topology/live-votes.ts';
+import { linkAt, placeLinks, collectLinkFaults } from './topology/links.ts';
+import { LiveVoteAnimator } from './topology/live-votes.ts';
 
 /**
  * The cluster topology. Nodes are DOM elements; links and messages are drawn on a canvas behind them. The
@@ -32,17 +32,17 @@ import { LiveVotes } from './topology/live-votes.ts';
 const run = useRunStore();
 const cursor = useCursorStore();
 const cluster = useClusterState();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
 const faults = useFaultsStore();
-const sides = useSidesStore();
+const sides = usePartitionSidesStore();
 const appearance = useAppearanceStore();
 const visibility = useDocumentVisibility();
 const room = useTemplateRef('room');
 const canvas = useTemplateRef('canvas');
 const { width, height } = useElementSize(room);
-const messages = useMessageWindow();
-const votes = new LiveVotes();
+const messages = useMessagesInFlight();
+const votes = new LiveVoteAnimator();
 
 const FRAME_MS_MIN = 32;
 
@@ -56,9 +56,9 @@ const highestIndex = computed(() => {
   const [newest] = leaders.toSorted((a, b) => b.term - a.term);
   return newest?.lastIndex ?? Math.max(0, ...nodes.value.map((node) => node.lastIndex));
 });
-const configuration = computed(() => configurationOf(nodes.value));
+const configuration = computed(() => getClusterConfiguration(nodes.value));
 const outsiders = computed(
-  () => new Set(nodes.value.filter((node) => isOutsider(node, configuration.value)).map(({ id }) => id)),
+  () => new Set(nodes.value.filter((node) => isNonMember(node, configuration.value)).map(({ id }) => id)),
 );
 const layout = computed(() =>
   layoutTopology(nodes.value.length, { width: width.value, height: height.value }, appearance.tokens.rem),
@@ -71,9 +71,9 @@ const placed = computed(() =>
     appearance.tokens.rem,
   ),
 );
-const suffered = computed(() => troubles(displayed.faults, nodes.value));
+const linkFaults = computed(() => collectLinkFaults(displayed.faults, nodes.value));
 /** The active faults that target nodes rather than links. */
-const onNodes = computed(() =>
+const nodeFaults = computed(() =>
   displayed.faults.filter(
     // A freeze of the whole cluster is shown once, not on every node.
     ({ type, targets }) => !targets[0]?.includes('>') && !(faults.frozen && type === 'clock-freeze'),
@@ -90,7 +90,7 @@ const linksKey = computed(() =>
     .join(),
 );
 
-const troublesKey = computed(() => JSON.stringify([...suffered.value]));
+const troublesKey = computed(() => JSON.stringify([...linkFaults.value]));
 
 function requestDraw(): void {
   if (frame === 0 && visibility.value === 'visible') frame = requestAnimationFrame(onFrame);
@@ -104,7 +104,7 @@ function onFrame(nowMs: number): void {
   if (cursor.atEdge && votes.busy(nowMs) && !appearance.reducedMotion) requestDraw();
 }
 
-function currentFlights(nowMs: number): Flight[] {
+function currentFlights(nowMs: number): MessageInFlight[] {
   if (!cursor.atEdge) return messages.flights();
   const flights = votes.flights(nowMs);
   return appearance.reducedMotion ? flights.map((flight) => ({ ...flight, progress: 0.5 })) : flights;
@@ -112,7 +112,7 @@ function currentFlights(nowMs: number): Flight[] {
 
 function draw(nowMs: number): void {
   const element = canvas.value;
-  const context = element && contextOf(element);
+  const context = element && getAnimationContext(element);
   if (!element || !context || width.value === 0) return;
   const scale = window.devicePixelRatio;
   const pixels = { width: Math.round(width.value * scale), height: Math.round(height.value * scale) };
@@ -124,8 +124,8 @@ function draw(nowMs: number): void {
   const flights = currentFlights(nowMs);
   // Exposed for tests, which cannot inspect a canvas.
   element.dataset['flights'] = String(flights.length);
-  element.dataset['sides'] = groupWords(sides.sides);
-  element.dataset['stopped'] = [...suffered.value]
+  element.dataset['sides'] = formatGroups(sides.sides);
+  element.dataset['stopped'] = [...linkFaults.value]
     .flatMap(([link, { stopped }]) => (stopped ? link : []))
     .join();
   drawTopology(
@@ -139,7 +139,7 @@ function draw(nowMs: number): void {
       flights,
       selected: selection.nodeId,
       links: placed.value,
-      troubles: suffered.value,
+      troubles: linkFaults.value,
       chosen: new Set(selection.links),
       hovered: hovered.value,
       threatened: new Set(faults.cutAfter?.links),
@@ -187,7 +187,7 @@ function onPointerMove(event: PointerEvent): void {
   hovered.value = point && linkAt(placed.value, point, appearance.tokens.rem);
 }
 /** Selects the clicked link, or toggles it with Shift. A click on the background clears the selection. */
-function onGround(event: MouseEvent): void {
+function onBackgroundClick(event: MouseEvent): void {
   const point = pointOf(event);
   const link = point && linkAt(placed.value, point, appearance.tokens.rem);
   if (!link) selection.clear();
@@ -195,11 +195,11 @@ function onGround(event: MouseEvent): void {
   else selection.selectLinks([link]);
 }
 /** A double-click selects both directions of a link. */
-function onGroundTwice(event: MouseEvent): void {
+function onBackgroundDoubleClick(event: MouseEvent): void {
   const point = pointOf(event);
   const link = point && linkAt(placed.value, point, appearance.tokens.rem);
   if (!link) return;
-  const { from, to } = endsOf(link);
+  const { from, to } = parseLinkName(link);
   selection.selectLinks([link, linkName(to, from)]);
 }
 
@@ -233,8 +233,8 @@ onUnmounted(() => cancelAnimationFrame(frame));
     ref="room"
     class="relative h-full"
     :class="[hovered && 'cursor-pointer', !moved && 'overflow-hidden']"
-    @click.self="onGround"
-    @dblclick.self="onGroundTwice"
+    @click.self="onBackgroundClick"
+    @dblclick.self="onBackgroundDoubleClick"
     @pointermove="onPointerMove"
     @pointerleave="hovered = null"
   >
@@ -263,7 +263,7 @@ onUnmounted(() => cancelAnimationFrame(frame));
             ? { transform: `translate(${moved.x}px, ${moved.y}px)`, zIndex: 20 }
             : {}),
         }"
-        :faults="onNodes"
+        :faults="nodeFaults"
         :cut-off="sides.cutOff.has(node.id)"
         :beside="faults.dragged?.over?.kind === 'apart' && faults.dragged.over.with === node.id"
         @click="onNode(node.id)"

@@ -3,27 +3,27 @@ import { computed } from 'vue';
 import { runCommand } from '../../commands/registry.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useControlStore } from '../../stores/control.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
-import { counted } from '../../wording/figures.ts';
-import { WORKLOADS } from './workloads.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { pluralize } from '../../wording/figures.ts';
+import { WORKLOAD_PRESETS } from './workloads.ts';
 
 /**
  * Selects the client workload. A workload that matches no preset, such as one set by a scenario, is shown
  * next to the presets.
  */
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const control = useControlStore();
 const clients = computed(() => displayed.state?.clients ?? 0);
 const perSecond = computed(() => displayed.state?.perSecond);
-const choices = WORKLOADS.map(({ id, label }) => ({ value: id, label }));
+const choices = WORKLOAD_PRESETS.map(({ id, label }) => ({ value: id, label }));
 const chosen = computed(() =>
-  WORKLOADS.find(
+  WORKLOAD_PRESETS.find(
     ({ workload }) => workload.clients === clients.value && workload.perSecond === perSecond.value,
   ),
 );
 const other = computed(() => {
   if (perSecond.value !== undefined) return `${perSecond.value}/s`;
-  return counted(clients.value, 'client');
+  return pluralize(clients.value, 'client');
 });
 const reason = computed(() =>
   typeof control.ready === 'string' ? `Unavailable: ${control.ready}` : undefined,

@@ -6,8 +6,8 @@ import { useControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
-import { onSelectedNode } from './on-selected-node.ts';
-import { WORKLOADS } from './workloads.ts';
+import { selectedNodeCommand } from './on-selected-node.ts';
+import { WORKLOAD_PRESETS } from './workloads.ts';
 
 const ALIVE = new Set(['starting', 'running', 'paused']);
 const DOWN = new Set(['killed', 'stopped', 'failed']);
@@ -36,7 +36,7 @@ export function clusterCommands(): CommandDefinition[] {
   });
 
   /** Hides a command in basic Paxos, which has no leader. */
-  const ofLeaders = (command: CommandDefinition): CommandDefinition => ({
+  const requireLeaderBased = (command: CommandDefinition): CommandDefinition => ({
     ...command,
     when: () => run.words.isLed && (command.when?.() ?? true),
   });
@@ -51,14 +51,14 @@ export function clusterCommands(): CommandDefinition[] {
       when: () => selection.item !== null,
       run: () => selection.clear(),
     },
-    onSelectedNode(
+    selectedNodeCommand(
       'cluster.kill',
       'Kill the selected node',
       'K',
       (node) => (ALIVE.has(node.status) ? null : `${node.id} is not running.`),
       (node) => control.execute({ kind: 'kill', node: node.id }),
     ),
-    onSelectedNode(
+    selectedNodeCommand(
       'cluster.pause',
       'Pause or resume the selected node',
       'P',
@@ -70,15 +70,15 @@ export function clusterCommands(): CommandDefinition[] {
       },
       (node) => control.execute({ kind: node.status === 'paused' ? 'resume' : 'pause', node: node.id }),
     ),
-    onSelectedNode(
+    selectedNodeCommand(
       'cluster.restart',
       'Restart the selected node',
       'R',
       (node) => (node.status === 'absent' ? `${node.id} has not been started yet.` : null),
       (node) => control.execute({ kind: 'restart', node: node.id }),
     ),
-    ofLeaders(
-      onSelectedNode(
+    requireLeaderBased(
+      selectedNodeCommand(
         'cluster.campaign',
         'Start an election on the selected node',
         'T',
@@ -92,8 +92,8 @@ export function clusterCommands(): CommandDefinition[] {
         (node) => control.execute({ kind: 'campaign', node: node.id }),
       ),
     ),
-    ofLeaders(
-      onSelectedNode(
+    requireLeaderBased(
+      selectedNodeCommand(
         'cluster.transfer',
         'Transfer leadership to the selected node',
         'M',
@@ -109,7 +109,7 @@ export function clusterCommands(): CommandDefinition[] {
         (node) => control.execute({ kind: 'transfer', node: node.id }),
       ),
     ),
-    onSelectedNode(
+    selectedNodeCommand(
       'cluster.snapshot',
       'Save a snapshot on the selected node and compact its log',
       'S',
@@ -147,7 +147,7 @@ export function clusterCommands(): CommandDefinition[] {
       },
       run: () => control.execute({ kind: 'stop-at-finding', on: checks.live?.stopsAtFinding !== true }),
     },
-    ...WORKLOADS.map(({ id, title, workload }): CommandDefinition => ({
+    ...WORKLOAD_PRESETS.map(({ id, title, workload }): CommandDefinition => ({
       id: `workload.${id}`,
       title,
       group: 'Cluster',

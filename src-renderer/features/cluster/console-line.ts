@@ -1,14 +1,14 @@
-import type { Command, NodeId, ReadHow } from '../../../src-main/api/index.ts';
+import type { Command, NodeId, ClientReadMode } from '../../../src-main/api/index.ts';
 
 export type ConsoleCommand = Extract<Command, { kind: 'put' | 'get' | 'delete' | 'cas' }>;
 
-export type ParsedLine =
+export type ParsedConsoleLine =
   | { kind: 'command'; command: ConsoleCommand }
   | { kind: 'help' }
   | { kind: 'clear' }
   | { kind: 'error'; text: string };
 
-export const USAGE = [
+export const CONSOLE_USAGE = [
   'put KEY VALUE',
   'get KEY [--log | --read-index | --lease | --stale [NODE]]',
   'delete KEY',
@@ -21,7 +21,7 @@ export const USAGE = [
  * Parses a line of the key-value console. A word in double quotes may contain spaces; quotation marks
  * anywhere else are ordinary characters. `nodes` lists the valid node names.
  */
-export function parseLine(line: string, nodes: readonly NodeId[]): ParsedLine {
+export function parseConsoleLine(line: string, nodes: readonly NodeId[]): ParsedConsoleLine {
   const words = splitWords(line);
   if (words === null) return { kind: 'error', text: 'Missing closing quotation mark.' };
   const flag = words.at(-2);
@@ -29,11 +29,11 @@ export function parseLine(line: string, nodes: readonly NodeId[]): ParsedLine {
     return parseWords(words, line, nodes);
   const node = words.at(-1)?.text ?? '';
   if (!nodes.includes(node)) return noSuchNode(node, nodes);
-  return boundTo(node, parseWords(words.slice(0, -2), line.slice(0, flag.at), nodes));
+  return restrictToNode(node, parseWords(words.slice(0, -2), line.slice(0, flag.at), nodes));
 }
 
 /** Restricts a parsed command to a single node, for `--to`. */
-function boundTo(node: NodeId, parsed: ParsedLine): ParsedLine {
+function restrictToNode(node: NodeId, parsed: ParsedConsoleLine): ParsedConsoleLine {
   if (parsed.kind === 'error') return parsed;
   if (parsed.kind !== 'command') return { kind: 'error', text: `“${parsed.kind}” cannot be used with --to.` };
   const { command: asked } = parsed;
@@ -42,11 +42,11 @@ function boundTo(node: NodeId, parsed: ParsedLine): ParsedLine {
   return command({ ...asked, node, only: true });
 }
 
-function noSuchNode(node: string, nodes: readonly NodeId[]): ParsedLine {
+function noSuchNode(node: string, nodes: readonly NodeId[]): ParsedConsoleLine {
   return { kind: 'error', text: `Unknown node ${node}. This cluster has ${nodes.join(', ')}.` };
 }
 
-function parseWords(words: readonly Word[], line: string, nodes: readonly NodeId[]): ParsedLine {
+function parseWords(words: readonly Word[], line: string, nodes: readonly NodeId[]): ParsedConsoleLine {
   const [verb, ...rest] = words.map(({ text }) => text);
   if (words.at(-1)?.isQuoted === false && rest.at(-1) === '--to')
     return { kind: 'error', text: `“--to” needs a node: ${nodes.join(', ')}.` };
@@ -81,7 +81,7 @@ function parseWords(words: readonly Word[], line: string, nodes: readonly NodeId
 /**
  * Parses `put`. The value is the rest of the line as typed, so `put greeting hello world` needs no quotes.
  */
-function parsePut([, key, value, ...more]: readonly Word[], line: string): ParsedLine {
+function parsePut([, key, value, ...more]: readonly Word[], line: string): ParsedConsoleLine {
   if (key === undefined || value === undefined) return usage('put KEY VALUE');
   const text = more.length === 0 ? value.text : line.slice(value.at);
   return command({ kind: 'put', key: key.text, value: text });
@@ -90,24 +90,24 @@ function parsePut([, key, value, ...more]: readonly Word[], line: string): Parse
 const READ_FLAGS = ['--log', '--read-index', '--lease', '--stale'];
 const GET_FORM = 'get KEY [--log | --read-index | --lease | --stale [NODE]]';
 
-function parseGet(rest: string[], nodes: readonly NodeId[]): ParsedLine {
+function parseGet(rest: string[], nodes: readonly NodeId[]): ParsedConsoleLine {
   const [key, flag, node] = rest;
   if (key === undefined || rest.length > 3 || key.startsWith('--')) return usage(GET_FORM);
   if (flag === undefined) return command({ kind: 'get', key });
   if (!READ_FLAGS.includes(flag))
     return { kind: 'error', text: `Unknown option “${flag}”. Use one of ${READ_FLAGS.join(', ')}.` };
-  const read = flag.slice(2) as ReadHow;
+  const read = flag.slice(2) as ClientReadMode;
   if (read !== 'stale') return node === undefined ? command({ kind: 'get', key, read }) : usage(GET_FORM);
   if (node === undefined) return command({ kind: 'get', key, stale: true });
   if (!nodes.includes(node)) return noSuchNode(node, nodes);
   return command({ kind: 'get', key, stale: true, node });
 }
 
-function command(of: ConsoleCommand): ParsedLine {
+function command(of: ConsoleCommand): ParsedConsoleLine {
   return { kind: 'command', command: of };
 }
 
-function usage(form: string): ParsedLine {
+function usage(form: string): ParsedConsoleLine {
   return { kind: 'error', text: `Usage: ${form}` };
 }
 

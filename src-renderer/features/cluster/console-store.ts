@@ -1,12 +1,12 @@
 import { defineStore } from 'pinia';
 import { ref, watch } from 'vue';
-import type { CommandResult, ReadHow } from '../../../src-main/api/index.ts';
+import type { CommandResult, ClientReadMode } from '../../../src-main/api/index.ts';
 import { formatMilliseconds } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { count, sentenceOf } from '../../wording/figures.ts';
-import { parseLine, USAGE } from './console-line.ts';
+import { formatCount, getErrorMessage } from '../../wording/figures.ts';
+import { parseConsoleLine, CONSOLE_USAGE } from './console-line.ts';
 import type { ConsoleCommand } from './console-line.ts';
 
 export interface ConsoleLine {
@@ -20,7 +20,7 @@ export interface ConsoleLine {
 }
 
 /** Describes how a read was served, or returns null for the cluster's default read mode. */
-function readWords(how: ReadHow | undefined): string | null {
+function describeReadMode(how: ClientReadMode | undefined): string | null {
   switch (how) {
     case 'stale':
       return 'possibly stale';
@@ -50,10 +50,10 @@ export const useConsoleStore = defineStore('console', () => {
   const typed = ref<string[]>([]);
   const busy = ref(false);
   /** The mode for a `get` that does not specify one. `default` uses the cluster's configured mode. */
-  const reads = ref<ReadHow | 'default'>('default');
+  const reads = ref<ClientReadMode | 'default'>('default');
   let number = 0;
 
-  function say(tone: ConsoleLine['tone'], lead: string, text = '', operation: string | null = null): void {
+  function print(tone: ConsoleLine['tone'], lead: string, text = '', operation: string | null = null): void {
     lines.value = [...lines.value, { number: ++number, tone, lead, text, operation }].slice(-LINES_MAX);
   }
 
@@ -61,19 +61,19 @@ export const useConsoleStore = defineStore('console', () => {
     const text = line.trim();
     if (!text || busy.value) return;
     typed.value = [...typed.value.filter((earlier) => earlier !== text), text].slice(-HISTORY_MAX);
-    const parsed = parseLine(text, run.nodes);
+    const parsed = parseConsoleLine(text, run.nodes);
     if (parsed.kind === 'clear') {
       lines.value = [];
       return;
     }
-    say('input', text);
-    if (parsed.kind === 'help') for (const form of USAGE) say('note', '', form);
-    else if (parsed.kind === 'error') say('fail', '', parsed.text);
-    else await send(asChosen(parsed.command));
+    print('input', text);
+    if (parsed.kind === 'help') for (const form of CONSOLE_USAGE) print('note', '', form);
+    else if (parsed.kind === 'error') print('fail', '', parsed.text);
+    else await send(withReadMode(parsed.command));
   }
 
   /** Applies the selected read mode to a `get` that does not specify its own. */
-  function asChosen(command: ConsoleCommand): ConsoleCommand {
+  function withReadMode(command: ConsoleCommand): ConsoleCommand {
     if (command.kind !== 'get' || command.read !== undefined || command.stale === true) return command;
     if (reads.value === 'default') return command;
     if (reads.value !== 'stale') return { ...command, read: reads.value };
@@ -84,31 +84,31 @@ export const useConsoleStore = defineStore('console', () => {
   async function send(command: ConsoleCommand): Promise<void> {
     busy.value = true;
     try {
-      sayResult(command, await control.execute(command));
+      printResult(command, await control.execute(command));
     } catch (cause) {
       control.dismiss();
-      say('fail', 'fail', sentenceOf(cause));
+      print('fail', 'fail', getErrorMessage(cause));
     } finally {
       busy.value = false;
     }
   }
 
-  function sayResult(command: ConsoleCommand, result: CommandResult): void {
+  function printResult(command: ConsoleCommand, result: CommandResult): void {
     const operation = result.operation;
-    if (!operation) return say('note', '', result.text);
+    if (!operation) return print('note', '', result.text);
     const parts: string[] = [];
-    if (operation.index !== null) parts.push(`index ${count(operation.index)}`);
+    if (operation.index !== null) parts.push(`index ${formatCount(operation.index)}`);
     parts.push(formatMilliseconds(operation.tookMs));
     if (operation.node) parts.push(operation.node);
     if (command.kind === 'get') {
-      const how = readWords(command.stale === true ? 'stale' : command.read);
+      const how = describeReadMode(command.stale === true ? 'stale' : command.read);
       if (how !== null) parts.push(how);
     }
     if (operation.error) parts.push(operation.error);
     if (operation.outcome !== 'ok')
-      return say(operation.outcome, operation.outcome, parts.join(' · '), operation.id);
-    if (command.kind !== 'get') return say('ok', 'ok', parts.join(' · '), operation.id);
-    say('ok', operation.value === null ? 'no such key' : operation.value, parts.join(' · '), operation.id);
+      return print(operation.outcome, operation.outcome, parts.join(' · '), operation.id);
+    if (command.kind !== 'get') return print('ok', 'ok', parts.join(' · '), operation.id);
+    print('ok', operation.value === null ? 'no such key' : operation.value, parts.join(' · '), operation.id);
   }
 
   watch(

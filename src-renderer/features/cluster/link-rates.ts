@@ -2,7 +2,7 @@ import { shallowRef, watch } from 'vue';
 import type { Ref } from 'vue';
 import type { LinkName } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 
 const RATES_MS_MIN = 500;
@@ -15,7 +15,7 @@ const NONE: ReadonlyMap<LinkName, number> = new Map();
 export function useLinkRates(): Readonly<Ref<ReadonlyMap<LinkName, number>>> {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const displayed = useDisplayedStore();
+  const displayed = useDisplayedStateStore();
   const rates = shallowRef(NONE);
   let atMs = 0;
 

@@ -4,8 +4,8 @@ import type { CommandDefinition } from '../../commands/registry.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { configurationOf, isOutsider } from '../../wording/membership.ts';
-import { onSelectedNode } from './on-selected-node.ts';
+import { getClusterConfiguration, isNonMember } from '../../wording/membership.ts';
+import { selectedNodeCommand } from './on-selected-node.ts';
 
 const NAMES: readonly NodeId[] = Array.from({ length: 9 }, (_, at) => `n${at + 1}`);
 
@@ -13,17 +13,17 @@ const NAMES: readonly NodeId[] = Array.from({ length: 9 }, (_, at) => `n${at + 1
  * Returns the commands for membership changes (add, promote, remove and replace a node) and for copying a
  * node's disk.
  */
-export function memberCommands(): CommandDefinition[] {
+export function membershipCommands(): CommandDefinition[] {
   const cluster = useClusterState();
   const control = useControlStore();
   const selection = useSelectionStore();
 
-  const configuration = () => configurationOf(cluster.nodes);
+  const configuration = () => getClusterConfiguration(cluster.nodes);
   /** Returns the first node name that is unused or whose node has been removed. */
   function freeName(): NodeId | undefined {
     return NAMES.find((name) => {
       const node = cluster.node(name);
-      return node === null || node.status === 'absent' || isOutsider(node, configuration());
+      return node === null || node.status === 'absent' || isNonMember(node, configuration());
     });
   }
   const hasVote = (node: NodeState): boolean => {
@@ -50,36 +50,36 @@ export function memberCommands(): CommandDefinition[] {
         selection.select('node', node);
       },
     },
-    onSelectedNode(
+    selectedNodeCommand(
       'cluster.promote',
       'Promote the selected learner to a voter',
       'Alt+V',
       (node) => control.lacks('promote') ?? (hasVote(node) ? `${node.id} is already a voter.` : null),
       ({ id: node }) => control.execute({ kind: 'promote', node }),
     ),
-    onSelectedNode(
+    selectedNodeCommand(
       'cluster.remove',
       'Remove the selected node from the cluster and stop it',
       'Alt+M',
       (node) =>
         control.lacks('remove-node') ??
-        (isOutsider(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
+        (isNonMember(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
       ({ id: node }) => control.execute({ kind: 'remove-node', node }),
     ),
-    onSelectedNode(
+    selectedNodeCommand(
       'cluster.copy-disk',
       'Back up the selected node’s disk to restore it later',
       'Alt+S',
       (node) => (node.status === 'running' ? null : `${node.id} is not running.`),
       ({ id: node }) => control.execute({ kind: 'copy-disk', node }),
     ),
-    onSelectedNode(
+    selectedNodeCommand(
       'cluster.replace',
       'Replace the selected node’s disk and rejoin it as a learner',
       'Alt+J',
       (node) =>
         control.lacks('replace-node') ??
-        (isOutsider(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
+        (isNonMember(node, configuration()) ? `${node.id} is not a member of the cluster.` : null),
       ({ id: node }) => control.execute({ kind: 'replace-node', node }),
     ),
   ];

@@ -2,8 +2,8 @@ import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { MessageRow } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { flightsAt, flightsOfPlan, planFlights } from './topology/flights.ts';
-import type { DrawnFlight, Flight } from './topology/flights.ts';
+import { messagesInFlightAt, animatedMessagesAt, planMessageAnimations } from './topology/flights.ts';
+import type { MessageAnimation, MessageInFlight } from './topology/flights.ts';
 
 /** The length of one loaded chunk, in milliseconds of playback. */
 const CHUNK_MS = 2_000;
@@ -14,7 +14,7 @@ const HEARTBEATS_RATE_MAX = 1 / 50;
 interface Chunk {
   key: string;
   rows: MessageRow[];
-  plan: DrawnFlight[];
+  plan: MessageAnimation[];
 }
 
 /**
@@ -22,12 +22,15 @@ interface Chunk {
  * loaded in chunks of two seconds of playback, and the next chunk is prefetched. Only one query runs at a
  * time, and chunks that the cursor has already passed are skipped.
  */
-export function useMessageWindow(): { flights: () => Flight[]; changed: Readonly<{ value: number }> } {
+export function useMessagesInFlight(): {
+  flights: () => MessageInFlight[];
+  changed: Readonly<{ value: number }>;
+} {
   const run = useRunStore();
   const cursor = useCursorStore();
   const chunks = new Map<string, Chunk>();
   const changed = shallowRef(0);
-  let underWay = false;
+  let isLoading = false;
   let stopped = false;
 
   const wanted = computed(() => {
@@ -44,8 +47,8 @@ export function useMessageWindow(): { flights: () => Flight[]; changed: Readonly
   }
 
   async function fill(): Promise<void> {
-    if (underWay) return;
-    underWay = true;
+    if (isLoading) return;
+    isLoading = true;
     try {
       for (;;) {
         const want = wanted.value;
@@ -63,14 +66,14 @@ export function useMessageWindow(): { flights: () => Flight[]; changed: Readonly
           limit: ROWS_MAX,
           heartbeats: rate <= HEARTBEATS_RATE_MAX,
         });
-        chunks.set(key, { key, rows: answer.rows, plan: planFlights(answer.rows, rate) });
+        chunks.set(key, { key, rows: answer.rows, plan: planMessageAnimations(answer.rows, rate) });
         for (const old of [...chunks.keys()].slice(0, -4)) chunks.delete(old);
         changed.value++;
       }
     } catch {
       // The query for the state at the cursor fails for the same reason, and reports the error.
     } finally {
-      underWay = false;
+      isLoading = false;
     }
   }
 
@@ -84,11 +87,13 @@ export function useMessageWindow(): { flights: () => Flight[]; changed: Readonly
     stopped = true;
   });
 
-  function flights(): Flight[] {
+  function flights(): MessageInFlight[] {
     const want = wanted.value;
     const chunk = want && chunks.get(keyOf(want.widthNs, want.at));
     if (!chunk) return [];
-    return cursor.playing ? flightsOfPlan(chunk.plan, cursor.atNs) : flightsAt(chunk.rows, cursor.atNs);
+    return cursor.playing
+      ? animatedMessagesAt(chunk.plan, cursor.atNs)
+      : messagesInFlightAt(chunk.rows, cursor.atNs);
   }
 
   return { flights, changed };

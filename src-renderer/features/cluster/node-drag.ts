@@ -2,7 +2,7 @@ import { onScopeDispose } from 'vue';
 import type { NodeId } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
-import type { Destination } from '../faults/partitions.ts';
+import type { DropTarget } from '../faults/partitions.ts';
 
 /**
  * The distance in CSS pixels that the pointer must move before a drag starts, so that a shaky click is not a
@@ -78,7 +78,7 @@ export function useNodeDrag(moved: (by: { x: number; y: number } | null) => void
 }
 
 /** Returns the drop zone or node under the pointer. The dragged node is always on top, so it is ignored. */
-function destinationAt(x: number, y: number, dragged: NodeId): Destination | null {
+function destinationAt(x: number, y: number, dragged: NodeId): DropTarget | null {
   for (const element of document.elementsFromPoint(x, y)) {
     if (!(element instanceof HTMLElement)) continue;
     const zone = element.closest<HTMLElement>('[data-zone]')?.dataset['zone'];

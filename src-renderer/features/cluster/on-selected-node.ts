@@ -8,7 +8,7 @@ import { useSelectionStore } from '../../stores/selection.ts';
  * Defines a command that acts on the selected node. `refuse` returns why the command is disabled for that
  * node, or null if it can run.
  */
-export function onSelectedNode(
+export function selectedNodeCommand(
   id: string,
   title: string,
   key: string,

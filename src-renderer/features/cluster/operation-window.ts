@@ -2,7 +2,7 @@ import { computed, shallowRef, watch } from 'vue';
 import type { ComputedRef } from 'vue';
 import type { Nanoseconds, OperationBucket } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 
 const BUCKET_NS = 250e6;
@@ -22,8 +22,8 @@ export interface OperationWindow {
 export function useOperationWindow(): ComputedRef<OperationWindow> {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const displayed = useDisplayedStore();
-  const asked = shallowRef<Omit<OperationWindow, 'atNs'>>({
+  const displayed = useDisplayedStateStore();
+  const loaded = shallowRef<Omit<OperationWindow, 'atNs'>>({
     fromNs: 0,
     toNs: BUCKET_NS * BUCKETS,
     buckets: [],
@@ -32,36 +32,36 @@ export function useOperationWindow(): ComputedRef<OperationWindow> {
   const endNs = computed(
     () => Math.ceil(Math.max(displayed.atNs, BUCKET_NS * BUCKETS) / BUCKET_NS) * BUCKET_NS,
   );
-  let underWay = false;
+  let isLoading = false;
 
-  async function ask(): Promise<void> {
-    if (underWay) return;
-    underWay = true;
+  async function load(): Promise<void> {
+    if (isLoading) return;
+    isLoading = true;
     try {
       for (;;) {
         const toNs = endNs.value;
         const fromNs = toNs - BUCKET_NS * BUCKETS;
         if (!run.info || cursor.atEdge) return;
         const answer = await run.query('operationBuckets', { fromNs, toNs, buckets: BUCKETS });
-        asked.value = { fromNs, toNs, buckets: answer.buckets };
+        loaded.value = { fromNs, toNs, buckets: answer.buckets };
         if (endNs.value === toNs) return;
       }
     } catch {
       // The query for the state at the cursor fails for the same reason, and reports the error.
     } finally {
-      underWay = false;
+      isLoading = false;
     }
   }
   watch(
     () => [run.info, cursor.atEdge, cursor.atEdge ? 0 : endNs.value],
-    () => void ask(),
+    () => void load(),
     { immediate: true },
   );
 
   return computed(() => {
     const live = cursor.atEdge ? displayed.snapshot : null;
     const atNs = displayed.atNs;
-    if (!live) return { ...asked.value, atNs };
+    if (!live) return { ...loaded.value, atNs };
     // Skip the newest bucket: it is incomplete and would look like a drop in throughput.
     const buckets = live.operations.filter(({ toNs }) => toNs <= atNs);
     return { fromNs: endNs.value - BUCKET_NS * BUCKETS, toNs: endNs.value, atNs, buckets };

@@ -1,6 +1,6 @@
 /** The workload presets that the user can choose from. */
 
-export interface WorkloadChoice {
+export interface WorkloadPreset {
   /** The suffix of the preset's command id, `workload.ID`. */
   readonly id: string;
   readonly label: string;
@@ -8,7 +8,7 @@ export interface WorkloadChoice {
   readonly workload: { readonly clients: number; readonly perSecond?: number };
 }
 
-export const WORKLOADS: readonly WorkloadChoice[] = [
+export const WORKLOAD_PRESETS: readonly WorkloadPreset[] = [
   { id: '0', label: 'Off', title: 'Turn off the workload', workload: { clients: 0 } },
   {
     id: 'steady',

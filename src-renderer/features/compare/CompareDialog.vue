@@ -15,7 +15,7 @@ import { formatDuration, protocolName } from '../../../src-main/api/index.ts';
 import { rankMatches } from '../../commands/match.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { counted, wallClock } from '../../wording/figures.ts';
+import { pluralize, formatDateTime } from '../../wording/figures.ts';
 import { useCompareStore } from './compare-store.ts';
 
 /** The dialog for choosing a run to compare with the open run. */
@@ -68,9 +68,9 @@ function choose(id: unknown): void {
             <ListboxItem v-for="row in rows" :key="row.runId" :value="row.runId" class="menu-item">
               <span class="min-w-0 truncate font-semibold">{{ row.title }}</span>
               <span class="mono shrink-0 text-t2"
-                >{{ protocolName(row.protocol) }} · {{ wallClock(row.startedAt) }} ·
-                {{ formatDuration(row.durationNs) }} · {{ counted(row.nodes, 'node') }} ·
-                {{ counted(row.elections, 'election') }}</span
+                >{{ protocolName(row.protocol) }} · {{ formatDateTime(row.startedAt) }} ·
+                {{ formatDuration(row.durationNs) }} · {{ pluralize(row.nodes, 'node') }} ·
+                {{ pluralize(row.elections, 'election') }}</span
               >
             </ListboxItem>
             <ListboxItem v-if="rows.length === 0" value="" class="menu-item text-t2"

@@ -1,25 +1,31 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { Divergence, Parting, RunCosts } from '../../../src-main/api/index.ts';
+import type { Divergence, SourceDifference, RunCosts } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import type { RunInFigures } from './figures-table.ts';
-import { differenceText, figuresTable, ratioText, rowName, sideText } from './figures-table.ts';
+import type { RunMetricsInput } from './figures-table.ts';
+import {
+  formatDifference,
+  buildMetricsTable,
+  formatRatio,
+  metricRowLabel,
+  formatSideValue,
+} from './figures-table.ts';
 
 /** Shows the metrics of both runs side by side, and the first difference on each node. */
 const props = defineProps<{
-  a: Omit<RunInFigures, 'costs'>;
-  b: Omit<RunInFigures, 'costs'>;
+  a: Omit<RunMetricsInput, 'costs'>;
+  b: Omit<RunMetricsInput, 'costs'>;
   costs: Record<'a' | 'b', RunCosts | null>;
   /** Messages that explain why cost metrics are missing. */
   untold: readonly string[];
   divergence: Divergence | null;
 }>();
-const emit = defineEmits<{ show: [parting: Parting] }>();
+const emit = defineEmits<{ show: [parting: SourceDifference] }>();
 const groups = computed(() =>
-  figuresTable({ ...props.a, costs: props.costs.a }, { ...props.b, costs: props.costs.b }),
+  buildMetricsTable({ ...props.a, costs: props.costs.a }, { ...props.b, costs: props.costs.b }),
 );
-const moment = (parting: Parting, side: 'a' | 'b'): string => {
+const moment = (parting: SourceDifference, side: 'a' | 'b'): string => {
   const step = parting[side];
   return step ? formatTimestamp(step.atNs) : 'ends';
 };
@@ -56,12 +62,12 @@ const moment = (parting: Parting, side: 'a' | 'b'): string => {
             scope="row"
             class="max-w-30 min-w-20 !py-0.5 !leading-tight wrap-anywhere !whitespace-normal !text-t1"
           >
-            {{ rowName(row) }}
+            {{ metricRowLabel(row) }}
           </th>
-          <td class="mono text-right whitespace-nowrap">{{ sideText(row, 'a') }}</td>
-          <td class="mono text-right whitespace-nowrap">{{ sideText(row, 'b') }}</td>
-          <td class="mono text-right whitespace-nowrap text-t2">{{ differenceText(row) }}</td>
-          <td class="mono text-right whitespace-nowrap text-t2">{{ ratioText(row) }}</td>
+          <td class="mono text-right whitespace-nowrap">{{ formatSideValue(row, 'a') }}</td>
+          <td class="mono text-right whitespace-nowrap">{{ formatSideValue(row, 'b') }}</td>
+          <td class="mono text-right whitespace-nowrap text-t2">{{ formatDifference(row) }}</td>
+          <td class="mono text-right whitespace-nowrap text-t2">{{ formatRatio(row) }}</td>
         </tr>
       </tbody>
     </table>

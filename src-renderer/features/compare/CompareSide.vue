@@ -7,21 +7,21 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { wallClock } from '../../wording/figures.ts';
+import { formatDateTime } from '../../wording/figures.ts';
 import MomentInspector from '../inspector/MomentInspector.vue';
 import { playbackCommands } from '../playback/playback-commands.ts';
 import type { ScopedTimeline, TimelineScope } from '../timeline/scope.ts';
 import { provideTimelineScope, useTimelineScope } from '../timeline/scope.ts';
 import { useTimelineData } from '../timeline/timeline-data.ts';
 import TimelineCanvas from '../timeline/TimelineCanvas.vue';
-import { choiceText } from './alignment.ts';
+import { formatAlignmentChoice } from './alignment.ts';
 import { useCompareStore } from './compare-store.ts';
 import CompareMarks from './CompareMarks.vue';
-import type { Side } from './linked-sides.ts';
+import type { ComparisonSide } from './linked-sides.ts';
 
 /** One side of the comparison: the run's title, its alignment selector, its timeline and its inspector. */
 const props = defineProps<{
-  side: Side;
+  side: ComparisonSide;
   runId: RunId;
   title: string;
   startedAt: string;
@@ -117,7 +117,7 @@ onUnmounted(() => {
   for (const dispose of disposers) dispose();
 });
 
-function lead(): void {
+function activate(): void {
   compare.active = props.side;
 }
 </script>
@@ -126,8 +126,8 @@ function lead(): void {
   <section
     class="relative flex min-h-52 flex-1 flex-col border-t border-line first-of-type:border-t-0"
     :aria-label="`Run ${letter}: ${title}`"
-    @pointerdown.capture="lead"
-    @focusin="lead"
+    @pointerdown.capture="activate"
+    @focusin="activate"
   >
     <header
       class="flex min-h-7.5 shrink-0 items-center gap-2.5 border-b border-line bg-s1 pr-3 pl-3.5"
@@ -136,16 +136,23 @@ function lead(): void {
       <span class="badge" :class="isActive ? 'text-accent' : 'text-t2'">{{ letter }}</span>
       <h2 class="min-w-0 truncate font-semibold" :title="title">{{ title }}</h2>
       <span class="shrink-0 text-t2">{{ protocolName(run.protocol) }}</span>
-      <span class="hidden shrink-0 text-t3 min-[1200px]:inline">{{ wallClock(startedAt) }}</span>
+      <span class="hidden shrink-0 text-t3 min-[1200px]:inline">{{ formatDateTime(startedAt) }}</span>
       <span v-if="isActive" class="sr-only">, active</span>
       <label class="ml-auto flex min-w-0 items-center gap-1.5 text-t2">
         <span class="shrink-0">aligned at</span>
         <select v-model="key" class="field !min-h-6 w-64 min-w-24 text-t1" :aria-label="`Align ${letter} at`">
           <option v-for="choice in choices" :key="choice.key" :value="choice.key">
-            {{ choiceText(choice) }}
+            {{ formatAlignmentChoice(choice) }}
           </option>
           <option v-if="key.startsWith('at:')" :value="key">
-            {{ choiceText({ key, atNs: compare.alignNs[side], what: 'custom time', lostLeader: false }) }}
+            {{
+              formatAlignmentChoice({
+                key,
+                atNs: compare.alignNs[side],
+                what: 'custom time',
+                lostLeader: false,
+              })
+            }}
           </option>
           <option value="cursor">the cursor position</option>
         </select>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { Divergence } from '../../../src-main/api/index.ts';
-import { describeParting } from '../../../src-main/api/index.ts';
+import { describeSourceDifference } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 
 /** Describes the first difference between the two runs. */
 const props = defineProps<{
@@ -18,8 +18,8 @@ const props = defineProps<{
 const words = computed(() => {
   if (props.unlike !== null) return props.unlike;
   if (props.searched !== null)
-    return `Searching for the first difference: ${count(props.searched)} identical steps so far.`;
-  if (props.divergence) return describeParting(props.divergence.first, { a: 'A', b: 'B' });
+    return `Searching for the first difference: ${formatCount(props.searched)} identical steps so far.`;
+  if (props.divergence) return describeSourceDifference(props.divergence.first, { a: 'A', b: 'B' });
   return props.ready ? 'No differences found in the compared events.' : '';
 });
 </script>

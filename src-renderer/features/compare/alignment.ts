@@ -1,5 +1,5 @@
 /** Finds the points in time at which two runs can be aligned. */
-import { formatTimestamp, wordsOf } from '../../../src-main/api/index.ts';
+import { formatTimestamp, getVocabulary } from '../../../src-main/api/index.ts';
 import type { BookmarkRow, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { faultTitle } from '../../wording/faults.ts';
 
@@ -24,7 +24,7 @@ export interface AlignableRun {
 const LOST_NS_MAX = 500e6;
 
 export function alignmentChoices({ elections, faults, bookmarks, info }: AlignableRun): AlignmentChoice[] {
-  const words = wordsOf(info.protocol);
+  const words = getVocabulary(info.protocol);
   const first = elections[0];
   const choice = (key: string, atNs: number, what: string, lostLeader = false): AlignmentChoice => ({
     key,
@@ -36,7 +36,7 @@ export function alignmentChoices({ elections, faults, bookmarks, info }: Alignab
     choice('start', 0, 'start of the run'),
     ...(first ? [choice('leader', first.electedNs, `first leader, ${first.leader}`)] : []),
     ...faults.map((fault) => {
-      const lost = tookLeader(fault, elections);
+      const lost = causedLeaderLoss(fault, elections);
       return choice(
         `fault:${fault.id}`,
         fault.fromNs,
@@ -55,7 +55,7 @@ export function alignmentChoices({ elections, faults, bookmarks, info }: Alignab
   ];
 }
 
-function tookLeader({ fromNs, targets }: FaultRow, elections: readonly ElectionRow[]): boolean {
+function causedLeaderLoss({ fromNs, targets }: FaultRow, elections: readonly ElectionRow[]): boolean {
   return elections.some(
     ({ previousLeader, lostNs }) =>
       previousLeader !== null &&
@@ -70,7 +70,7 @@ function tookLeader({ fromNs, targets }: FaultRow, elections: readonly ElectionR
  * Chooses the default alignment: the first kind of point that both runs have, out of a fault that removed the
  * leader, any fault, and the first leader. Falls back to the start.
  */
-export function usualAlignment(
+export function defaultAlignment(
   a: readonly AlignmentChoice[],
   b: readonly AlignmentChoice[],
 ): { a: string; b: string } {
@@ -87,13 +87,13 @@ export function usualAlignment(
 }
 
 /** Returns the time for an alignment key, or 0 (the start) if the key is unknown. */
-export function alignedAt(choices: readonly AlignmentChoice[], key: string): number {
+export function alignmentTime(choices: readonly AlignmentChoice[], key: string): number {
   const free = /^at:(\d{1,16})$/.exec(key)?.[1];
   if (free !== undefined) return Number(free);
   return choices.find((choice) => choice.key === key)?.atNs ?? 0;
 }
 
 /** Formats an alignment point, such as `kill n3, the leader – 5.2506 s`. */
-export function choiceText({ what, atNs, key }: AlignmentChoice): string {
+export function formatAlignmentChoice({ what, atNs, key }: AlignmentChoice): string {
   return key === 'start' ? what : `${what} – ${formatTimestamp(atNs)}`;
 }

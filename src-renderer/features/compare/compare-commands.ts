@@ -44,8 +44,8 @@ const PAN_SHARE = 0.25;
 type Timeline = ReturnType<typeof useTimelineStore>;
 
 /** Returns the commands of the Compare view. They act on the active side, and the other side follows. */
-export function comparisonCommands(
-  leading: () => Timeline | undefined,
+export function compareViewCommands(
+  activeTimeline: () => Timeline | undefined,
   show: () => void,
   unlike: () => string | null,
 ): CommandDefinition[] {
@@ -58,11 +58,11 @@ export function comparisonCommands(
     run,
   });
   return [
-    command('zoom-in', 'zoom in', ['+', '='], () => leading()?.zoom(ZOOM_IN)),
-    command('zoom-out', 'zoom out', ['-'], () => leading()?.zoom(1 / ZOOM_IN)),
-    command('fit', 'fit the active run', ['0'], () => leading()?.fit()),
-    command('pan-earlier', 'pan left', ['A'], () => leading()?.pan(-PAN_SHARE)),
-    command('pan-later', 'pan right', ['D'], () => leading()?.pan(PAN_SHARE)),
+    command('zoom-in', 'zoom in', ['+', '='], () => activeTimeline()?.zoom(ZOOM_IN)),
+    command('zoom-out', 'zoom out', ['-'], () => activeTimeline()?.zoom(1 / ZOOM_IN)),
+    command('fit', 'fit the active run', ['0'], () => activeTimeline()?.fit()),
+    command('pan-earlier', 'pan left', ['A'], () => activeTimeline()?.pan(-PAN_SHARE)),
+    command('pan-later', 'pan right', ['D'], () => activeTimeline()?.pan(PAN_SHARE)),
     command('lead', 'switch the active run', ['B'], () => {
       compare.active = compare.active === 'a' ? 'b' : 'a';
     }),

@@ -1,49 +1,50 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { CourseScope, Nanoseconds, RunId } from '../../../src-main/api/index.ts';
+import type { OutlineScope, Nanoseconds, RunId } from '../../../src-main/api/index.ts';
 import type { useCursorStore } from '../../stores/cursor.ts';
 import { useOtherRunStore } from '../../stores/other-run.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { ofTheWindow } from '../../stores/scope.ts';
+import { windowScoped } from '../../stores/scope.ts';
 import type { useSelectionStore } from '../../stores/selection.ts';
 import type { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import type { AlignmentChoice } from './alignment.ts';
-import { alignedAt, usualAlignment } from './alignment.ts';
-import type { LinkedSide, Side } from './linked-sides.ts';
+import { alignmentTime, defaultAlignment } from './alignment.ts';
+import type { LinkedSide, ComparisonSide } from './linked-sides.ts';
 
 /** The stores of one side of the comparison, while it is mounted. */
-export interface ShownSide extends LinkedSide {
+export interface MountedSide extends LinkedSide {
   readonly timeline: ReturnType<typeof useTimelineStore>;
   readonly cursor: ReturnType<typeof useCursorStore>;
   readonly selection: ReturnType<typeof useSelectionStore>;
 }
 
 /** The two runs being compared and their alignment. A is the window's open run, and B is the other run. */
-export const useCompareStore = ofTheWindow(
+export const useCompareStore = windowScoped(
   defineStore('compare', () => {
     const run = useRunStore();
     const view = useViewStore();
     const other = useOtherRunStore();
-    const choices = shallowRef<Record<Side, readonly AlignmentChoice[]> | null>(null);
-    const active = ref<Side>('a');
+    const choices = shallowRef<Record<ComparisonSide, readonly AlignmentChoice[]> | null>(null);
+    const active = ref<ComparisonSide>('a');
     const panel = ref<'figures' | 'selected'>('figures');
-    const scope = ref<CourseScope>('everything');
+    const scope = ref<OutlineScope>('everything');
     /** True if differences before the alignment points count too. */
     const whole = ref(true);
     const dialogOpen = ref(false);
     /** The runs selected on Home, at most two. */
     const chosen = ref<RunId[]>([]);
-    const shown = shallowRef<Partial<Record<Side, ShownSide>>>({});
+    const shown = shallowRef<Partial<Record<ComparisonSide, MountedSide>>>({});
 
-    const keys = computed<Record<Side, string>>(() => {
-      const usual = choices.value
-        ? usualAlignment(choices.value.a, choices.value.b)
+    const keys = computed<Record<ComparisonSide, string>>(() => {
+      const defaults = choices.value
+        ? defaultAlignment(choices.value.a, choices.value.b)
         : { a: 'start', b: 'start' };
-      return { a: other.wanted.a ?? usual.a, b: other.wanted.b ?? usual.b };
+      return { a: other.wanted.a ?? defaults.a, b: other.wanted.b ?? defaults.b };
     });
-    const alignNs = computed<Record<Side, Nanoseconds>>((before) => {
-      const at = (side: Side): number => alignedAt(choices.value?.[side] ?? [], keys.value[side]);
+    const alignNs = computed<Record<ComparisonSide, Nanoseconds>>((before) => {
+      const at = (side: ComparisonSide): number =>
+        alignmentTime(choices.value?.[side] ?? [], keys.value[side]);
       const next = { a: at('a'), b: at('b') };
       return before && before.a === next.a && before.b === next.b ? before : next;
     });
@@ -54,13 +55,13 @@ export const useCompareStore = ofTheWindow(
       dialogOpen.value = false;
       chosen.value = [];
       other.forget();
-      forget();
+      reset();
       await run.open(a);
       other.runId = b;
       view.show('compare');
     }
 
-    function forget(): void {
+    function reset(): void {
       choices.value = null;
       active.value = 'a';
       panel.value = 'figures';
@@ -72,12 +73,12 @@ export const useCompareStore = ofTheWindow(
       chosen.value = on ? [...others.slice(-1), runId] : others;
     }
 
-    function align(side: Side, key: string): void {
+    function align(side: ComparisonSide, key: string): void {
       other.wanted = { ...other.wanted, [side]: key };
     }
 
     // Reset when run A changes. This runs after the watcher that clears run B.
-    watch(() => run.runId, forget, { flush: 'sync' });
+    watch(() => run.runId, reset, { flush: 'sync' });
 
     return {
       choices,

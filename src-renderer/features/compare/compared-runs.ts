@@ -9,34 +9,39 @@ import type {
   FaultRow,
   LeaderlessRow,
   RunCosts,
-  RunFigures,
+  RunMetrics,
   RunId,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
-import { findDivergence, nobodyLeads, protocolName, queryTrace } from '../../../src-main/api/index.ts';
+import {
+  findDivergence,
+  isLeaderlessProtocol,
+  protocolName,
+  queryTrace,
+} from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import { alignmentChoices } from './alignment.ts';
 import type { useCompareStore } from './compare-store.ts';
-import type { Side } from './linked-sides.ts';
+import type { ComparisonSide } from './linked-sides.ts';
 
-export interface AskedRun {
+export interface ComparedRunData {
   readonly runId: RunId;
   readonly info: TraceInfo;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
   readonly faults: readonly FaultRow[];
   readonly bookmarks: readonly BookmarkRow[];
-  readonly figures: RunFigures;
+  readonly figures: RunMetrics;
   readonly ballots: readonly BallotCount[] | undefined;
 }
 
 export interface ComparedRuns {
-  readonly both: ShallowRef<Record<Side, AskedRun> | null>;
+  readonly both: ShallowRef<Record<ComparisonSide, ComparedRunData> | null>;
   /** The error message if a query on either run failed. */
   readonly error: Ref<string | null>;
   /** The cost metrics of each run. Null while they are loading, or if they are unavailable. */
-  readonly costs: ShallowRef<Record<Side, RunCosts | null>>;
+  readonly costs: ShallowRef<Record<ComparisonSide, RunCosts | null>>;
   /** Messages that explain why a run's cost metrics are unavailable. */
   readonly untold: Ref<readonly string[]>;
   readonly divergence: ShallowRef<Divergence | null>;
@@ -47,7 +52,7 @@ export interface ComparedRuns {
 }
 
 export function useComparedRuns(
-  runIds: () => Record<Side, RunId> | null,
+  runIds: () => Record<ComparisonSide, RunId> | null,
   compare: ReturnType<typeof useCompareStore>,
 ): ComparedRuns {
   const bridge = useBridge();
@@ -62,10 +67,10 @@ export function useComparedRuns(
     if (a === undefined || b === undefined || a === b) return null;
     return `These runs use different protocols (${protocolName(a)} and ${protocolName(b)}), so they cannot be compared event by event.`;
   });
-  let asking = 0;
-  let searching = 0;
+  let loadGeneration = 0;
+  let searchGeneration = 0;
 
-  async function askRun(runId: RunId): Promise<AskedRun> {
+  async function loadRun(runId: RunId): Promise<ComparedRunData> {
     const [info, elections, leaderless, faults, bookmarks, figures] = await Promise.all([
       queryTrace(bridge, runId, 'info', {}),
       queryTrace(bridge, runId, 'elections', {}),
@@ -74,7 +79,7 @@ export function useComparedRuns(
       queryTrace(bridge, runId, 'bookmarks', {}),
       queryTrace(bridge, runId, 'figures', {}),
     ]);
-    const totals = nobodyLeads(info.protocol) ? await queryTrace(bridge, runId, 'totals', {}) : null;
+    const totals = isLeaderlessProtocol(info.protocol) ? await queryTrace(bridge, runId, 'totals', {}) : null;
     return {
       runId,
       info,
@@ -88,7 +93,7 @@ export function useComparedRuns(
   }
 
   async function ask(): Promise<void> {
-    const number = ++asking;
+    const number = ++loadGeneration;
     both.value = null;
     divergence.value = null;
     costs.value = { a: null, b: null };
@@ -97,41 +102,41 @@ export function useComparedRuns(
     const ids = runIds();
     if (!ids) return;
     try {
-      const [a, b] = await Promise.all([askRun(ids.a), askRun(ids.b)]);
-      if (number !== asking) return;
+      const [a, b] = await Promise.all([loadRun(ids.a), loadRun(ids.b)]);
+      if (number !== loadGeneration) return;
       compare.choices = { a: alignmentChoices(a), b: alignmentChoices(b) };
       both.value = { a, b };
-      void askCosts(number, ids);
+      void loadCosts(number, ids);
     } catch (cause) {
-      if (number === asking) error.value = sentenceOf(cause);
+      if (number === loadGeneration) error.value = getErrorMessage(cause);
     }
   }
 
   /** Loads the cost metrics. This runs last, because it is slow for long runs. */
-  async function askCosts(number: number, ids: Record<Side, RunId>): Promise<void> {
+  async function loadCosts(number: number, ids: Record<ComparisonSide, RunId>): Promise<void> {
     const problems: string[] = [];
-    const of = (side: Side): Promise<RunCosts | null> =>
+    const of = (side: ComparisonSide): Promise<RunCosts | null> =>
       queryTrace(bridge, ids[side], 'costs', {}).catch((cause: unknown) => {
         problems.push(
-          `Could not compute the cost metrics of run ${side.toUpperCase()}: ${sentenceOf(cause)}`,
+          `Could not compute the cost metrics of run ${side.toUpperCase()}: ${getErrorMessage(cause)}`,
         );
         return null;
       });
     const [a, b] = await Promise.all([of('a'), of('b')]);
-    if (number !== asking) return;
+    if (number !== loadGeneration) return;
     costs.value = { a, b };
     untold.value = problems.sort();
   }
 
   async function search(): Promise<void> {
-    const number = ++searching;
+    const number = ++searchGeneration;
     const runs = both.value;
     divergence.value = null;
     const isSearched = runs !== null && unlike.value === null;
     searched.value = isSearched ? 0 : null;
     if (!isSearched) return;
     const { alignNs, whole, scope } = compare;
-    const compared = (side: Side) => ({
+    const compared = (side: ComparisonSide) => ({
       alignNs: alignNs[side],
       fromNs: whole ? 0 : alignNs[side],
       ask: (params: Parameters<typeof queryTrace<'course'>>[3]) =>
@@ -142,15 +147,15 @@ export function useComparedRuns(
         sources: [...new Set([...runs.a.info.nodes, ...runs.b.info.nodes, 'lab'])],
         scope,
         onProgress: (same) => {
-          if (number === searching) searched.value = same;
+          if (number === searchGeneration) searched.value = same;
         },
-        isCancelled: () => number !== searching,
+        isCancelled: () => number !== searchGeneration,
       });
-      if (number === searching) divergence.value = found;
+      if (number === searchGeneration) divergence.value = found;
     } catch (cause) {
-      if (number === searching) error.value = sentenceOf(cause);
+      if (number === searchGeneration) error.value = getErrorMessage(cause);
     } finally {
-      if (number === searching) searched.value = null;
+      if (number === searchGeneration) searched.value = null;
     }
   }
 
@@ -164,8 +169,8 @@ export function useComparedRuns(
   );
   watch([both, () => compare.scope, () => compare.whole, () => compare.alignNs], search);
   onScopeDispose(() => {
-    asking++;
-    searching++;
+    loadGeneration++;
+    searchGeneration++;
   });
   return { both, error, costs, untold, divergence, unlike, searched };
 }

@@ -1,40 +1,40 @@
 /** Builds the table that compares the metrics of two runs. */
 import {
-  certaintyOf,
+  measureCertainty,
   COST_MEASURES,
   formatMillisecondsValue,
   leaderlessMs,
-  wordsOf,
+  getVocabulary,
 } from '../../../src-main/api/index.ts';
 import type {
   BallotCount,
   Certainty,
   ElectionRow,
   LeaderlessRow,
-  OperationFigures,
-  ProtocolWords,
+  OperationMetrics,
+  ProtocolVocabulary,
   RunCosts,
-  RunFigures,
+  RunMetrics,
   RunMeasure,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
 import { median } from '../../components/charts/series.ts';
 import { leaderlessTimes } from '../../components/charts/subjects.ts';
 import { electionTermName } from '../../wording/election-times.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 
-export interface RunInFigures {
+export interface RunMetricsInput {
   readonly info: TraceInfo;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
-  readonly figures: RunFigures;
+  readonly figures: RunMetrics;
   /** The ballot counts. Only present for basic Paxos. */
   readonly ballots?: readonly BallotCount[] | undefined;
   /** Null until the cost metrics have loaded. */
   readonly costs: RunCosts | null;
 }
 
-export interface FiguresRow {
+export interface MetricRow {
   readonly name: string;
   readonly a: number | null;
   readonly b: number | null;
@@ -44,21 +44,21 @@ export interface FiguresRow {
   readonly certainty?: Readonly<Record<'a' | 'b', Certainty>>;
 }
 
-export interface FiguresGroup {
+export interface MetricGroup {
   readonly title: string;
-  readonly rows: readonly FiguresRow[];
+  readonly rows: readonly MetricRow[];
 }
 
 /** The maximum number of elections listed individually, since a run may have thousands. */
 const ELECTIONS_SHOWN = 12;
 
 /** Marks each value of a row as a lower bound or as unknown, according to what its trace records. */
-type Qualify = (measure: RunMeasure, row: FiguresRow) => FiguresRow;
+type Qualify = (measure: RunMeasure, row: MetricRow) => MetricRow;
 
-function qualifier(runA: RunInFigures, runB: RunInFigures): Qualify {
+function qualifier(runA: RunMetricsInput, runB: RunMetricsInput): Qualify {
   return (measure, row) => {
-    const a = certaintyOf(measure, runA.info.coverage, row.a);
-    const b = certaintyOf(measure, runB.info.coverage, row.b);
+    const a = measureCertainty(measure, runA.info.coverage, row.a);
+    const b = measureCertainty(measure, runB.info.coverage, row.b);
     if (a === 'exact' && b === 'exact') return row;
     return {
       ...row,
@@ -69,18 +69,18 @@ function qualifier(runA: RunInFigures, runB: RunInFigures): Qualify {
   };
 }
 
-export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
+export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): MetricGroup[] {
   const qualify = qualifier(a, b);
   const row = (
     name: string,
-    of: (run: RunInFigures) => number | null,
-    unit: FiguresRow['unit'] = 'count',
+    of: (run: RunMetricsInput) => number | null,
+    unit: MetricRow['unit'] = 'count',
     measure?: RunMeasure,
-  ): FiguresRow => {
+  ): MetricRow => {
     const plain = { name, a: of(a), b: of(b), unit };
     return measure === undefined ? plain : qualify(measure, plain);
   };
-  const [inA, inB] = [wordsOf(a.info.protocol), wordsOf(b.info.protocol)];
+  const [inA, inB] = [getVocabulary(a.info.protocol), getVocabulary(b.info.protocol)];
   const led = [inA, inB].filter(({ isLed }) => isLed);
   const splitVotes = [...new Set(led.map((words) => words.splitVotes))].join(' or ');
   return [
@@ -110,13 +110,13 @@ export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
             rows: [
               row(
                 'elections',
-                ofLed(({ elections }) => elections.length),
+                ifLeaderBased(({ elections }) => elections.length),
                 'count',
                 'elections',
               ),
               row(
                 splitVotes,
-                ofLed(({ elections }) => sum(elections.map(({ splitVotes }) => splitVotes))),
+                ifLeaderBased(({ elections }) => sum(elections.map(({ splitVotes }) => splitVotes))),
                 'count',
                 'splitVotes',
               ),
@@ -128,16 +128,16 @@ export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
               ),
               row(
                 'longest leaderless time',
-                ({ leaderless }) => most(leaderlessTimes(leaderless)),
+                ({ leaderless }) => maximum(leaderlessTimes(leaderless)),
                 'ms',
                 'leaderless',
               ),
-              row('median detection', middle('detectionMs'), 'ms', 'detection'),
-              row('median campaign', middle('campaignMs'), 'ms', 'campaign'),
-              row('median first commit', middle('firstCommitMs'), 'ms', 'firstCommit'),
+              row('median detection', medianPhase('detectionMs'), 'ms', 'detection'),
+              row('median campaign', medianPhase('campaignMs'), 'ms', 'campaign'),
+              row('median first commit', medianPhase('firstCommitMs'), 'ms', 'firstCommit'),
               row(
                 'longest client downtime',
-                ({ elections }) => most(elections.map((one) => one.downtimeMs)),
+                ({ elections }) => maximum(elections.map((one) => one.downtimeMs)),
                 'ms',
                 'downtime',
               ),
@@ -155,13 +155,13 @@ export function figuresTable(a: RunInFigures, b: RunInFigures): FiguresGroup[] {
 }
 
 /** Wraps a metric so that it is null for basic Paxos, which has no elections. */
-function ofLed(of: (run: RunInFigures) => number): (run: RunInFigures) => number | null {
-  return (run) => (wordsOf(run.info.protocol).isLed ? of(run) : null);
+function ifLeaderBased(of: (run: RunMetricsInput) => number): (run: RunMetricsInput) => number | null {
+  return (run) => (getVocabulary(run.info.protocol).isLed ? of(run) : null);
 }
 
 /** Returns the ballot counts of basic Paxos. They are null for a run of a leader-based protocol. */
-function ballotRows(a: RunInFigures, b: RunInFigures): FiguresGroup {
-  const row = (name: string, of: 'chosen' | 'outbid'): FiguresRow => {
+function ballotRows(a: RunMetricsInput, b: RunMetricsInput): MetricGroup {
+  const row = (name: string, of: 'chosen' | 'outbid'): MetricRow => {
     const [inA, inB] = [a, b].map(({ ballots }) => (ballots ? sum(ballots.map((one) => one[of])) : null));
     return { name, a: inA ?? null, b: inB ?? null, unit: 'count' };
   };
@@ -172,8 +172,8 @@ function ballotRows(a: RunInFigures, b: RunInFigures): FiguresGroup {
  * Returns a function that computes the median of an election phase. Only elections that replaced a leader
  * count, because the first one includes node startup.
  */
-function middle(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
-  return ({ elections }: RunInFigures): number | null =>
+function medianPhase(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
+  return ({ elections }: RunMetricsInput): number | null =>
     median(
       elections.flatMap((election) => {
         const ms = election[what];
@@ -183,7 +183,7 @@ function middle(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
 }
 
 /** The cost metrics: label, key in `RunCosts`, and unit. */
-const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: FiguresRow['unit']])[] = [
+const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: MetricRow['unit']])[] = [
   ['messages per command', 'messages', 'mean'],
   ['bytes per command', 'bytes', 'mean'],
   ['round trips per write', 'roundTrips', 'mean'],
@@ -199,7 +199,7 @@ const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: Figures
  * Returns the row for the highest term. A ballot consists of a round and a node, and only its round is
  * compared.
  */
-function termRow(a: RunInFigures, b: RunInFigures, { term, number }: ProtocolWords): FiguresRow {
+function termRow(a: RunMetricsInput, b: RunMetricsInput, { term, number }: ProtocolVocabulary): MetricRow {
   const [inA, inB] = [a, b].map(({ figures }) => parseInt(number(figures.termMax), 10));
   return {
     name: term === 'ballot' ? 'highest round' : `highest ${term}`,
@@ -210,11 +210,11 @@ function termRow(a: RunInFigures, b: RunInFigures, { term, number }: ProtocolWor
 }
 
 /** Returns one group per election, pairing the nth election of run A with the nth election of run B. */
-function electionGroups(runA: RunInFigures, runB: RunInFigures): FiguresGroup[] {
+function electionGroups(runA: RunMetricsInput, runB: RunMetricsInput): MetricGroup[] {
   const [a, b] = [runA.elections, runB.elections];
   const qualify = qualifier(runA, runB);
-  const who = ({ info }: RunInFigures, row: ElectionRow | undefined): string => {
-    const words = wordsOf(info.protocol);
+  const who = ({ info }: RunMetricsInput, row: ElectionRow | undefined): string => {
+    const words = getVocabulary(info.protocol);
     return row ? `${row.leader} in ${electionTermName(row, words)}` : 'none';
   };
   const shown = Math.min(Math.max(a.length, b.length), ELECTIONS_SHOWN);
@@ -224,7 +224,7 @@ function electionGroups(runA: RunInFigures, runB: RunInFigures): FiguresGroup[] 
       name: string,
       of: (election: ElectionRow) => number | null,
       measure: RunMeasure,
-    ): FiguresRow => qualify(measure, { name, a: inA ? of(inA) : null, b: inB ? of(inB) : null, unit: 'ms' });
+    ): MetricRow => qualify(measure, { name, a: inA ? of(inA) : null, b: inB ? of(inB) : null, unit: 'ms' });
     return {
       title: `Election ${at + 1}: ${who(runA, inA)} / ${who(runB, inB)}`,
       rows: [
@@ -238,19 +238,19 @@ function electionGroups(runA: RunInFigures, runB: RunInFigures): FiguresGroup[] 
   });
 }
 
-const OUTCOMES: [OperationFigures['outcome'], string][] = [
+const OUTCOMES: [OperationMetrics['outcome'], string][] = [
   ['ok', 'acknowledged'],
   ['fail', 'failed'],
   ['unknown', 'unknown'],
   ['open', 'never completed'],
 ];
 
-function operationRows(a: RunInFigures, b: RunInFigures): FiguresRow[] {
-  return OUTCOMES.flatMap(([outcome, name]): FiguresRow[] => {
-    const of = (run: RunInFigures): OperationFigures | undefined =>
+function operationRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {
+  return OUTCOMES.flatMap(([outcome, name]): MetricRow[] => {
+    const of = (run: RunMetricsInput): OperationMetrics | undefined =>
       run.figures.operations.find((row) => row.outcome === outcome);
     const [inA, inB] = [of(a), of(b)];
-    const counted: FiguresRow = { name, a: inA?.count ?? 0, b: inB?.count ?? 0, unit: 'count' };
+    const counted: MetricRow = { name, a: inA?.count ?? 0, b: inB?.count ?? 0, unit: 'count' };
     if (outcome === 'open' || (counted.a === 0 && counted.b === 0)) return [counted];
     return [
       counted,
@@ -260,14 +260,14 @@ function operationRows(a: RunInFigures, b: RunInFigures): FiguresRow[] {
   });
 }
 
-function messageRows(a: RunInFigures, b: RunInFigures): FiguresRow[] {
-  const sent = (run: RunInFigures): Map<string, number> =>
+function messageRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {
+  const sent = (run: RunMetricsInput): Map<string, number> =>
     new Map(run.figures.messages.map((row) => [row.type, row.sent]));
   const [inA, inB] = [sent(a), sent(b)];
   const types = [...new Set([...inA.keys(), ...inB.keys()])];
   return [
     { name: 'all', a: sum([...inA.values()]), b: sum([...inB.values()]), unit: 'count' },
-    ...types.map((type): FiguresRow => ({
+    ...types.map((type): MetricRow => ({
       name: type,
       a: inA.get(type) ?? 0,
       b: inB.get(type) ?? 0,
@@ -280,7 +280,7 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-function most(values: readonly (number | null)[]): number | null {
+function maximum(values: readonly (number | null)[]): number | null {
   return values.reduce(
     (high, value) => (value !== null && (high === null || value > high) ? value : high),
     null,
@@ -288,23 +288,23 @@ function most(values: readonly (number | null)[]): number | null {
 }
 
 /** Formats a value without its unit. The unit is in the row label, which makes the column easier to scan. */
-export function figureText(value: number | null, unit: FiguresRow['unit']): string {
+export function formatMetricValue(value: number | null, unit: MetricRow['unit']): string {
   if (value === null) return '–';
-  if (unit === 'count') return count(value);
-  if (unit === 'mean') return count(value < 100 ? Number(value.toFixed(2)) : Math.round(value));
+  if (unit === 'count') return formatCount(value);
+  if (unit === 'mean') return formatCount(value < 100 ? Number(value.toFixed(2)) : Math.round(value));
   return unit === 's' ? value.toFixed(3) : formatMillisecondsValue(value);
 }
 
 /** Formats the value of one run as `12.3`, `≥ 12.3` or `unknown`. */
-export function sideText(row: FiguresRow, side: 'a' | 'b'): string {
+export function formatSideValue(row: MetricRow, side: 'a' | 'b'): string {
   const certainty = row.certainty?.[side] ?? 'exact';
   if (certainty === 'unknown') return 'unknown';
-  const text = figureText(row[side], row.unit);
+  const text = formatMetricValue(row[side], row.unit);
   return certainty === 'at-least' && row[side] !== null ? `≥ ${text}` : text;
 }
 
 /** Returns the row label with its unit, such as `detection, ms`. */
-export function rowName({ name, unit }: FiguresRow): string {
+export function metricRowLabel({ name, unit }: MetricRow): string {
   return unit === 'count' || unit === 'mean' ? name : `${name}, ${unit}`;
 }
 
@@ -312,19 +312,26 @@ export function rowName({ name, unit }: FiguresRow): string {
  * Formats B − A, such as `+12.3` or `−4`. Returns a dash unless both values are exact, and `same` if they are
  * displayed identically.
  */
-export function differenceText({ a, b, unit, certainty }: FiguresRow): string {
+export function formatDifference({ a, b, unit, certainty }: MetricRow): string {
   if (a === null || b === null || certainty !== undefined) return '–';
-  if (figureText(a, unit) === figureText(b, unit)) return 'same';
+  if (formatMetricValue(a, unit) === formatMetricValue(b, unit)) return 'same';
   // Use the same precision for the difference as for the values.
   const isWhole = unit === 'mean' && Math.max(a, b) >= 100;
-  const text = figureText(isWhole ? Math.round(Math.abs(b - a)) : Math.abs(b - a), unit);
+  const text = formatMetricValue(isWhole ? Math.round(Math.abs(b - a)) : Math.abs(b - a), unit);
   return `${b > a ? '+' : '−'}${text}`;
 }
 
 /** Formats B ÷ A, such as `×1.25`. Returns an empty string if the ratio is not meaningful. */
-export function ratioText({ a, b, unit, certainty }: FiguresRow): string {
+export function formatRatio({ a, b, unit, certainty }: MetricRow): string {
   if (certainty !== undefined) return '';
-  if (a === null || b === null || a <= 0 || b < 0 || figureText(a, unit) === figureText(b, unit)) return '';
+  if (
+    a === null ||
+    b === null ||
+    a <= 0 ||
+    b < 0 ||
+    formatMetricValue(a, unit) === formatMetricValue(b, unit)
+  )
+    return '';
   const ratio = b / a;
   return `×${ratio >= 100 ? Math.round(ratio) : Number(ratio.toPrecision(3))}`;
 }

@@ -2,7 +2,7 @@
 import { onScopeDispose, watch } from 'vue';
 import type { Viewport } from '../../drawing/viewport.ts';
 
-export type Side = 'a' | 'b';
+export type ComparisonSide = 'a' | 'b';
 
 /** The parts of one side's stores that are synchronized. */
 export interface LinkedSide {
@@ -10,21 +10,21 @@ export interface LinkedSide {
   readonly cursor: { readonly atNs: number; seek(ns: number): void };
 }
 
-export interface Link {
+export interface SideLinkOptions {
   /**
    * Returns the active side and both alignment points. The other side follows the active one, even past the
    * ends of its own run.
    */
-  now(): { active: Side; alignNs: { a: number; b: number } };
+  now(): { active: ComparisonSide; alignNs: { a: number; b: number } };
 }
 
 /**
  * Synchronizes the two sides until the current scope is disposed. Call it in a component's setup, after both
  * runs have loaded.
  */
-export function linkSides(sides: Record<Side, LinkedSide>, { now }: Link): void {
+export function linkSides(sides: Record<ComparisonSide, LinkedSide>, { now }: SideLinkOptions): void {
   let moving = false;
-  const quietly = (move: () => void): void => {
+  const withoutFeedback = (move: () => void): void => {
     if (moving) return;
     moving = true;
     try {
@@ -34,10 +34,10 @@ export function linkSides(sides: Record<Side, LinkedSide>, { now }: Link): void 
     }
   };
   /** Copies the viewport, the cursor or both from the active side to the other side. */
-  function carry(view: boolean, cursor: boolean): void {
-    quietly(() => {
+  function syncFromActive(view: boolean, cursor: boolean): void {
+    withoutFeedback(() => {
       const { active, alignNs } = now();
-      const other: Side = active === 'a' ? 'b' : 'a';
+      const other: ComparisonSide = active === 'a' ? 'b' : 'a';
       const shift = alignNs[other] - alignNs[active];
       const [from, to] = [sides[active], sides[other]];
       if (view) {
@@ -51,21 +51,21 @@ export function linkSides(sides: Record<Side, LinkedSide>, { now }: Link): void 
   const stops = [
     watch(
       () => [sides.a.timeline.view, sides.b.timeline.view],
-      () => carry(true, false),
+      () => syncFromActive(true, false),
       { flush: 'sync' },
     ),
     watch(
       () => sides[now().active].cursor.atNs,
-      () => carry(false, true),
+      () => syncFromActive(false, true),
       { flush: 'sync' },
     ),
     watch(
       () => now().alignNs,
-      () => carry(true, true),
+      () => syncFromActive(true, true),
       { flush: 'sync' },
     ),
   ];
-  carry(true, true);
+  syncFromActive(true, true);
   onScopeDispose(() => {
     for (const stop of stops) stop();
   });

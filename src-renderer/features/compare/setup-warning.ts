@@ -1,5 +1,5 @@
 /** Warns when the setups of two runs make their times incomparable. */
-import { importedFrom } from '../../../src-main/api/index.ts';
+import { getImportFormat } from '../../../src-main/api/index.ts';
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 
 type Setup = Pick<TraceInfo, 'machine' | 'options' | 'profile' | 'simulated'>;
@@ -11,7 +11,7 @@ const ENGINES = {
 } as const;
 
 function engineOf({ options, profile, simulated }: Setup): keyof typeof ENGINES {
-  if (importedFrom(options) !== undefined) return 'import';
+  if (getImportFormat(options) !== undefined) return 'import';
   // For a trace of a random schedule, only the profile shows that it was simulated.
   return simulated !== undefined || profile === 'simulation' ? 'simulation' : 'process';
 }

@@ -2,17 +2,17 @@
 import { computed } from 'vue';
 import { runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useRunClock } from '../../stores/run-clock.ts';
-import { counted } from '../../wording/figures.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
+import { pluralize } from '../../wording/figures.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
-import { useEndingStore } from './ending-store.ts';
+import { useRunOutcomeStore } from './ending-store.ts';
 import VerdictNote from './VerdictNote.vue';
 
 /** The summary bar above a finished run: its verdict, its findings and its key moments. */
-const ending = useEndingStore();
+const ending = useRunOutcomeStore();
 const cursor = useCursorStore();
 const checks = useChecksStore();
-const when = useRunClock();
+const when = useTimestampFormatter();
 const isEmpty = computed(
   () => ending.verdict === undefined && checks.violations === 0 && ending.moments.length === 0,
 );
@@ -33,7 +33,7 @@ const isEmpty = computed(
       title="Show the violations and their evidence"
       @click="runCommand('go.checks')"
     >
-      {{ counted(checks.violations, 'finding') }}
+      {{ pluralize(checks.violations, 'finding') }}
     </button>
     <ul v-if="ending.moments.length > 0" class="flex min-w-0 flex-wrap gap-1" aria-label="Key moments">
       <li

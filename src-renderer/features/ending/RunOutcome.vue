@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { RunSummary } from '../../../src-main/api/index.ts';
-import { counted } from '../../wording/figures.ts';
+import { pluralize } from '../../wording/figures.ts';
 import VerdictNote from './VerdictNote.vue';
 
 /** Shows the verdict and the number of findings of a run in the run list, if it has any. */
@@ -10,7 +10,7 @@ defineProps<{ summary: RunSummary }>();
 <template>
   <div v-if="summary.verdict || summary.findings" class="flex min-w-0 gap-2 text-small">
     <span v-if="summary.findings" class="shrink-0 font-semibold text-violation">{{
-      counted(summary.findings, 'finding')
+      pluralize(summary.findings, 'finding')
     }}</span>
     <VerdictNote v-if="summary.verdict" :verdict="summary.verdict" />
   </div>

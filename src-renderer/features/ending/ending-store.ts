@@ -2,17 +2,17 @@ import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { toldMoments, type ToldMoment } from './moment-words.ts';
+import { describeKeyMoments, type LabelledMoment } from './moment-words.ts';
 
 /**
  * The outcome and key moments of the open run, once it has ended. The cursor starts at the first key moment
  * unless the user has moved it.
  */
-export const useEndingStore = defineStore('ending', () => {
+export const useRunOutcomeStore = defineStore('ending', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
   const selection = useSelectionStore();
@@ -21,21 +21,28 @@ export const useEndingStore = defineStore('ending', () => {
     () => run.info !== null && run.summary !== null && !run.live && run.snapshot === null,
   );
   const verdict = computed(() => (isOver.value ? run.summary?.verdict : undefined));
-  const { answer } = useAsked('keyMoments', () => (isOver.value ? {} : null));
+  const { answer } = useTraceQuery('keyMoments', () => (isOver.value ? {} : null));
   // Imported server logs have no client data, and an incident often involves several leader losses, so list
   // the later ones too.
-  const { answer: stretches } = useAsked('leaderless', () => (isOver.value && !run.hasClients ? {} : null));
+  const { answer: leaderlessAnswer } = useTraceQuery('leaderless', () =>
+    isOver.value && !run.hasClients ? {} : null,
+  );
   const moments = computed(() =>
     answer.value === null
       ? []
-      : toldMoments(answer.value, verdict.value, run.words, stretches.value?.leaderless.slice(1)),
+      : describeKeyMoments(
+          answer.value,
+          verdict.value,
+          run.words,
+          leaderlessAnswer.value?.leaderless.slice(1),
+        ),
   );
 
   watch(answer, (found) => {
     if (found !== null) cursor.suggest(moments.value[0]?.atNs ?? found.upNs);
   });
 
-  function show({ atNs, text, item }: ToldMoment): void {
+  function show({ atNs, text, item }: LabelledMoment): void {
     cursor.pause();
     cursor.seek(atNs);
     if (item === undefined) selection.clear();

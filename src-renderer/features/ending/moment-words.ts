@@ -4,14 +4,14 @@ import type {
   LeaderlessRow,
   Nanoseconds,
   NodeId,
-  ProtocolWords,
+  ProtocolVocabulary,
   ScenarioVerdict,
 } from '../../../src-main/api/index.ts';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import type { SelectedItem } from '../../stores/selection.ts';
 import { ruleName } from '../../wording/verdicts.ts';
 
-export interface ToldMoment {
+export interface LabelledMoment {
   readonly atNs: Nanoseconds;
   readonly text: string;
   /** Additional detail for the tooltip. */
@@ -32,17 +32,17 @@ const lost = (leader: NodeId | null): string => (leader === null ? 'leader lost'
  * Returns the key moments of a run in time order.
  * @param later Leaderless periods after the first one, if they should be listed too.
  */
-export function toldMoments(
+export function describeKeyMoments(
   { leaderLost, recovered, unanswered, firstFinding }: KeyMoments,
   verdict: ScenarioVerdict | undefined,
-  words: ProtocolWords,
+  words: ProtocolVocabulary,
   later: readonly LeaderlessRow[] = [],
-): ToldMoment[] {
-  const told: ToldMoment[] = [];
-  const item = (kind: SelectedItem['kind'], id: string | number | null): Pick<ToldMoment, 'item'> =>
+): LabelledMoment[] {
+  const moments: LabelledMoment[] = [];
+  const item = (kind: SelectedItem['kind'], id: string | number | null): Pick<LabelledMoment, 'item'> =>
     id === null ? {} : { item: { kind, id: String(id) } };
   if (leaderLost)
-    told.push({
+    moments.push({
       atNs: leaderLost.atNs,
       text: lost(leaderLost.leader),
       more: `From this point, no node could ${words.toCommit}`,
@@ -52,7 +52,7 @@ export function toldMoments(
     const elected = `${recovered.elected ?? 'another node'} is leader`;
     const commit = recovered.elected === null ? words.nextCommit : `${words.nextCommit}, ${elected}`;
     const ways = { commit, election: elected, quorum: 'quorum restored' } as const;
-    told.push({
+    moments.push({
       atNs: recovered.atNs,
       text: ways[recovered.by],
       ...item('election', leaderLost?.election ?? null),
@@ -60,7 +60,7 @@ export function toldMoments(
   }
   for (const [at, { fromNs, leader, election }] of later.slice(0, LATER_LOSSES_MAX).entries()) {
     const others = at === LATER_LOSSES_MAX - 1 ? later.length - LATER_LOSSES_MAX : 0;
-    told.push({
+    moments.push({
       atNs: fromNs,
       text: `${lost(leader)}${others > 0 ? `, and ${others} more` : ''}`,
       ...(others > 0 ? { more: 'The table in the Latency view lists them all' } : {}),
@@ -69,7 +69,7 @@ export function toldMoments(
   }
   const lastedNs = unanswered === null ? 0 : unanswered.toNs - unanswered.fromNs;
   if (unanswered && lastedNs >= UNANSWERED_NS_MIN) {
-    told.push({
+    moments.push({
       atNs: unanswered.fromNs,
       text: `client downtime ${formatDuration(lastedNs)}`,
       more: 'The longest period in which clients were waiting and none got a response',
@@ -78,14 +78,14 @@ export function toldMoments(
   }
   if (firstFinding) {
     const { atNs, event, rule, text } = firstFinding;
-    told.push({
+    moments.push({
       ...{ atNs, text: `first finding: “${ruleName(rule)}” violated`, more: text, isWrong: true },
       ...item('event', event),
     });
   }
   if (verdict?.firstUnmet) {
     const { atNs, text } = verdict.firstUnmet;
-    told.push({
+    moments.push({
       atNs,
       text: `not met: ${text}`,
       more: 'The first expectation that was not met',
@@ -94,7 +94,7 @@ export function toldMoments(
   }
   // An operation invoked just before the leader was lost waited because of that loss, so list the loss first.
   const lostNs = leaderLost?.atNs ?? 0;
-  const place = ({ atNs, item: shown }: ToldMoment): number =>
+  const place = ({ atNs, item: shown }: LabelledMoment): number =>
     shown?.kind === 'operation' && atNs <= lostNs && (unanswered?.toNs ?? 0) > lostNs ? lostNs : atNs;
-  return told.toSorted((a, b) => place(a) - place(b));
+  return moments.toSorted((a, b) => place(a) - place(b));
 }

@@ -8,15 +8,15 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { transferWords, WAYS } from '../../wording/exchange.ts';
+import { describeTransferProgress, EXPORT_METHODS } from '../../wording/exchange.ts';
 import { copyLink } from '../places/copy-link.ts';
-import { usePlaceStore } from '../places/place-store.ts';
+import { useLocationStore } from '../places/place-store.ts';
 import { useExchangeStore } from './exchange-store.ts';
 
 /** The Export dialog, which lists the ways to share a run and what the recipient needs for each. */
 const exchange = useExchangeStore();
 const connection = useConnectionStore();
-const place = usePlaceStore();
+const place = useLocationStore();
 const run = useRunStore();
 const runs = useRunsStore();
 
@@ -41,12 +41,12 @@ watch(
 );
 
 function act(): Promise<void> {
-  if (exchange.way === 'link') return handOverLink();
+  if (exchange.way === 'link') return copyRunLink();
   return exchange.way === 'report' ? goToReport() : exchange.start();
 }
 
 /** Copies a link to the run. If the run is open in this window, the link includes the current time. */
-async function handOverLink(): Promise<void> {
+async function copyRunLink(): Promise<void> {
   const runId = exchange.target?.runId;
   if (runId === undefined) return;
   const link = (runId === run.runId ? place.link() : null) ?? formatLink({ runId, view: 'timeline' });
@@ -82,7 +82,7 @@ async function goToReport(): Promise<void> {
     <form class="grid gap-3" @submit.prevent="act()">
       <fieldset class="grid gap-2">
         <legend class="sr-only">Export as</legend>
-        <label v-for="it in WAYS" :key="it.way" class="flex cursor-pointer items-start gap-2">
+        <label v-for="it in EXPORT_METHODS" :key="it.way" class="flex cursor-pointer items-start gap-2">
           <input
             v-model="exchange.way"
             type="radio"
@@ -138,7 +138,7 @@ async function goToReport(): Promise<void> {
         </button>
       </div>
       <p v-else class="text-t2">
-        <template v-if="exchange.exporting">{{ transferWords(exchange.exporting) }}</template>
+        <template v-if="exchange.exporting">{{ describeTransferProgress(exchange.exporting) }}</template>
         <template v-else-if="exchange.busy">Choose where to save the file.</template>
         <template v-else>&nbsp;</template>
       </p>

@@ -1,12 +1,18 @@
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowRef } from 'vue';
-import type { ExportFormat, ExportTable, RunId, TextFormat, Transfer } from '../../../src-main/api/index.ts';
-import { canTellOf } from '../../../src-main/api/index.ts';
+import type {
+  ExportFormat,
+  ExportTable,
+  RunId,
+  TextFormat,
+  FileTransfer,
+} from '../../../src-main/api/index.ts';
+import { formatSupportsProtocol } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { FORMAT_WORDS } from '../../wording/exchange.ts';
-import type { Way } from '../../wording/exchange.ts';
-import { bytes, count, sentenceOf } from '../../wording/figures.ts';
+import { EXPORT_FORMAT_DESCRIPTIONS } from '../../wording/exchange.ts';
+import type { ExportMethod } from '../../wording/exchange.ts';
+import { bytes, formatCount, getErrorMessage } from '../../wording/figures.ts';
 
 const SHOWN_AFTER_MS = 300;
 
@@ -22,11 +28,13 @@ export const useExchangeStore = defineStore('exchange', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
   const target = shallowRef<ExportTarget | null>(null);
-  const way = ref<Way>('qlab');
+  const way = ref<ExportMethod>('qlab');
   const format = ref<TextFormat>('ndjson');
   /** The formats that support the run's protocol. */
   const formats = computed(() =>
-    FORMAT_WORDS.filter((it) => canTellOf(it.format, target.value?.protocol ?? 'raft')),
+    EXPORT_FORMAT_DESCRIPTIONS.filter((it) =>
+      formatSupportsProtocol(it.format, target.value?.protocol ?? 'raft'),
+    ),
   );
   const table = ref<ExportTable>('event');
   const redact = ref(false);
@@ -36,22 +44,22 @@ export const useExchangeStore = defineStore('exchange', () => {
   const done = ref<string | null>(null);
   /** The handle that the lab uses to reveal the exported file in its folder. */
   const shownAs = ref<string | null>(null);
-  const transfers = shallowRef<Transfer[]>([]);
+  const transfers = shallowRef<FileTransfer[]>([]);
   const known = new Set<number>();
   /** The transfers that have run long enough to show progress for. */
-  const lasting = reactive(new Set<number>());
+  const slowTransfers = reactive(new Set<number>());
   bridge.subscribe('transfers', {}, (snapshot) => {
     transfers.value = snapshot.transfers;
     for (const { id } of snapshot.transfers) {
       if (known.has(id)) continue;
       known.add(id);
-      setTimeout(() => lasting.add(id), SHOWN_AFTER_MS);
+      setTimeout(() => slowTransfers.add(id), SHOWN_AFTER_MS);
     }
   });
 
   const exporting = computed(() => transfers.value.find(({ kind }) => kind === 'export') ?? null);
   const importing = computed(() =>
-    transfers.value.filter(({ id, kind }) => kind === 'import' && lasting.has(id)),
+    transfers.value.filter(({ id, kind }) => kind === 'import' && slowTransfers.has(id)),
   );
 
   function open(run: ExportTarget): void {
@@ -87,7 +95,7 @@ export const useExchangeStore = defineStore('exchange', () => {
       if (answer === null) return;
       if (answer.download !== null) fetchFile(answer.download, answer.name);
       shownAs.value = answer.shownAs;
-      done.value = `${answer.name}: ${count(answer.events)} events, ${bytes(answer.bytes)}.`;
+      done.value = `${answer.name}: ${formatCount(answer.events)} events, ${bytes(answer.bytes)}.`;
       announcer.announce(`Exported ${done.value}`);
     } catch (cause) {
       fail(cause);
@@ -97,7 +105,7 @@ export const useExchangeStore = defineStore('exchange', () => {
   }
 
   function fail(cause: unknown): void {
-    error.value = sentenceOf(cause);
+    error.value = getErrorMessage(cause);
     announcer.announce(error.value);
   }
 
@@ -107,7 +115,7 @@ export const useExchangeStore = defineStore('exchange', () => {
     await bridge.call('showExport', { shownAs: shownAs.value }).catch(fail);
   }
 
-  function cancel(transfer: Transfer): void {
+  function cancel(transfer: FileTransfer): void {
     bridge.call('cancelTransfer', { id: transfer.id }).catch(() => undefined);
   }
 

@@ -19,18 +19,18 @@ const exercises = useExercisesStore();
 const course = useCourseStore();
 const run = useRunStore();
 const view = useViewStore();
-const isWhole = ref(true);
+const isExpanded = ref(true);
 /** True while the student works on the bonus task after solving the exercise. */
-const isEarly = ref(false);
+const showsBonus = ref(false);
 const graded = computed(() => exercises.graded);
-const objectives = computed(() => (isEarly.value ? graded.value?.bonus : graded.value?.objectives) ?? []);
+const objectives = computed(() => (showsBonus.value ? graded.value?.bonus : graded.value?.objectives) ?? []);
 /** The first objective that is not met. */
 const present = computed(() => objectives.value.find(({ verdict }) => verdict !== 'met'));
 const isOpen = computed(() => run.live && graded.value?.played === null);
 /** True after a wrong answer to a question that repeats until it is answered correctly. */
 const isWrong = computed(() => exercises.asks && (graded.value?.questions[0]?.answers ?? 0) > 0);
 /** The student's prediction. Whether it was correct is revealed once the exercise is solved. */
-const said = computed(() => {
+const guess = computed(() => {
   const answer = graded.value?.questions[0]?.answer ?? null;
   return answer === null || graded.value?.solved ? null : exercises.attempt?.question?.choices[answer - 1];
 });
@@ -47,8 +47,8 @@ const tooEarly = computed(() => {
 watch(
   () => run.runId,
   () => {
-    isWhole.value = true;
-    isEarly.value = false;
+    isExpanded.value = true;
+    showsBonus.value = false;
   },
 );
 
@@ -58,7 +58,7 @@ const highestPx = ref(0);
 useResizeObserver(panel, ([entry]) => {
   highestPx.value = Math.max(highestPx.value, entry?.borderBoxSize[0]?.blockSize ?? 0);
 });
-watch([isWhole, () => run.runId], () => (highestPx.value = 0));
+watch([isExpanded, () => run.runId], () => (highestPx.value = 0));
 </script>
 
 <template>
@@ -74,10 +74,10 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
       <h2 class="font-semibold">{{ exercises.attempt.title }}</h2>
       <span class="text-t2">about {{ exercises.attempt.minutes }} minutes</span>
       <span
-        v-if="said"
+        v-if="guess"
         class="max-w-80 truncate text-t2"
-        :title="`You will see at the end whether “${said}” was correct.`"
-        >your guess: {{ said }}</span
+        :title="`You will see at the end whether “${guess}” was correct.`"
+        >your guess: {{ guess }}</span
       >
       <span v-if="graded?.played" class="badge">demonstration</span>
       <span v-if="graded?.solved" class="badge" data-testid="exercise-solved">solved</span>
@@ -145,9 +145,9 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
           v-if="graded?.solved && graded.played === null && graded.bonus.length > 0"
           type="button"
           class="button"
-          :aria-pressed="isEarly"
+          :aria-pressed="showsBonus"
           title="Try an extra task on this cluster"
-          @click="isEarly = !isEarly"
+          @click="showsBonus = !showsBonus"
         >
           Bonus task
         </button>
@@ -155,11 +155,11 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
         <button
           type="button"
           class="button"
-          :aria-expanded="isWhole"
+          :aria-expanded="isExpanded"
           title="Collapse the panel to make more room for the view"
-          @click="isWhole = !isWhole"
+          @click="isExpanded = !isExpanded"
         >
-          {{ isWhole ? 'Collapse' : 'Expand' }}
+          {{ isExpanded ? 'Collapse' : 'Expand' }}
         </button>
       </span>
     </div>
@@ -199,16 +199,16 @@ watch([isWhole, () => run.runId], () => (highestPx.value = 0));
       </div>
     </div>
     <template v-else-if="!exercises.isPreparing">
-      <p v-if="present && !isWhole" class="mt-1">{{ present.text }}</p>
-      <ExerciseSteps v-if="isWhole && graded" :objectives="objectives" :tells-all="isEarly" />
+      <p v-if="present && !isExpanded" class="mt-1">{{ present.text }}</p>
+      <ExerciseSteps v-if="isExpanded && graded" :objectives="objectives" :tells-all="showsBonus" />
       <PointOut v-if="isOpen && exercises.attempt.asksForEvent && present === graded?.objectives[0]" />
-      <ExerciseOffers v-if="isOpen && (isEarly || !graded?.solved)" />
-      <ul v-if="isWhole && exercises.hints > 0 && !graded?.solved" class="mt-1.5" aria-label="Hints">
+      <ExerciseOffers v-if="isOpen && (showsBonus || !graded?.solved)" />
+      <ul v-if="isExpanded && exercises.hints > 0 && !graded?.solved" class="mt-1.5" aria-label="Hints">
         <li v-for="hint in exercises.attempt.hints.slice(0, exercises.hints)" :key="hint" class="text-t2">
           {{ hint }}
         </li>
       </ul>
-      <ExerciseSolved v-if="isWhole && graded?.solved && !isEarly" />
+      <ExerciseSolved v-if="isExpanded && graded?.solved && !showsBonus" />
     </template>
   </section>
   <section

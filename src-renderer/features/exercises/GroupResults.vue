@@ -27,11 +27,11 @@ const columns = computed(() => {
 });
 const rowsOf = (exercise: string) => course.rows.filter((row) => row.exercise === exercise);
 
-function metWords({ objectives }: ResultRow): string {
+function describeProgress({ objectives }: ResultRow): string {
   return `${objectives.filter(({ met }) => met).length} of ${objectives.length}`;
 }
 
-function about({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRow): string {
+function describeRow({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRow): string {
   return [
     ...(tookMs === null ? [] : [`solved in ${formatDuration(tookMs * 1e6)}`]),
     ...(asked === 0 ? [] : [right === asked ? 'guessed right' : 'guessed wrong']),
@@ -71,14 +71,14 @@ function about({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRo
                 v-for="row in [rows.find(({ exercise }) => exercise === column.name)]"
                 :key="row?.runId"
               >
-                <span v-if="row" :title="about(row)">
+                <span v-if="row" :title="describeRow(row)">
                   <Check
                     v-if="row.solved"
                     class="inline size-4 text-ok"
                     :stroke-width="1.5"
                     aria-label="solved"
                   />
-                  <template v-else>{{ metWords(row) }}</template>
+                  <template v-else>{{ describeProgress(row) }}</template>
                 </span>
               </template>
             </td>

@@ -1,19 +1,19 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { resultRows, resultsCsv, resultWarnings, csvFile } from '../../../src-main/api/index.ts';
-import type { CourseShown, Student } from '../../../src-main/api/index.ts';
-import { handOut } from '../../bridge/hand-out.ts';
+import { resultRows, resultsCsv, resultWarnings, addBomIfNeeded } from '../../../src-main/api/index.ts';
+import type { CourseSummary, Student } from '../../../src-main/api/index.ts';
+import { downloadFile } from '../../bridge/hand-out.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { useTried } from '../../stores/tried.ts';
+import { useAttempt } from '../../stores/tried.ts';
 
 /** Holds the current course, this machine's results, and the results that a group has submitted. */
 export const useCourseStore = defineStore('course', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
-  const course = shallowRef<CourseShown | null>(null);
+  const course = shallowRef<CourseSummary | null>(null);
   const students = shallowRef<readonly Student[]>([]);
-  const { error, attempt: tried } = useTried();
+  const { error, attempt: tried } = useAttempt();
 
   const exercises = computed(() => course.value?.exercises ?? []);
   const rows = computed(() => resultRows(students.value));
@@ -36,7 +36,7 @@ export const useCourseStore = defineStore('course', () => {
   function handIn(name: string): Promise<boolean> {
     return tried(async () => {
       const { file, text } = await bridge.call('handInResults', { name });
-      handOut(file, new Blob([text], { type: 'application/json' }));
+      downloadFile(file, new Blob([text], { type: 'application/json' }));
       announcer.announce(`Saved ${file}.`);
     });
   }
@@ -50,7 +50,7 @@ export const useCourseStore = defineStore('course', () => {
   }
 
   function saveTable(): void {
-    handOut('results.csv', new Blob([csvFile(resultsCsv(rows.value))], { type: 'text/csv' }));
+    downloadFile('results.csv', new Blob([addBomIfNeeded(resultsCsv(rows.value))], { type: 'text/csv' }));
   }
 
   function dismissTable(): void {

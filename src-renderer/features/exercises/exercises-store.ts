@@ -6,7 +6,7 @@ import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { useTried } from '../../stores/tried.ts';
+import { useAttempt } from '../../stores/tried.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
 
@@ -38,7 +38,7 @@ export const useExercisesStore = defineStore('exercises', () => {
       ? begun.value?.runId === run.runId && (run.live || answeredFor.value === run.runId)
       : run.live && attempt.value.graded.beganNs === null,
   );
-  const { error, attempt: tried } = useTried();
+  const { error, attempt: tried } = useAttempt();
 
   /** Optimistic copies of the notes sent from this window, used until they appear in the trace. */
   const noted = ref<{ answers?: number; hints?: number; isStuck?: boolean }>({});
@@ -94,7 +94,7 @@ export const useExercisesStore = defineStore('exercises', () => {
       else if (what.kind === 'hint') noted.value.hints = what.hint;
       else if (what.kind === 'stuck') noted.value.isStuck = what.on;
     });
-    await look();
+    await refresh();
   }
 
   async function answer(choice: number): Promise<void> {
@@ -123,7 +123,7 @@ export const useExercisesStore = defineStore('exercises', () => {
   onScopeDispose(() => clearTimeout(soon));
 
   /** Fetches the attempt, and keeps polling while it is live. */
-  async function look(): Promise<void> {
+  async function refresh(): Promise<void> {
     clearTimeout(soon);
     const { runId, live } = run;
     if (runId === null) return;
@@ -133,7 +133,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     // While the run is live, an empty answer may only mean that nothing has been recorded yet.
     if (found !== null && !live) answeredFor.value = runId;
     take(found?.attempt ?? null);
-    if (live && attempt.value !== null) soon = setTimeout(() => void look(), ASK_AGAIN_MS);
+    if (live && attempt.value !== null) soon = setTimeout(() => void refresh(), ASK_AGAIN_MS);
   }
 
   function take(found: ExerciseAttempt | null): void {
@@ -157,7 +157,7 @@ export const useExercisesStore = defineStore('exercises', () => {
         answeredFor.value = null;
         noted.value = {};
       }
-      void look();
+      void refresh();
     },
     { immediate: true },
   );

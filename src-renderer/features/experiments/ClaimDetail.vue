@@ -2,9 +2,14 @@
 import { useClipboard } from '@vueuse/core';
 import { computed } from 'vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { CLAIM_VERDICTS, verdictDoubt, verdictReason, verdictWords } from '../../wording/claims.ts';
-import { wallClock } from '../../wording/figures.ts';
-import { claimOfResults } from './claim-results.ts';
+import {
+  CLAIM_VERDICT_STYLES,
+  getVerdictWarning,
+  explainClaimVerdict,
+  describeClaimVerdict,
+} from '../../wording/claims.ts';
+import { formatDateTime } from '../../wording/figures.ts';
+import { parseClaimResultsId } from './claim-results.ts';
 import ClaimFigures from './ClaimFigures.vue';
 import ClaimRun from './ClaimRun.vue';
 import { useClaimsStore } from './claims-store.ts';
@@ -20,7 +25,7 @@ const claim = computed(() => store.chosen);
 const results = computed(() => {
   const parts = new Map<string, string>();
   for (const { id, state } of experiments.results) {
-    const of = claimOfResults(id);
+    const of = parseClaimResultsId(id);
     if (of !== null && of.claim === claim.value?.id && state !== 'refused' && !parts.has(of.part))
       parts.set(of.part, id);
   }
@@ -40,11 +45,12 @@ function showResults(id: string): void {
       <p class="text-small text-t2">{{ claim.where }}</p>
     </InspectorSection>
     <InspectorSection title="Verdict">
-      <p class="font-semibold" :class="CLAIM_VERDICTS[claim.verdict].tone">
-        <span aria-hidden="true">{{ CLAIM_VERDICTS[claim.verdict].sign }}</span> {{ verdictWords(claim) }}
+      <p class="font-semibold" :class="CLAIM_VERDICT_STYLES[claim.verdict].tone">
+        <span aria-hidden="true">{{ CLAIM_VERDICT_STYLES[claim.verdict].sign }}</span>
+        {{ describeClaimVerdict(claim) }}
       </p>
-      <p v-if="verdictReason(claim)" class="mt-1 text-t2">{{ verdictReason(claim) }}</p>
-      <p v-if="verdictDoubt(claim)" class="mt-1 text-leader">{{ verdictDoubt(claim) }}</p>
+      <p v-if="explainClaimVerdict(claim)" class="mt-1 text-t2">{{ explainClaimVerdict(claim) }}</p>
+      <p v-if="getVerdictWarning(claim)" class="mt-1 text-leader">{{ getVerdictWarning(claim) }}</p>
       <p v-if="claim.comment" class="mt-1">{{ claim.comment }}</p>
       <ClaimRun class="mt-2" :claim="claim.id" />
     </InspectorSection>
@@ -72,7 +78,7 @@ function showResults(id: string): void {
     </InspectorSection>
     <InspectorSection title="Method">
       <p class="mb-2">{{ claim.how }}</p>
-      <p v-if="claim.measuredAt" class="mb-2 text-t2">Measured {{ wallClock(claim.measuredAt) }}.</p>
+      <p v-if="claim.measuredAt" class="mb-2 text-t2">Measured {{ formatDateTime(claim.measuredAt) }}.</p>
       <p class="mb-1 text-t2">To measure it again, run this in the Quorum Lab folder:</p>
       <div class="flex items-start gap-2">
         <code class="mono min-w-0 flex-1 rounded border border-line bg-s0 px-2 py-1 wrap-anywhere">{{

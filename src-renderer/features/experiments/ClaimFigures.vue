@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { ClaimFigure } from '../../../src-main/api/index.ts';
+import type { ClaimMetric } from '../../../src-main/api/index.ts';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { claimDemand, claimValue } from '../../wording/claims.ts';
-import { counted } from '../../wording/figures.ts';
+import { formatClaimExpectation, formatClaimValue } from '../../wording/claims.ts';
+import { pluralize } from '../../wording/figures.ts';
 
 /** Lists a claim's metrics. Values of the same metric are grouped, with bars on a common scale. */
-const props = defineProps<{ figures: readonly ClaimFigure[] }>();
+const props = defineProps<{ figures: readonly ClaimMetric[] }>();
 
 const ENGINE = { process: 'on real processes', simulation: 'in the simulation' } as const;
 /** The engine of all metrics, or null if they were measured on different engines. */
@@ -16,7 +16,7 @@ const engine = computed(() => {
   return first !== undefined && others.length === 0 ? ENGINE[first] : null;
 });
 const groups = computed(() => {
-  const kinds = new Map<string, ClaimFigure[]>();
+  const kinds = new Map<string, ClaimMetric[]>();
   for (const figure of props.figures) {
     const key = engine.value === null ? `${figure.text}, ${ENGINE[figure.engine]}` : figure.text;
     kinds.set(key, [...(kinds.get(key) ?? []), figure]);
@@ -46,7 +46,7 @@ const noise = computed(() => {
   return `Worst-case noise: timers ${formatMillisecondsValue(late)} ms late, ${(stolen * 100).toFixed(1)} % of CPU time stolen.`;
 });
 
-function isRange({ from, to }: ClaimFigure): boolean {
+function isRange({ from, to }: ClaimMetric): boolean {
   return from !== null && to !== null && to > from;
 }
 const share = (value: number | null, most: number): string =>
@@ -61,16 +61,16 @@ const share = (value: number | null, most: number): string =>
     <div v-for="group in groups" :key="group.text" class="mb-3 last:mb-0">
       <div class="mb-1 flex flex-wrap justify-between gap-x-3 text-t2">
         <p>{{ group.text }}</p>
-        <p v-if="group.demand">{{ claimDemand(group.demand) }}</p>
+        <p v-if="group.demand">{{ formatClaimExpectation(group.demand) }}</p>
       </div>
       <ul class="grid gap-1.5">
         <li v-for="(figure, at) in group.figures" :key="at">
           <div class="flex items-baseline gap-2">
-            <span class="min-w-0 truncate">{{ figure.at || counted(figure.trials, 'trial') }}</span>
+            <span class="min-w-0 truncate">{{ figure.at || pluralize(figure.trials, 'trial') }}</span>
             <span v-if="figure.wanted !== null && group.demand === null" class="text-small text-t2">{{
-              claimDemand(figure.wanted)
+              formatClaimExpectation(figure.wanted)
             }}</span>
-            <span class="mono ml-auto whitespace-nowrap">{{ claimValue(figure) }}</span>
+            <span class="mono ml-auto whitespace-nowrap">{{ formatClaimValue(figure) }}</span>
             <span
               v-if="group.isJudged"
               class="w-3 text-center font-semibold"

@@ -2,11 +2,11 @@
 import { computed } from 'vue';
 import { CLAIMS_SOURCE } from '../../../src-main/api/index.ts';
 import {
-  CLAIM_VERDICTS,
-  claimDemand,
-  claimValue,
-  leadingFigure,
-  verdictWords,
+  CLAIM_VERDICT_STYLES,
+  formatClaimExpectation,
+  formatClaimValue,
+  pickHeadlineMetric,
+  describeClaimVerdict,
 } from '../../wording/claims.ts';
 import ClaimRun from './ClaimRun.vue';
 import { useClaimsStore } from './claims-store.ts';
@@ -18,7 +18,7 @@ const experiments = useExperimentsStore();
 const error = computed(() => store.error ?? experiments.error);
 void store.load();
 
-const rows = computed(() => store.claims.map((claim) => ({ claim, figure: leadingFigure(claim) })));
+const rows = computed(() => store.claims.map((claim) => ({ claim, figure: pickHeadlineMetric(claim) })));
 </script>
 
 <template>
@@ -59,12 +59,12 @@ const rows = computed(() => store.claims.map((claim) => ({ claim, figure: leadin
             <td>
               <template v-if="figure">
                 <p class="flex flex-wrap items-baseline gap-x-2">
-                  <span class="mono">{{ claimValue(figure) }}</span>
+                  <span class="mono">{{ formatClaimValue(figure) }}</span>
                   <span v-if="figure.warning" class="text-leader" :title="figure.warning" aria-label="noisy"
                     >!</span
                   >
                   <span v-if="figure.wanted" class="text-small text-t2">{{
-                    claimDemand(figure.wanted)
+                    formatClaimExpectation(figure.wanted)
                   }}</span>
                 </p>
                 <p class="text-small text-t2">
@@ -73,11 +73,11 @@ const rows = computed(() => store.claims.map((claim) => ({ claim, figure: leadin
               </template>
               <span v-else class="text-t2">–</span>
             </td>
-            <td :class="CLAIM_VERDICTS[claim.verdict].tone">
+            <td :class="CLAIM_VERDICT_STYLES[claim.verdict].tone">
               <span class="mr-1 inline-block w-3 text-center font-semibold" aria-hidden="true">{{
-                CLAIM_VERDICTS[claim.verdict].sign
+                CLAIM_VERDICT_STYLES[claim.verdict].sign
               }}</span
-              >{{ verdictWords(claim) }}
+              >{{ describeClaimVerdict(claim) }}
             </td>
           </tr>
         </tbody>

@@ -3,7 +3,7 @@ import { computed, reactive } from 'vue';
 import { TIMEOUT_MS } from '../../../src-main/api/index.ts';
 import type { TimeoutRange } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
 /** A form that compares the leaderless time of two election timeout ranges. */
@@ -18,7 +18,7 @@ const problem = computed(() => {
   const { min, max } = TIMEOUT_MS;
   for (const { minMs, maxMs } of ranges) {
     if (minMs === '' || maxMs === '') return 'Enter a minimum and a maximum for both ranges.';
-    if (minMs < min || maxMs > max) return `Timeouts must be between ${min} and ${count(max)} ms.`;
+    if (minMs < min || maxMs > max) return `Timeouts must be between ${min} and ${formatCount(max)} ms.`;
     if (minMs > maxMs) return `The minimum (${minMs}) must not exceed the maximum (${maxMs}).`;
   }
   const [one, other] = ranges;

@@ -3,13 +3,13 @@ import { computed } from 'vue';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useOutcomeStore } from './outcome-store.ts';
-import { pointName, readAmount } from './points.ts';
+import { pointName, formatMeasureValue } from './points.ts';
 
 /** Shows the confidence intervals of the focused point's quantiles. */
 const store = useOutcomeStore();
 const facts = computed(() =>
   Object.entries(store.focus?.figures[store.measure]?.intervals ?? {}).map(([name, { from, to }]) => {
-    const read = (value: number | null): string => (value === null ? 'unknown' : readAmount(value));
+    const read = (value: number | null): string => (value === null ? 'unknown' : formatMeasureValue(value));
     return { name, value: `${read(from)} to ${read(to)} ${store.unit}`.trim() };
   }),
 );

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { formatEstimate, type ResultsId } from '../../../src-main/api/index.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
 /** Shows an experiment's progress, with buttons to stop or resume it. */
@@ -40,7 +40,8 @@ const isWhole = computed(() => summary.value?.state === 'complete' && !running.v
     </div>
     <div class="mt-1.5 flex min-h-7 items-center gap-2">
       <span class="mono text-t2"
-        >{{ count(at.done) }}{{ at.wanted === null || isWhole ? '' : ` of ${count(at.wanted)}` }} trials</span
+        >{{ formatCount(at.done)
+        }}{{ at.wanted === null || isWhole ? '' : ` of ${formatCount(at.wanted)}` }} trials</span
       >
       <span class="flex-1 text-right text-t2">{{ left }}</span>
       <button

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { count, counted } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/figures.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName } from './points.ts';
 
@@ -11,7 +11,7 @@ const text = computed(() => {
   const sum = (amounts: number[]): number => amounts.reduce((one, other) => one + other, 0);
   const showed = sum(store.points.map(({ trials }) => trials));
   const without = sum(failed.value.map((point) => point.failed));
-  return `${count(without)} of ${counted(showed + without, 'trial')} produced no result.`;
+  return `${formatCount(without)} of ${pluralize(showed + without, 'trial')} produced no result.`;
 });
 const where = computed(() => {
   const [first] = failed.value;

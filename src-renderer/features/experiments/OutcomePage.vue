@@ -1,23 +1,23 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
-import { formatMillisecondsValue, SPLITS_EXPECTED } from '../../../src-main/api/index.ts';
+import { formatMillisecondsValue, EXPECTED_SPLIT_RATE } from '../../../src-main/api/index.ts';
 import BoxChart from '../../components/charts/BoxChart.vue';
-import { boxOf } from '../../components/charts/boxes.ts';
+import { computeBoxPlot } from '../../components/charts/boxes.ts';
 import type { LegendEntry } from '../../components/charts/chart-picture.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
-import { curveOfValues, nearest } from '../../components/charts/curves.ts';
+import { cdfFromValues, findNearestIndex } from '../../components/charts/curves.ts';
 import DistributionChart from '../../components/charts/DistributionChart.vue';
 import FigureStrip from '../../components/FigureStrip.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import FailureNote from './FailureNote.vue';
 import { useOutcomeStore } from './outcome-store.ts';
 import { usePointColours } from './point-colours.ts';
-import { conclusionOf } from './conclusion.ts';
-import { everyTrial } from './every-trial.ts';
-import { pointName, pointTitle, readAmount, readChance, wordsOf } from './points.ts';
+import { describeComparison } from './conclusion.ts';
+import { buildTrialsTable } from './every-trial.ts';
+import { pointName, pointTitle, formatMeasureValue, formatPValue, idToHeading } from './points.ts';
 import type { TrialRow } from './points.ts';
 import { boxesSql, distributionsSql } from './results-sql.ts';
 import TrialsPanes from './TrialsPanes.vue';
@@ -42,12 +42,12 @@ const figures = computed(() => {
   const found = point.figures[store.measure];
   const figure = (name: string, value: number | null | undefined) => ({
     name,
-    value: value === null || value === undefined ? '–' : readAmount(value),
+    value: value === null || value === undefined ? '–' : formatMeasureValue(value),
     unit: value === null || value === undefined ? '' : store.unit,
     go: typeof value === 'number' && name !== 'mean' ? () => selectNearest(point.point, value) : undefined,
   });
   const late = point.noise?.timerLateMsP50 ?? null;
-  const { [SPLITS_EXPECTED.rate]: expected, ...rates } = point.rates;
+  const { [EXPECTED_SPLIT_RATE.rate]: expected, ...rates } = point.rates;
   const loose = isFirst.value ? point.medianNotWithin : null;
   return [
     {
@@ -71,10 +71,10 @@ const figures = computed(() => {
       name: 'split votes',
       value: (share * 100).toFixed(1),
       unit: expected === undefined ? '%' : `%; ${(expected * 100).toFixed(1)} in an ideal election`,
-      about: expected === undefined ? undefined : `This rate is ${SPLITS_EXPECTED.assumes}.`,
+      about: expected === undefined ? undefined : `This rate is ${EXPECTED_SPLIT_RATE.assumes}.`,
     })),
     ...(point.censored > 0
-      ? [{ name: 'timed out', value: count(point.censored), unit: `of ${count(point.trials)}` }]
+      ? [{ name: 'timed out', value: formatCount(point.censored), unit: `of ${formatCount(point.trials)}` }]
       : []),
     late === null
       ? { name: 'noise', value: 'none', unit: 'virtual time' }
@@ -87,7 +87,7 @@ const figures = computed(() => {
   ];
 });
 
-const conclusion = computed(() => conclusionOf(store.points, store.measure, store.unit));
+const conclusion = computed(() => describeComparison(store.points, store.measure, store.unit));
 const shownPoints = computed(() => store.points.filter(({ point }) => colourOf(point) !== null));
 /** With more curves than this, the confidence bands would overlap too much. */
 const BANDS_MAX = 3;
@@ -101,7 +101,7 @@ const series = computed(() => {
       label: pointTitle(point),
       colour: colourOf(point.point) ?? '',
       values: hasBands.value ? rows.length : null,
-      curve: curveOfValues(values, rows.filter(({ open }) => open).length),
+      curve: cdfFromValues(values, rows.filter(({ open }) => open).length),
       point: point.point,
       published: false,
     };
@@ -136,7 +136,11 @@ const legend = computed((): LegendEntry[] => {
     ...own.map(({ name, colour, point }): LegendEntry => {
       const trials = store.rowsByPoint.get(point)?.length ?? 0;
       // Exported charts include the sample size. On screen, it is shown elsewhere.
-      return { name: appearance.isOnPaper ? `${name} (n = ${count(trials)})` : name, colour, form: 'line' };
+      return {
+        name: appearance.isOnPaper ? `${name} (n = ${formatCount(trials)})` : name,
+        colour,
+        form: 'line',
+      };
     }),
     ...(isFunction && hasPublished ? [{ name: 'published', colour: t2, form: 'dashed' } as const] : []),
     ...(isFunction && hasBands.value ? [{ name: '95 % confidence', colour: t2, form: 'band' } as const] : []),
@@ -157,8 +161,8 @@ const boxes = computed(() =>
   store.points.flatMap((point) => {
     const rows = store.rowsByPoint.get(point.point) ?? [];
     const values = rows.map(({ value, open }) => (open ? Infinity : value));
-    const box = boxOf(values);
-    const least = boxOf(rows.map(({ value }) => value));
+    const box = computeBoxPlot(values);
+    const least = computeBoxPlot(rows.map(({ value }) => value));
     if (box === null || least === null) return [];
     const quantiles = props.published && isFirst.value ? point.published?.quantiles : undefined;
     const [quarter, median, threeQuarters] = [0.25, 0.5, 0.75].map(
@@ -188,22 +192,22 @@ const table = computed<ChartTable>(() => {
   return {
     columns: [
       { name: Object.keys(store.points[0]?.labels ?? {}).join(' · ') || 'point' },
-      { name: 'trials', read: count },
+      { name: 'trials', read: formatCount },
       ...quantiles.flatMap((one) =>
-        [`p${one}`, `p${one} from`, `p${one} to`].map((name) => ({ name, read: readAmount })),
+        [`p${one}`, `p${one} from`, `p${one} to`].map((name) => ({ name, read: formatMeasureValue })),
       ),
-      ...['max', 'mean'].map((name) => ({ name, read: readAmount })),
-      ...names.map((name) => ({ name: wordsOf(name), read: percent })),
+      ...['max', 'mean'].map((name) => ({ name, read: formatMeasureValue })),
+      ...names.map((name) => ({ name: idToHeading(name), read: percent })),
       { name: 'distance', read: (share) => share.toFixed(3) },
       ...(reference === undefined
         ? []
         : [
             { name: `larger than ${than}`, read: percent },
-            { name: 'p (Mann–Whitney)', read: readChance },
+            { name: 'p (Mann–Whitney)', read: formatPValue },
             { name: `distance from ${than}`, read: (share: number) => share.toFixed(3) },
-            { name: 'p (Kolmogorov–Smirnov)', read: readChance },
+            { name: 'p (Kolmogorov–Smirnov)', read: formatPValue },
           ]),
-      { name: 'timed out', read: count },
+      { name: 'timed out', read: formatCount },
       { name: 'timers late' },
     ],
     rows: store.points.map((point) => {
@@ -232,7 +236,7 @@ const table = computed<ChartTable>(() => {
 function selectNearest(point: number, value: number): void {
   const rows = store.rowsByPoint.get(point) ?? [];
   const values = rows.map((row) => row.value);
-  select(rows[nearest(values, value)]);
+  select(rows[findNearestIndex(values, value)]);
 }
 function select(row: TrialRow | undefined): void {
   if (row && row.value !== null)
@@ -278,7 +282,7 @@ function chooseBox(at: number, outlier: number | null): void {
         :sql-of="OF"
         :file="fileOfShown"
         :source="source"
-        :raw="() => everyTrial(bridge, store.outcome)"
+        :raw="() => buildTrialsTable(bridge, store.outcome)"
         :chart="chart"
       >
         <BoxChart

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { effectSize } from '../../../src-main/api/index.ts';
+import { formatEffectSize } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { counted } from '../../wording/figures.ts';
+import { pluralize } from '../../wording/figures.ts';
 import { useOutcomeStore } from './outcome-store.ts';
-import { pointName, readChance } from './points.ts';
+import { pointName, formatPValue } from './points.ts';
 
 /** Compares each grid point with the reference point and shows the statistical significance. */
 const store = useOutcomeStore();
@@ -18,8 +18,12 @@ const rows = computed(() =>
     return [
       {
         ...{ point: point.point, name: pointName(point), larger: `${(larger * 100).toFixed(0)} %` },
-        effect: `median ${effectSize(comparison, store.unit) ?? 'unknown'}, ${counted(point.trials, 'trial')}`,
-        ...{ largerP: readChance(largerP), distance: distance.toFixed(2), distanceP: readChance(distanceP) },
+        effect: `median ${formatEffectSize(comparison, store.unit) ?? 'unknown'}, ${pluralize(point.trials, 'trial')}`,
+        ...{
+          largerP: formatPValue(largerP),
+          distance: distance.toFixed(2),
+          distanceP: formatPValue(distanceP),
+        },
       },
     ];
   }),

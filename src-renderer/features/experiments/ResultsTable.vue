@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { ResultsSummary } from '../../../src-main/api/index.ts';
-import { bytes, count, wallClock } from '../../wording/figures.ts';
+import { bytes, formatCount, formatDateTime } from '../../wording/figures.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
 /** Lists all experiment runs on this machine, newest first. */
@@ -18,7 +18,7 @@ function trials({ id, done, wanted }: ResultsSummary): string {
   const { running } = experiments;
   const [now, of] =
     running?.id === id && running.wanted > 0 ? [running.done, running.wanted] : [done, wanted];
-  return of === null || of === now ? count(now) : `${count(now)} of ${count(of)}`;
+  return of === null || of === now ? formatCount(now) : `${formatCount(now)} of ${formatCount(of)}`;
 }
 </script>
 
@@ -49,7 +49,7 @@ function trials({ id, done, wanted }: ResultsSummary): string {
             <span v-else class="block truncate" :title="row.error ?? ''">{{ row.id }}: {{ row.error }}</span>
           </td>
           <td class="whitespace-nowrap text-t2">{{ ENGINE[row.engine] }}</td>
-          <td class="mono whitespace-nowrap text-t2">{{ wallClock(row.startedAt) }}</td>
+          <td class="mono whitespace-nowrap text-t2">{{ formatDateTime(row.startedAt) }}</td>
           <td class="mono text-right whitespace-nowrap">{{ trials(row) }}</td>
           <td class="whitespace-nowrap" :class="STATE[row.state].tone">
             {{ STATE[row.state].text }}

@@ -4,7 +4,7 @@ import { TRIALS_MAX } from '../../../src-main/api/index.ts';
 import type { TrialEngine } from '../../../src-main/api/index.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
-import { count, counted } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/figures.ts';
 import ExperimentChoice from './ExperimentChoice.vue';
 import { useExperimentsStore } from './experiments-store.ts';
 
@@ -40,7 +40,7 @@ const ENGINE_WORDS: Record<TrialEngine, string> = {
     'Real processes, one cluster at a time: a few seconds per trial. Keep the machine idle while it runs.',
 };
 const problem = computed(() => {
-  if (trials.value > TRIALS_MAX) return `The limit is ${count(TRIALS_MAX)} trials.`;
+  if (trials.value > TRIALS_MAX) return `The limit is ${formatCount(TRIALS_MAX)} trials.`;
   return Number.isInteger(trials.value) && trials.value >= 2 ? null : 'Enter at least 2 trials.';
 });
 /** The number of points depends on the engine, because some run only in the simulation. */
@@ -80,7 +80,9 @@ function run(): void {
       />
     </label>
     <p id="trials-note" class="text-small" :class="problem ? 'text-fault' : 'text-t2'">
-      {{ problem ?? `${counted(points, 'configuration')}, ${counted(points * trials, 'trial')} in total.` }}
+      {{
+        problem ?? `${pluralize(points, 'configuration')}, ${pluralize(points * trials, 'trial')} in total.`
+      }}
       <template v-if="!problem && trials < 100">The 99th percentile needs 100 trials.</template>
     </p>
     <button

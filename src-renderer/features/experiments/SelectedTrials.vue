@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { count, counted } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/figures.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName } from './points.ts';
 
@@ -17,8 +17,8 @@ const words = computed(() => {
   const isWhole = rows.length >= total;
   if (brush === null) {
     const all = isWhole
-      ? `All ${counted(total, 'trial')}`
-      : `The first ${count(rows.length)} of ${count(total)} trials`;
+      ? `All ${pluralize(total, 'trial')}`
+      : `The first ${formatCount(rows.length)} of ${formatCount(total)} trials`;
     return `${all}. Drag over the trials to select some.`;
   }
   const split = selected.filter(({ parts }) => (parts['splitVotes'] ?? 0) > 0).length;
@@ -27,8 +27,8 @@ const words = computed(() => {
       ? ''
       : split === selected.length
         ? ' All had split votes.'
-        : ` ${count(split)} had split votes.`;
-  return `${count(selected.length)} of ${isWhole ? '' : 'the first '}${counted(rows.length, 'trial')}.${votes}`;
+        : ` ${formatCount(split)} had split votes.`;
+  return `${formatCount(selected.length)} of ${isWhole ? '' : 'the first '}${pluralize(rows.length, 'trial')}.${votes}`;
 });
 /** A threshold input, as the keyboard alternative to dragging. */
 const over = computed({
@@ -45,7 +45,7 @@ const over = computed({
 });
 function sumOf(parts: Readonly<Record<string, number | null>>): string {
   const split = parts['splitVotes'] ?? 0;
-  return split > 0 ? counted(split, 'split vote') : '';
+  return split > 0 ? pluralize(split, 'split vote') : '';
 }
 </script>
 

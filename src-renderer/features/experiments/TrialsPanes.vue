@@ -6,10 +6,10 @@ import ChartFrame from '../../components/charts/ChartFrame.vue';
 import PhasesChart from '../../components/charts/PhasesChart.vue';
 import TrialsChart from '../../components/charts/TrialsChart.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { usePointColours } from './point-colours.ts';
-import { pointName, pointTitle, readAmount, wordsOf } from './points.ts';
+import { pointName, pointTitle, formatMeasureValue, idToHeading } from './points.ts';
 import { phasesSql, trialsSql } from './results-sql.ts';
 
 /**
@@ -75,8 +75,8 @@ const table = computed<ChartTable>(() => {
   const others = parts.value.filter((part) => part !== store.measure);
   return {
     columns: [
-      { name: 'trial', read: count },
-      ...[store.measure, ...others].map((part) => ({ name: wordsOf(part), read: readAmount })),
+      { name: 'trial', read: formatCount },
+      ...[store.measure, ...others].map((part) => ({ name: idToHeading(part), read: formatMeasureValue })),
       { name: 'timed out' },
     ],
     rows: store.selected.map((row) => ({
@@ -120,7 +120,7 @@ const table = computed<ChartTable>(() => {
       v-if="hasPhases && !asTable"
       class="h-56 border-t border-line @min-[48rem]:h-auto @min-[48rem]:flex-1 @min-[48rem]:border-t-0 @min-[48rem]:border-l"
       title="Breakdown by phase"
-      :about="`${split.length === store.selected.length ? '' : 'the slowest '}${split.length} of ${count(store.selected.length)}`"
+      :about="`${split.length === store.selected.length ? '' : 'the slowest '}${split.length} of ${formatCount(store.selected.length)}`"
       :legend="phases"
       :table="table"
       :as-table="false"

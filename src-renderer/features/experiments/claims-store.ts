@@ -3,8 +3,8 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { ListedClaim } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { sentenceOf } from '../../wording/figures.ts';
-import { claimOfResults } from './claim-results.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
+import { parseClaimResultsId } from './claim-results.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import { useTrialTrace } from './trial-trace.ts';
 
@@ -25,12 +25,12 @@ export const useClaimsStore = defineStore('claims', () => {
   );
 
   /** The claim and experiment that are currently running. */
-  const measuring = computed(() => claimOfResults(experiments.running?.id ?? ''));
+  const measuring = computed(() => parseClaimResultsId(experiments.running?.id ?? ''));
   // Reload after each experiment, since it may have completed a verdict.
   watch(
     () => experiments.running?.id,
     (_, before) => {
-      if (loaded.value && claimOfResults(before ?? '') !== null) void load();
+      if (loaded.value && parseClaimResultsId(before ?? '') !== null) void load();
     },
   );
 
@@ -39,7 +39,7 @@ export const useClaimsStore = defineStore('claims', () => {
       claims.value = (await bridge.call('listClaims', {})).claims;
       error.value = null;
     } catch (cause) {
-      error.value = sentenceOf(cause);
+      error.value = getErrorMessage(cause);
     }
     loaded.value = true;
   }
@@ -52,7 +52,7 @@ export const useClaimsStore = defineStore('claims', () => {
       const { runId } = await bridge.call('openClaimTrace', { claim, trace });
       await showTrace(runId);
     } catch (cause) {
-      error.value = sentenceOf(cause);
+      error.value = getErrorMessage(cause);
       announcer.announce(error.value);
     } finally {
       opening.value = null;

@@ -2,45 +2,49 @@
  * Describes the comparison of two grid points: the size of the difference, the number of trials and the
  * significance.
  */
-import { effectSize } from '../../../src-main/api/index.ts';
+import { formatEffectSize } from '../../../src-main/api/index.ts';
 import type { PointOutcome } from '../../../src-main/api/index.ts';
-import { count, counted } from '../../wording/figures.ts';
-import { pointTitle, readAmount, readChance } from './points.ts';
+import { formatCount, pluralize } from '../../wording/figures.ts';
+import { pointTitle, formatMeasureValue, formatPValue } from './points.ts';
 
 const SIGNIFICANCE_LEVEL = 0.05;
 
 /** Returns the summary text, or null unless there are exactly two points and their comparison is complete. */
-export function conclusionOf(points: readonly PointOutcome[], measure: string, unit: string): string | null {
+export function describeComparison(
+  points: readonly PointOutcome[],
+  measure: string,
+  unit: string,
+): string | null {
   const [one, other, ...more] = points;
   if (one === undefined || other === undefined || more.length > 0) return null;
   const [reference, compared] = other.figures[measure]?.comparison ? [one, other] : [other, one];
   const comparison = compared.figures[measure]?.comparison ?? null;
   if (comparison === null) return null;
   const { median, referenceMedian, larger, largerP } = comparison;
-  const amount = (value: number): string => `${readAmount(value)} ${unit}`.trim();
+  const amount = (value: number): string => `${formatMeasureValue(value)} ${unit}`.trim();
   const size =
     median === null || referenceMedian === null
       ? 'Too many trials timed out to compare the medians.'
-      : `The median is ${amount(referenceMedian)} with ${pointTitle(reference)} and ${amount(median)} with ${pointTitle(compared)}, a difference of ${effectSize(comparison, unit)}.`;
+      : `The median is ${amount(referenceMedian)} with ${pointTitle(reference)} and ${amount(median)} with ${pointTitle(compared)}, a difference of ${formatEffectSize(comparison, unit)}.`;
   const trials =
     reference.trials === compared.trials
-      ? `${counted(compared.trials, 'trial')} each`
-      : `${count(reference.trials)} and ${counted(compared.trials, 'trial')}`;
-  const chance = readChance(largerP);
+      ? `${pluralize(compared.trials, 'trial')} each`
+      : `${formatCount(reference.trials)} and ${pluralize(compared.trials, 'trial')}`;
+  const chance = formatPValue(largerP);
   const p = chance.startsWith('<') ? `p ${chance}` : `p = ${chance}`;
   const [high, low] = larger >= 0.5 ? [compared, reference] : [reference, compared];
   const significance =
     largerP < SIGNIFICANCE_LEVEL
       ? `In ${trials}, ${unit === 'ms' ? 'times tend to be longer' : 'values tend to be higher'} with ${pointTitle(high)} (${p}).`
       : `In ${trials}, the difference is not statistically significant (${p}).`;
-  return [size, significance, splitsOf([high, low])].filter(Boolean).join(' ');
+  return [size, significance, describeSplitRates([high, low])].filter(Boolean).join(' ');
 }
 
 /** If the split-vote rates differ by more than this, split votes are given as the explanation. */
 const SPLITS_MORE = 0.05;
 
 /** Describes the split-vote rates, which explain why a narrow timeout range is slow. */
-function splitsOf(points: readonly PointOutcome[]): string {
+function describeSplitRates(points: readonly PointOutcome[]): string {
   const shares = points.map(({ rates }) => rates['splitVoteRate']);
   const [slow, quick] = shares;
   if (slow === undefined || quick === undefined) return '';

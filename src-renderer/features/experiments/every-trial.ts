@@ -1,7 +1,7 @@
 import type { ResultsOutcome } from '../../../src-main/api/index.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import type { useBridge } from '../../stores/bridge.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 
 /** The maximum number of measures per request. */
 const MEASURES_MAX = 8;
@@ -10,7 +10,7 @@ const MEASURES_MAX = 8;
  * Builds an export table with one row per trial and all of its measures. Throws a user-facing error if a
  * point has more trials than the lab lists.
  */
-export async function everyTrial(
+export async function buildTrialsTable(
   bridge: ReturnType<typeof useBridge>,
   outcome: ResultsOutcome | null,
 ): Promise<ChartTable> {
@@ -26,7 +26,7 @@ export async function everyTrial(
     for (const { point, trials, values, open, total } of points) {
       if (total > trials.length)
         throw new Error(
-          `Only the first ${count(trials.length)} of ${count(total)} trials can be exported here. Use the SQL option in the same menu to query all of them.`,
+          `Only the first ${formatCount(trials.length)} of ${formatCount(total)} trials can be exported here. Use the SQL option in the same menu to query all of them.`,
         );
       const labels = outcome?.points.find((one) => one.point === point)?.labels ?? {};
       const givenUp = new Set(open);

@@ -13,10 +13,10 @@ import type {
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { ofTheWindow } from '../../stores/scope.ts';
-import { useTried } from '../../stores/tried.ts';
+import { windowScoped } from '../../stores/scope.ts';
+import { useAttempt } from '../../stores/tried.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 
 /**
  * A UTF-8 file has at least as many bytes as characters, so this byte limit also enforces the character
@@ -25,7 +25,7 @@ import { sentenceOf } from '../../wording/figures.ts';
 const FILE_BYTES_MAX = EXPERIMENT_CHARS_MAX;
 
 /** Holds the available experiments, their past results and the running experiment. */
-export const useExperimentsStore = ofTheWindow(
+export const useExperimentsStore = windowScoped(
   defineStore('experiments', () => {
     const bridge = useBridge();
     const announcer = useAnnouncer();
@@ -35,7 +35,7 @@ export const useExperimentsStore = ofTheWindow(
     const running = shallowRef<RunningExperiment | null>(null);
     const loaded = ref(false);
     /** `error` also reports why an experiment ended early. */
-    const { error, attempt } = useTried();
+    const { error, attempt } = useAttempt();
     /** True while an experiment is being started. */
     const starting = ref(false);
     /** The id of the open results, or null while the list is shown. */
@@ -50,7 +50,7 @@ export const useExperimentsStore = ofTheWindow(
 
     let isListed = false;
     /** The last error that the lab reported. */
-    let told: string | null = null;
+    let lastLabError: string | null = null;
 
     /** Subscribes to updates of the results, and returns a function that unsubscribes. */
     function look(): () => void {
@@ -68,9 +68,9 @@ export const useExperimentsStore = ofTheWindow(
         if (JSON.stringify(snapshot.results) !== JSON.stringify(results.value))
           results.value = snapshot.results;
         running.value = snapshot.running;
-        if (snapshot.error !== told) {
-          if (snapshot.error !== null || error.value === told) error.value = snapshot.error;
-          told = snapshot.error;
+        if (snapshot.error !== lastLabError) {
+          if (snapshot.error !== null || error.value === lastLabError) error.value = snapshot.error;
+          lastLabError = snapshot.error;
         }
         loaded.value = true;
       });
@@ -101,7 +101,7 @@ export const useExperimentsStore = ofTheWindow(
         chosenName.value = experiment.name;
         announcer.announce(`“${experiment.title}” is ready to run.`);
       } catch (cause) {
-        fileError.value = sentenceOf(cause);
+        fileError.value = getErrorMessage(cause);
         announcer.announce(fileError.value);
       }
     }

@@ -5,9 +5,9 @@ import type { PointOutcome, PointTrials, ResultsOutcome } from '../../../src-mai
 import type { Brush } from '../../components/charts/brush.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import { useExperimentsStore } from './experiments-store.ts';
-import { selectedTrials, SHOWN_MAX, togglePoint, trialRows } from './points.ts';
+import { selectedTrials, VISIBLE_CURVES_MAX, togglePoint, trialRows } from './points.ts';
 import { useTrialTrace } from './trial-trace.ts';
 
 /** The refresh interval while new trials are arriving. */
@@ -93,13 +93,13 @@ export const useOutcomeStore = defineStore('outcome', () => {
   async function refreshWhileAsked(): Promise<void> {
     while (isAsked) {
       isAsked = false;
-      await look();
+      await load();
     }
     refreshing = undefined;
   }
 
   /** Loads the results, discarding the response if the selection has changed in the meantime. */
-  async function look(): Promise<void> {
+  async function load(): Promise<void> {
     const resultsId = experiments.openId;
     const wanted = wantedMeasure.value;
     const against = wantedReference.value;
@@ -122,7 +122,7 @@ export const useOutcomeStore = defineStore('outcome', () => {
       error.value = null;
       if (!isChosen && brush.value === null) show(next);
     } catch (cause) {
-      if (isWanted()) error.value = sentenceOf(cause);
+      if (isWanted()) error.value = getErrorMessage(cause);
     }
   }
 
@@ -130,7 +130,7 @@ export const useOutcomeStore = defineStore('outcome', () => {
   function show({ points: all, measures }: ResultsOutcome): void {
     const [first] = measures;
     const known = all.filter(({ figures }) => (figures[first?.id ?? '']?.medianFrom ?? null) !== null);
-    const some = (known.length > 0 ? known : all).slice(0, SHOWN_MAX);
+    const some = (known.length > 0 ? known : all).slice(0, VISIBLE_CURVES_MAX);
     shown.value = some.map(({ point }) => point);
     // Focus the point with the middle median, as the most typical one.
     const medianOf = ({ figures }: PointOutcome): number => figures[first?.id ?? '']?.medianFrom ?? 0;
@@ -147,7 +147,7 @@ export const useOutcomeStore = defineStore('outcome', () => {
       const { runId } = await bridge.call('openTrial', { resultsId, point, trial });
       await showTrace(runId);
     } catch (cause) {
-      error.value = sentenceOf(cause);
+      error.value = getErrorMessage(cause);
       announcer.announce(error.value);
     } finally {
       opening.value = null;
@@ -177,9 +177,9 @@ export const useOutcomeStore = defineStore('outcome', () => {
   let hasGrown = false;
   function followGrowth(): void {
     if (hasGrown && timer === undefined && visibility.value !== 'hidden')
-      timer = setTimeout(() => void lookAtGrown(), GROWING_MS);
+      timer = setTimeout(() => void refreshAfterNewTrials(), GROWING_MS);
   }
-  async function lookAtGrown(): Promise<void> {
+  async function refreshAfterNewTrials(): Promise<void> {
     if (visibility.value !== 'hidden') {
       hasGrown = false;
       await refresh();

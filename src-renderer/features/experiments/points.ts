@@ -1,9 +1,9 @@
 /** Helpers for displaying and selecting an experiment's grid points and trials. */
 import type { PointOutcome, PointTrials } from '../../../src-main/api/index.ts';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
-import { isWithin } from '../../components/charts/brush.ts';
+import { isInBrush } from '../../components/charts/brush.ts';
 import type { Brush } from '../../components/charts/brush.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 
 /** Returns a point's parameter values as a name, such as `150-300`. */
 export function pointName({ labels }: Pick<PointOutcome, 'labels'>): string {
@@ -21,17 +21,17 @@ export function pointTitle({ labels }: Pick<PointOutcome, 'labels'>): string {
 }
 
 /** Converts an id into a column heading: `splitVoteRate` → `split vote rate`. */
-export function wordsOf(id: string): string {
+export function idToHeading(id: string): string {
   return id.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 }
 
 /** Formats integers exactly and other numbers to three digits. */
-export function readAmount(value: number): string {
-  return Number.isInteger(value) ? count(value) : formatMillisecondsValue(value);
+export function formatMeasureValue(value: number): string {
+  return Number.isInteger(value) ? formatCount(value) : formatMillisecondsValue(value);
 }
 
 /** Formats a p-value: `0.032`, `< 0.001`. */
-export function readChance(p: number): string {
+export function formatPValue(p: number): string {
   return p < 0.001 ? '< 0.001' : p.toFixed(3);
 }
 
@@ -64,12 +64,12 @@ export function trialRows(trials: PointTrials, measure: string): TrialRow[] {
 /** Returns the trials within the brush (all trials if there is none), slowest first. */
 export function selectedTrials(rows: readonly TrialRow[], brush: Brush | null): TrialRow[] {
   return rows
-    .filter(({ trial, value }) => value !== null && (brush === null || isWithin(brush, trial, value)))
+    .filter(({ trial, value }) => value !== null && (brush === null || isInBrush(brush, trial, value)))
     .sort((one, other) => (other.value ?? 0) - (one.value ?? 0));
 }
 
 /** The maximum number of curves that can be distinguished by colour. */
-export const SHOWN_MAX = 6;
+export const VISIBLE_CURVES_MAX = 6;
 
 /**
  * Shows or hides a point, reusing a free colour slot if there is one. If all slots are taken, the first point
@@ -79,5 +79,5 @@ export function togglePoint(shown: readonly (number | null)[], point: number): (
   if (shown.includes(point)) return shown.map((one) => (one === point ? null : one));
   const free = shown.indexOf(null);
   if (free !== -1) return shown.map((one, at) => (at === free ? point : one));
-  return shown.length < SHOWN_MAX ? [...shown, point] : [...shown.slice(1), point];
+  return shown.length < VISIBLE_CURVES_MAX ? [...shown, point] : [...shown.slice(1), point];
 }

@@ -2,13 +2,13 @@
 import { computed, useId } from 'vue';
 import { messageGroups, type Distribution } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
-import type { FaultEntry, FaultField } from './catalogue.ts';
+import type { FaultCatalogueEntry, FaultField } from './catalogue.ts';
 import DistributionField from './DistributionField.vue';
-import type { Parameters } from './draft.ts';
+import type { FaultParameters } from './draft.ts';
 
 /** The form fields of a fault, one row per parameter: label, value and unit. */
-defineProps<{ entry: FaultEntry }>();
-const model = defineModel<Parameters>({ required: true });
+defineProps<{ entry: FaultCatalogueEntry }>();
+const model = defineModel<FaultParameters>({ required: true });
 const id = useId();
 const run = useRunStore();
 const groups = computed(() => messageGroups((run.summary ?? run.info)?.protocol ?? ''));

@@ -2,11 +2,11 @@
 import { computed, ref, watch } from 'vue';
 import type { FaultType } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import AboutFault from './AboutFault.vue';
-import { faultEntry, hasLength } from './catalogue.ts';
-import type { FaultDraft, Parameters } from './draft.ts';
-import { defaultParameters, draftFault } from './draft.ts';
+import { findFaultEntry, acceptsDuration } from './catalogue.ts';
+import type { FaultDraft, FaultParameters } from './draft.ts';
+import { defaultFaultParameters, draftFault } from './draft.ts';
 import FaultFields from './FaultFields.vue';
 import { useFaultsStore } from './faults-store.ts';
 
@@ -19,8 +19,8 @@ const emit = defineEmits<{ begun: [] }>();
 
 const control = useControlStore();
 const faults = useFaultsStore();
-const entry = computed(() => faultEntry(props.type));
-const parameters = ref<Parameters>({});
+const entry = computed(() => findFaultEntry(props.type));
+const parameters = ref<FaultParameters>({});
 const seconds = ref<number | ''>('');
 const refusal = ref<string | null>(null);
 const busy = ref(false);
@@ -28,7 +28,7 @@ const busy = ref(false);
 watch(
   () => props.type,
   () => {
-    parameters.value = entry.value ? defaultParameters(entry.value) : {};
+    parameters.value = entry.value ? defaultFaultParameters(entry.value) : {};
     seconds.value = '';
   },
   { immediate: true },
@@ -63,7 +63,7 @@ async function begin(): Promise<void> {
     await faults.inject(fault, seconds.value === '' ? undefined : seconds.value * 1_000);
     emit('begun');
   } catch (cause) {
-    refusal.value = foreseen ?? sentenceOf(cause);
+    refusal.value = foreseen ?? getErrorMessage(cause);
   } finally {
     busy.value = false;
   }
@@ -75,7 +75,7 @@ async function begin(): Promise<void> {
     <p class="text-t2">{{ entry.does }} <AboutFault :type="type" /></p>
     <div class="grid grid-cols-[minmax(4rem,auto)_1fr] items-center gap-x-2 gap-y-1.5">
       <FaultFields v-model="parameters" :entry="entry" />
-      <template v-if="hasLength(type)">
+      <template v-if="acceptsDuration(type)">
         <label :for="`${type}-length`" class="text-t2">for</label>
         <div class="flex items-center gap-1.5">
           <input

@@ -3,20 +3,20 @@ import { X } from '@lucide/vue';
 import type { ActiveFault } from '../../../src-main/api/index.ts';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { faultTitle, untilOf } from '../../wording/faults.ts';
+import { faultTitle, getFaultExpiry } from '../../wording/faults.ts';
 import { useFaultsStore } from './faults-store.ts';
 
 /** Lists active faults, each with its remaining time and a button that ends it. */
 defineProps<{ faults: readonly ActiveFault[] }>();
 const control = useControlStore();
 const store = useFaultsStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
 
 function left(fault: ActiveFault): string {
-  const untilNs = untilOf(fault);
+  const untilNs = getFaultExpiry(fault);
   return untilNs === null ? '' : `${formatDuration(Math.max(0, untilNs - displayed.atNs))} left`;
 }
 </script>

@@ -2,7 +2,7 @@
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import type { FaultType } from '../../../src-main/api/index.ts';
 import type { FaultScope } from './catalogue.ts';
-import { FAULT_CATALOGUE, FAULT_GROUPS, scopeOf, titleWithHow } from './catalogue.ts';
+import { FAULT_CATALOGUE, FAULT_GROUPS, getFaultScope, faultButtonTitle } from './catalogue.ts';
 import FaultForm from './FaultForm.vue';
 
 /** Lists the faults for a node or for links, by group. The form for the selected fault opens below. */
@@ -13,7 +13,7 @@ const form = useTemplateRef('form');
 const groups = computed(() =>
   FAULT_GROUPS.map((name) => ({
     name,
-    entries: FAULT_CATALOGUE.filter((one) => one.group === name && scopeOf(one) === props.scope),
+    entries: FAULT_CATALOGUE.filter((one) => one.group === name && getFaultScope(one) === props.scope),
   })).filter(({ entries }) => entries.length > 0),
 );
 
@@ -49,7 +49,7 @@ watch(
           :data-fault="one.type"
           @click="choose(one.type)"
         >
-          {{ titleWithHow(one) }}
+          {{ faultButtonTitle(one) }}
         </button>
       </div>
     </div>

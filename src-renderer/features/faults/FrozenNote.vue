@@ -2,18 +2,18 @@
 import { Snowflake } from '@lucide/vue';
 import { computed } from 'vue';
 import CommandButton from '../../components/CommandButton.vue';
-import { counted } from '../../wording/figures.ts';
+import { pluralize } from '../../wording/figures.ts';
 import { ruleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useFaultsStore } from './faults-store.ts';
-import { useHeldStore } from './held-store.ts';
+import { useHeldMessagesStore } from './held-store.ts';
 
 /**
  * The banner of step-by-step mode. It shows why the cluster is frozen and how many messages are held, with
  * buttons to step and to resume.
  */
 const faults = useFaultsStore();
-const held = useHeldStore();
+const held = useHeldMessagesStore();
 const checks = useChecksStore();
 const finding = computed(() => checks.live?.frozenAt ?? null);
 const why = computed(() =>
@@ -21,7 +21,7 @@ const why = computed(() =>
 );
 const waiting = computed(() => {
   const still = finding.value === null ? 'All clocks are stopped. ' : '';
-  return `${still}${held.total === 0 ? 'No messages are waiting.' : `${counted(held.total, 'message')} waiting.`}`;
+  return `${still}${held.total === 0 ? 'No messages are waiting.' : `${pluralize(held.total, 'message')} waiting.`}`;
 });
 </script>
 

@@ -5,23 +5,23 @@ import { formatDuration } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useControlStore } from '../../stores/control.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { count, counted } from '../../wording/figures.ts';
-import { wouldDo } from '../../wording/held-message.ts';
-import { GONE_MS, inPlace, type HeldLink, type HeldRow } from './held-rows.ts';
+import { formatCount, pluralize } from '../../wording/figures.ts';
+import { predictDeliveryEffect } from '../../wording/held-message.ts';
+import { PLACEHOLDER_MS, mergeRowsInPlace, type HeldLink, type HeldRow } from './held-rows.ts';
 import type { ReleaseHow } from './held-store.ts';
-import { useHeldStore } from './held-store.ts';
+import { useHeldMessagesStore } from './held-store.ts';
 
 /**
  * Lists the held messages by link, with the effect that each would have. The user can deliver, drop or
  * duplicate them in any order.
  */
-const held = useHeldStore();
+const held = useHeldMessagesStore();
 const run = useRunStore();
 const control = useControlStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
 const ready = computed(() => control.ready === true);
 /** The message that Step would deliver next. */
@@ -29,31 +29,31 @@ const next = computed(() => held.messages[0]?.id);
 
 const links = shallowRef<readonly HeldLink[]>(held.links);
 const list = useTemplateRef('list');
-const isAimedAt = useElementHover(list);
+const isHovered = useElementHover(list);
 /** Removes the placeholders once the list has been unchanged for a while and the pointer is elsewhere. */
 const closeUp = useTimeoutFn(
   () => {
-    if (!isAimedAt.value) links.value = held.links;
+    if (!isHovered.value) links.value = held.links;
   },
-  GONE_MS,
+  PLACEHOLDER_MS,
   { immediate: false },
 );
 watch(
   () => held.links,
   (now) => {
-    links.value = inPlace(links.value, now, performance.now(), isAimedAt.value);
+    links.value = mergeRowsInPlace(links.value, now, performance.now(), isHovered.value);
     closeUp.start();
   },
 );
-watch(isAimedAt, () => closeUp.start());
+watch(isHovered, () => closeUp.start());
 
-const WAYS: { how: ReleaseHow; word: string; does: string }[] = [
+const RELEASE_ACTIONS: { how: ReleaseHow; word: string; does: string }[] = [
   { how: 'deliver', word: 'Deliver', does: 'Deliver this message now' },
   { how: 'drop', word: 'Drop', does: 'Discard this message' },
   { how: 'twice', word: 'Duplicate', does: 'Deliver this message now and keep holding a copy' },
 ];
-function waysFor({ isFolded }: HeldRow): typeof WAYS {
-  return isFolded ? WAYS.filter(({ how }) => how !== 'twice') : WAYS;
+function actionsFor({ isFolded }: HeldRow): typeof RELEASE_ACTIONS {
+  return isFolded ? RELEASE_ACTIONS.filter(({ how }) => how !== 'twice') : RELEASE_ACTIONS;
 }
 
 function release({ messages }: HeldRow, how: ReleaseHow): void {
@@ -76,17 +76,17 @@ function effectOf({ messages: [message], detail, goneMs }: HeldRow): string {
   const to = displayed.nodes.find(({ id }) => id === message?.to);
   if (goneMs !== undefined) return 'no longer held';
   if (detail === undefined || to === undefined) return message?.type ?? '';
-  return wouldDo(detail, to, run.protocol);
+  return predictDeliveryEffect(detail, to, run.protocol);
 }
 function kindOf({ messages, isFolded }: HeldRow): string {
   const [message] = messages;
   if (message === undefined) return '';
-  const what = isFolded ? counted(messages.length, 'heartbeat') : message.type;
+  const what = isFolded ? pluralize(messages.length, 'heartbeat') : message.type;
   return `${what} · ${run.words.named(message.term)}`;
 }
 function nameOf({ messages, isFolded }: HeldRow): string {
   const [message] = messages;
-  const what = isFolded ? counted(messages.length, 'heartbeat') : message?.type;
+  const what = isFolded ? pluralize(messages.length, 'heartbeat') : message?.type;
   return `${what} from ${message?.from} to ${message?.to}`;
 }
 function toggle(link: string): void {
@@ -95,7 +95,10 @@ function toggle(link: string): void {
 </script>
 
 <template>
-  <InspectorSection v-if="held.total > 0 || links.length > 0" :title="`Held messages · ${count(held.total)}`">
+  <InspectorSection
+    v-if="held.total > 0 || links.length > 0"
+    :title="`Held messages · ${formatCount(held.total)}`"
+  >
     <div v-if="ready" class="mb-1.5 flex flex-wrap gap-1.5">
       <CommandButton command="held.step">Step</CommandButton>
       <CommandButton command="held.deliver-all" hide-key>Deliver all</CommandButton>
@@ -153,7 +156,7 @@ function toggle(link: string): void {
               <span class="min-w-0">{{ kindOf(row) }}</span>
               <span v-if="ready" class="ml-auto flex gap-1">
                 <button
-                  v-for="way in waysFor(row)"
+                  v-for="way in actionsFor(row)"
                   :key="way.how"
                   type="button"
                   class="chip"
@@ -170,7 +173,7 @@ function toggle(link: string): void {
       </section>
     </div>
     <p v-if="held.total > held.named.length" class="mt-1 text-t2" data-testid="held-behind">
-      and {{ count(held.total - held.named.length) }} more
+      and {{ formatCount(held.total - held.named.length) }} more
     </p>
   </InspectorSection>
 </template>

@@ -12,9 +12,9 @@ import { keyLabel } from '../../commands/keys.ts';
 import { rankMatches } from '../../commands/match.ts';
 import { commandKey } from '../../commands/registry.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
-import { targetWords } from '../../wording/targets.ts';
-import type { FaultEntry } from './catalogue.ts';
-import { FAULT_CATALOGUE, FAULT_GROUPS, faultEntry, fullTitle, scopeOf } from './catalogue.ts';
+import { formatFaultTargets } from '../../wording/targets.ts';
+import type { FaultCatalogueEntry } from './catalogue.ts';
+import { FAULT_CATALOGUE, FAULT_GROUPS, findFaultEntry, fullFaultTitle, getFaultScope } from './catalogue.ts';
 import FaultForm from './FaultForm.vue';
 import { useFaultsStore } from './faults-store.ts';
 import LinkMatrix from './LinkMatrix.vue';
@@ -27,12 +27,12 @@ const faults = useFaultsStore();
 const query = ref('');
 const details = useTemplateRef('details');
 
-const entry = computed(() => (faults.dialogType === null ? undefined : faultEntry(faults.dialogType)));
+const entry = computed(() => (faults.dialogType === null ? undefined : findFaultEntry(faults.dialogType)));
 const groups = computed(() => {
   const found = rankMatches(
     query.value,
     FAULT_CATALOGUE,
-    (one) => `${fullTitle(one)} ${one.group} ${one.does}`,
+    (one) => `${fullFaultTitle(one)} ${one.group} ${one.does}`,
   );
   // Search results are sorted by relevance. Without a query, faults are listed by group.
   if (query.value.trim() !== '') return [{ name: 'Results', entries: found }];
@@ -71,7 +71,7 @@ function back(): void {
   query.value = '';
 }
 
-function keyOf(one: FaultEntry): string | undefined {
+function keyOf(one: FaultCatalogueEntry): string | undefined {
   const key = commandKey(`fault.${one.type}`);
   return key === undefined ? undefined : keyLabel(key);
 }
@@ -84,7 +84,7 @@ function setNode(node: string): void {
 <template>
   <ModalDialog
     :open="faults.dialogOpen"
-    :title="entry ? fullTitle(entry) : 'Inject a fault'"
+    :title="entry ? fullFaultTitle(entry) : 'Inject a fault'"
     class="top-[10vh] max-h-[82vh] w-[min(32rem,94vw)] overflow-y-auto"
     data-testid="inject-dialog"
     @close="faults.dialogOpen = false"
@@ -120,11 +120,16 @@ function setNode(node: string): void {
         <p class="mb-1 text-t2">
           On
           <strong v-if="faults.dialogTargets.length > 0" class="font-semibold text-t1">{{
-            targetWords(faults.dialogTargets)
+            formatFaultTargets(faults.dialogTargets)
           }}</strong>
-          <template v-else>{{ scopeOf(entry) === 'node' ? 'which node?' : 'which links?' }}</template>
+          <template v-else>{{ getFaultScope(entry) === 'node' ? 'which node?' : 'which links?' }}</template>
         </p>
-        <div v-if="scopeOf(entry) === 'node'" class="flex flex-wrap gap-1" role="group" aria-label="Node">
+        <div
+          v-if="getFaultScope(entry) === 'node'"
+          class="flex flex-wrap gap-1"
+          role="group"
+          aria-label="Node"
+        >
           <button
             v-for="node in faults.nodes"
             :key="node"

@@ -4,12 +4,18 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { sentenceOf } from '../../wording/figures.ts';
-import { targetWords } from '../../wording/targets.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
+import { formatFaultTargets } from '../../wording/targets.ts';
 import AboutFault from './AboutFault.vue';
 import { useFaultsStore } from './faults-store.ts';
-import type { Cut, Preset } from './partitions.ts';
-import { cutOf, cutOfGroups, cutSentence, PRESET_WORDS, PRESETS } from './partitions.ts';
+import type { PartitionPlan, PartitionPreset } from './partitions.ts';
+import {
+  partitionFromPreset,
+  partitionFromGroups,
+  describePartition,
+  PARTITION_PRESET_TEXTS,
+  PARTITION_PRESETS,
+} from './partitions.ts';
 
 /**
  * A keyboard-friendly dialog for partitioning the cluster, by preset or by assigning each node to a group. It
@@ -23,7 +29,7 @@ const LETTERS = [...'ABCDEFGHI'];
 /** There can be as many groups as nodes. */
 const groupNames = computed(() => LETTERS.slice(0, faults.nodes.length));
 
-const preset = ref<Preset>('groups');
+const preset = ref<PartitionPreset>('groups');
 /** The node that the preset is built around. */
 const pivot = ref('');
 const letters = ref<Record<string, string>>({});
@@ -43,12 +49,12 @@ watch(
   },
 );
 
-const cut = computed<Cut>(() => {
+const cut = computed<PartitionPlan>(() => {
   const nodes = faults.nodes;
-  if (preset.value !== 'groups') return cutOf(preset.value, nodes, pivot.value);
+  if (preset.value !== 'groups') return partitionFromPreset(preset.value, nodes, pivot.value);
   const groups = LETTERS.map((letter) => nodes.filter((node) => letters.value[node] === letter));
   const filled = groups.filter((group) => group.length > 0);
-  return filled.length < 2 ? { links: [], shape: '' } : cutOfGroups(filled, nodes);
+  return filled.length < 2 ? { links: [], shape: '' } : partitionFromGroups(filled, nodes);
 });
 const turns = computed(() => preset.value !== 'groups' && preset.value !== 'majority-ring');
 const replaces = computed(() => faults.cut.size > 0);
@@ -60,7 +66,7 @@ async function divide(): Promise<void> {
     await faults.divide(cut.value);
     faults.partitionOpen = false;
   } catch (cause) {
-    refusal.value = sentenceOf(cause);
+    refusal.value = getErrorMessage(cause);
   } finally {
     busy.value = false;
   }
@@ -81,15 +87,15 @@ async function divide(): Promise<void> {
     <form class="grid gap-3" @submit.prevent="divide">
       <div class="flex flex-wrap gap-1" role="radiogroup" aria-label="Shape">
         <label
-          v-for="one in PRESETS"
+          v-for="one in PARTITION_PRESETS"
           :key="one"
           class="chip flex items-center gap-1 has-checked:!border-t3 has-checked:!bg-s3 has-focus-visible:outline-2 has-focus-visible:outline-focus"
         >
           <input v-model="preset" type="radio" name="shape" :value="one" class="sr-only" />
-          {{ PRESET_WORDS[one].title }}
+          {{ PARTITION_PRESET_TEXTS[one].title }}
         </label>
       </div>
-      <p class="text-t2">{{ PRESET_WORDS[preset].does }}</p>
+      <p class="text-t2">{{ PARTITION_PRESET_TEXTS[preset].does }}</p>
       <div v-if="preset === 'groups'" class="grid justify-start gap-1">
         <div
           v-for="node in faults.nodes"
@@ -132,9 +138,9 @@ async function divide(): Promise<void> {
         {{
           cut.links.length === 0 && replaces
             ? 'All nodes will be reconnected.'
-            : cutSentence(cut, faults.nodes, faults.voters)
+            : describePartition(cut, faults.nodes, faults.voters)
         }}
-        <span v-if="cut.links.length > 0" class="text-t2">{{ targetWords(cut.links) }}.</span>
+        <span v-if="cut.links.length > 0" class="text-t2">{{ formatFaultTargets(cut.links) }}.</span>
         <span v-if="replaces" class="text-t2"> The current partition will end.</span>
       </p>
       <p v-if="refusal" class="text-fault" role="alert">{{ refusal }}</p>

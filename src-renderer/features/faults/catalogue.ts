@@ -1,5 +1,5 @@
 /** The faults that the UI offers, with their titles, targets and editable parameters. */
-import { DEATH_POINTS, DOWN_TYPES } from '../../../src-main/api/index.ts';
+import { FAILPOINT_NAMES, NODE_DOWN_FAULT_TYPES } from '../../../src-main/api/index.ts';
 import type { Distribution, FaultType } from '../../../src-main/api/index.ts';
 
 /** The fault groups, in display order. */
@@ -18,7 +18,7 @@ export type FaultField =
   | { kind: 'distribution'; name: string; label: string; value: Distribution }
   | { kind: 'choice'; name: string; label: string; none: string; choices: readonly string[] };
 
-export interface FaultEntry {
+export interface FaultCatalogueEntry {
   type: FaultType;
   group: FaultGroup;
   title: string;
@@ -47,10 +47,10 @@ const nth: FaultField = {
   optional: true,
 };
 
-type Rest = Partial<Pick<FaultEntry, 'fields' | 'byType'>>;
+type Rest = Partial<Pick<FaultCatalogueEntry, 'fields' | 'byType'>>;
 const entry =
   (group: FaultGroup) =>
-  (type: FaultType, title: string, key: string, does: string, rest: Rest = {}): FaultEntry => ({
+  (type: FaultType, title: string, key: string, does: string, rest: Rest = {}): FaultCatalogueEntry => ({
     type,
     group,
     title,
@@ -68,10 +68,10 @@ const [ofProcess, ofClock, ofDisk, ofMessages, ofConnections] = FAULT_GROUPS.map
   ReturnType<typeof entry>,
 ];
 
-export const FAULT_CATALOGUE: readonly FaultEntry[] = [
+export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
   ofProcess('kill', 'Kill', 'Alt+K', 'Sends SIGKILL, now or at a chosen point in the node’s work.', {
     fields: [
-      { kind: 'choice', name: 'point', label: 'at', none: 'now', choices: DEATH_POINTS },
+      { kind: 'choice', name: 'point', label: 'at', none: 'now', choices: FAILPOINT_NAMES },
       { ...nth, label: 'on occurrence' },
     ],
   }),
@@ -236,17 +236,17 @@ export const FAULT_CATALOGUE: readonly FaultEntry[] = [
   ),
 ];
 
-const BY_TYPE = new Map<string, FaultEntry>(FAULT_CATALOGUE.map((one) => [one.type, one]));
+const BY_TYPE = new Map<string, FaultCatalogueEntry>(FAULT_CATALOGUE.map((one) => [one.type, one]));
 
 /**
  * Returns the catalogue entry of a fault type, or undefined if the UI does not offer it (for example, a type
  * from an external trace).
  */
-export function faultEntry(type: string): FaultEntry | undefined {
+export function findFaultEntry(type: string): FaultCatalogueEntry | undefined {
   return BY_TYPE.get(type);
 }
 
-export function scopeOf({ group }: Pick<FaultEntry, 'group'>): FaultScope {
+export function getFaultScope({ group }: Pick<FaultCatalogueEntry, 'group'>): FaultScope {
   return group === 'Messages' || group === 'Connections' ? 'links' : 'node';
 }
 
@@ -258,7 +258,7 @@ const FULL_TITLES: Partial<Record<FaultType, string>> = {
   'half-open': 'Leave connections half-open',
   'slow-close': 'Close connections late',
 };
-const AFTER: Record<FaultGroup, string> = {
+const TITLE_SUFFIXES: Record<FaultGroup, string> = {
   Process: '',
   Clock: ' the clock',
   Disk: '',
@@ -269,24 +269,27 @@ const AFTER: Record<FaultGroup, string> = {
 /**
  * Returns a title that makes sense without its group heading, such as `Delay messages` or `Step the clock`.
  */
-export function fullTitle({ group, title, type }: FaultEntry): string {
-  return FULL_TITLES[type] ?? `${title}${AFTER[group]}`;
+export function fullFaultTitle({ group, title, type }: FaultCatalogueEntry): string {
+  return FULL_TITLES[type] ?? `${title}${TITLE_SUFFIXES[group]}`;
 }
 
 /**
  * Titles that distinguish the configurable kill and pause from the immediate Kill and Pause buttons next to
  * them.
  */
-const WITH_HOW: Partial<Record<FaultType, string>> = { kill: 'Kill at a point…', pause: 'Pause for a time…' };
+const BUTTON_TITLES: Partial<Record<FaultType, string>> = {
+  kill: 'Kill at a point…',
+  pause: 'Pause for a time…',
+};
 
-export function titleWithHow({ title, type }: FaultEntry): string {
-  return WITH_HOW[type] ?? title;
+export function faultButtonTitle({ title, type }: FaultCatalogueEntry): string {
+  return BUTTON_TITLES[type] ?? title;
 }
 
 /**
  * Returns true if a fault takes a duration. The others are instantaneous, or last until the node is
  * restarted.
  */
-export function hasLength(type: FaultType): boolean {
-  return type !== 'clock-step' && !DOWN_TYPES.some((down) => down === type);
+export function acceptsDuration(type: FaultType): boolean {
+  return type !== 'clock-step' && !NODE_DOWN_FAULT_TYPES.some((down) => down === type);
 }

@@ -1,13 +1,13 @@
 /** Converts form values to a fault for the lab, and a recorded fault back to its definition. */
-import { faultSchema, recordedFault } from '../../../src-main/api/index.ts';
-import type { ActingFault, ActiveFault, Fault } from '../../../src-main/api/index.ts';
-import type { FaultEntry } from './catalogue.ts';
-import { scopeOf } from './catalogue.ts';
+import { faultSchema, parseRecordedFault } from '../../../src-main/api/index.ts';
+import type { InjectedFault, ActiveFault, Fault } from '../../../src-main/api/index.ts';
+import type { FaultCatalogueEntry } from './catalogue.ts';
+import { getFaultScope } from './catalogue.ts';
 
-export type Parameters = Record<string, unknown>;
+export type FaultParameters = Record<string, unknown>;
 
-export function defaultParameters(entry: FaultEntry): Parameters {
-  const parameters: Parameters = {};
+export function defaultFaultParameters(entry: FaultCatalogueEntry): FaultParameters {
+  const parameters: FaultParameters = {};
   for (const field of entry.fields) {
     if (field.kind === 'choice' || field.value === null) continue;
     parameters[field.name] = typeof field.value === 'object' ? { ...field.value } : field.value;
@@ -22,13 +22,13 @@ export function defaultParameters(entry: FaultEntry): Parameters {
 export type FaultDraft = { fault: Fault } | { flaw: string; asked?: Fault };
 
 export function draftFault(
-  entry: FaultEntry,
+  entry: FaultCatalogueEntry,
   targets: readonly string[],
-  parameters: Parameters,
+  parameters: FaultParameters,
 ): FaultDraft {
   if (targets.length === 0)
-    return { flaw: scopeOf(entry) === 'node' ? 'Choose a node.' : 'Choose at least one link.' };
-  const target = scopeOf(entry) === 'links' ? { links: [...targets] } : { node: targets[0] };
+    return { flaw: getFaultScope(entry) === 'node' ? 'Choose a node.' : 'Choose at least one link.' };
+  const target = getFaultScope(entry) === 'links' ? { links: [...targets] } : { node: targets[0] };
   const asked = { type: entry.type, ...target, ...parameters };
   const parsed = faultSchema.safeParse(asked);
   if (parsed.success) return { fault: parsed.data };
@@ -41,8 +41,8 @@ export function draftFault(
 /**
  * Reconstructs the definition of an active fault. Returns undefined if this version does not know its type.
  */
-export function actingFault({ id, type, targets, parameters }: ActiveFault): ActingFault | undefined {
-  const fault = recordedFault(type, targets, parameters);
+export function toActingFault({ id, type, targets, parameters }: ActiveFault): InjectedFault | undefined {
+  const fault = parseRecordedFault(type, targets, parameters);
   return fault && { id, fault };
 }
 

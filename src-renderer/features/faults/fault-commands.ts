@@ -2,16 +2,16 @@ import type { FaultType } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { FAULT_CATALOGUE, fullTitle } from './catalogue.ts';
+import { FAULT_CATALOGUE, fullFaultTitle } from './catalogue.ts';
 import { useFaultsStore } from './faults-store.ts';
-import { useHeldStore } from './held-store.ts';
-import { cutOf } from './partitions.ts';
+import { useHeldMessagesStore } from './held-store.ts';
+import { partitionFromPreset } from './partitions.ts';
 
 /** Returns the commands that inject faults, partition the cluster and release held messages. */
 export function faultCommands(): CommandDefinition[] {
   const control = useControlStore();
   const faults = useFaultsStore();
-  const held = useHeldStore();
+  const held = useHeldMessagesStore();
   const selection = useSelectionStore();
   const command = (
     id: string,
@@ -40,7 +40,7 @@ export function faultCommands(): CommandDefinition[] {
       ['Shift+I'],
       () => {
         const node = selection.nodeId;
-        return node && faults.divide(cutOf('isolate-leader', faults.nodes, node));
+        return node && faults.divide(partitionFromPreset('isolate-leader', faults.nodes, node));
       },
       () => {
         const node = selection.nodeId;
@@ -69,6 +69,6 @@ export function faultCommands(): CommandDefinition[] {
       nothingHeld,
     ),
     command('held.drop-all', 'Drop all held messages', [], () => held.releaseAll('drop'), nothingHeld),
-    ...FAULT_CATALOGUE.map((entry) => ofType({ ...entry, title: fullTitle(entry) })),
+    ...FAULT_CATALOGUE.map((entry) => ofType({ ...entry, title: fullFaultTitle(entry) })),
   ];
 }

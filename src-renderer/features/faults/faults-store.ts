@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
-import { allLinks, conflictOf, votersOf } from '../../../src-main/api/index.ts';
+import { allLinks, findFaultConflict, votersOf } from '../../../src-main/api/index.ts';
 import type {
   ActiveFault,
   Fault,
@@ -13,18 +13,25 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { isFrozen } from '../../wording/faults.ts';
-import { configurationOf } from '../../wording/membership.ts';
-import { faultEntry, scopeOf } from './catalogue.ts';
-import { actingFault } from './draft.ts';
-import type { Cut, Destination, Groups } from './partitions.ts';
-import { cutLinks, cutOfGroups, groupsLeft, groupWords, isWhole, regroup } from './partitions.ts';
+import { isClusterFrozen } from '../../wording/faults.ts';
+import { getClusterConfiguration } from '../../wording/membership.ts';
+import { findFaultEntry, getFaultScope } from './catalogue.ts';
+import { toActingFault } from './draft.ts';
+import type { PartitionPlan, DropTarget, NodeGroups } from './partitions.ts';
+import {
+  partitionedLinks,
+  partitionFromGroups,
+  findConnectedGroups,
+  formatGroups,
+  isSingleGroup,
+  regroup,
+} from './partitions.ts';
 
 /** A node that is being dragged to another partition group. */
-export interface Dragged {
+export interface DraggedNode {
   node: NodeId;
   /** The drop target under the pointer, or null if there is none. */
-  over: Destination | null;
+  over: DropTarget | null;
 }
 
 /** The active faults, the state of the fault dialogs, and the current partition groups. */
@@ -35,13 +42,13 @@ export const useFaultsStore = defineStore('faults', () => {
   const selection = useSelectionStore();
 
   const active = computed<readonly ActiveFault[]>(() => cluster.state?.faults ?? []);
-  const acting = computed(() => active.value.flatMap((fault) => actingFault(fault) ?? []));
+  const acting = computed(() => active.value.flatMap((fault) => toActingFault(fault) ?? []));
   /** The ids of all nodes that have been started, in order. */
   const nodes = computed<NodeId[]>(() =>
     cluster.nodes.filter(({ status }) => status !== 'absent').map(({ id }) => id),
   );
   const voters = computed<readonly NodeId[]>(() => {
-    const inForce = configurationOf(cluster.nodes);
+    const inForce = getClusterConfiguration(cluster.nodes);
     return inForce ? votersOf(inForce.configuration) : nodes.value;
   });
 
@@ -63,16 +70,16 @@ export const useFaultsStore = defineStore('faults', () => {
   }
 
   function suggestedTargets(type: FaultType | null): readonly string[] {
-    const entry = type === null ? undefined : faultEntry(type);
+    const entry = type === null ? undefined : findFaultEntry(type);
     const node = selection.nodeId;
-    if (entry && scopeOf(entry) === 'node') return node ? [node] : [];
+    if (entry && getFaultScope(entry) === 'node') return node ? [node] : [];
     if (selection.links.length > 0) return selection.links;
     return node && entry ? allLinks(nodes.value).filter((link) => link.split('>').includes(node)) : [];
   }
 
   /** Returns why a fault conflicts with the active faults, or undefined if it does not. */
   function conflict(fault: Fault): string | undefined {
-    return conflictOf(fault, acting.value);
+    return findFaultConflict(fault, acting.value);
   }
 
   /** Injects a fault. Rejects with the lab's error message. */
@@ -87,38 +94,38 @@ export const useFaultsStore = defineStore('faults', () => {
   }
 
   /** True in step-by-step mode, in which all clocks are stopped and messages are delivered one at a time. */
-  const frozen = computed(() => isFrozen(cluster.nodes, active.value));
+  const frozen = computed(() => isClusterFrozen(cluster.nodes, active.value));
   async function setFrozen(on: boolean): Promise<void> {
     await control.execute({ kind: 'stepping', on });
   }
 
-  const cut = computed<Set<LinkName>>(() => cutLinks(active.value));
+  const cut = computed<Set<LinkName>>(() => partitionedLinks(active.value));
   /** The groups into which partitions currently divide the nodes. A single group if there is no partition. */
-  const groups = computed<Groups>(() => groupsLeft(nodes.value, cut.value));
+  const groups = computed<NodeGroups>(() => findConnectedGroups(nodes.value, cut.value));
 
   /**
    * Replaces the current partition. The new one starts before the old ones end, so that no message slips
    * through in between.
    */
-  async function divide(next: Cut): Promise<void> {
+  async function divide(next: PartitionPlan): Promise<void> {
     const before = active.value.filter(({ type }) => type === 'partition').map(({ id }) => id);
     if (next.links.length > 0)
       await inject({ type: 'partition', links: next.links, shape: next.shape.slice(0, 80) });
     for (const id of before) await control.execute({ kind: 'end-fault', fault: id });
   }
 
-  const dragged = ref<Dragged | null>(null);
+  const dragged = ref<DraggedNode | null>(null);
   /** The groups that dropping the dragged node would create, or null if nothing would change. */
-  const groupsAfter = computed<Groups | null>(() => {
+  const groupsAfter = computed<NodeGroups | null>(() => {
     const drag = dragged.value;
     if (!drag?.over) return null;
     const after = regroup(groups.value, drag.node, drag.over);
-    return groupWords(after) === groupWords(groups.value) ? null : after;
+    return formatGroups(after) === formatGroups(groups.value) ? null : after;
   });
-  const cutAfter = computed<Cut | null>(() => {
+  const cutAfter = computed<PartitionPlan | null>(() => {
     const after = groupsAfter.value;
     if (!after) return null;
-    return isWhole(after) ? { links: [], shape: '' } : cutOfGroups(after, nodes.value);
+    return isSingleGroup(after) ? { links: [], shape: '' } : partitionFromGroups(after, nodes.value);
   });
 
   /** Drops the dragged node, and applies the new partition if it differs from the current one. */

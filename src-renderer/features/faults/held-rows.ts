@@ -1,15 +1,15 @@
 /** Groups held messages into the rows of the Held messages panel: by link, with heartbeats collapsed. */
-import { messageForm } from '../../../src-main/api/index.ts';
+import { getMessageTypeInfo } from '../../../src-main/api/index.ts';
 import type { HeldMessage, MessageDetail, MessageId, NodeId } from '../../../src-main/api/index.ts';
 
 /** A held message, with the node that it is addressed to. */
-export interface Waiting extends HeldMessage {
+export interface AddressedHeldMessage extends HeldMessage {
   to: NodeId;
 }
 
 export interface HeldRow {
   /** One message, or several equivalent heartbeats. */
-  readonly messages: readonly Waiting[];
+  readonly messages: readonly AddressedHeldMessage[];
   /** The details of the first message. Undefined until they have loaded from the trace. */
   readonly detail: MessageDetail | undefined;
   readonly isFolded: boolean;
@@ -29,12 +29,12 @@ export interface HeldLink {
  * Groups held messages by link. Both the links and their rows are ordered oldest first, as `messages` must
  * be.
  */
-export function heldLinks(
-  messages: readonly Waiting[],
+export function groupHeldByLink(
+  messages: readonly AddressedHeldMessage[],
   details: ReadonlyMap<MessageId, MessageDetail>,
   unfolded: ReadonlySet<string>,
 ): HeldLink[] {
-  const links = new Map<string, Waiting[]>();
+  const links = new Map<string, AddressedHeldMessage[]>();
   for (const message of messages) {
     const link = `${message.from}>${message.to}`;
     const there = links.get(link);
@@ -48,17 +48,18 @@ export function heldLinks(
 }
 
 function rowsOf(
-  waiting: readonly Waiting[],
+  waiting: readonly AddressedHeldMessage[],
   details: ReadonlyMap<MessageId, MessageDetail>,
   isUnfolded: boolean,
 ): HeldRow[] {
-  const rows: { messages: Waiting[]; detail: MessageDetail | undefined; isFolded: boolean }[] = [];
+  const rows: { messages: AddressedHeldMessage[]; detail: MessageDetail | undefined; isFolded: boolean }[] =
+    [];
   /** Heartbeats of the same type share one row. */
-  const heartbeats = new Map<string, Waiting[]>();
+  const heartbeats = new Map<string, AddressedHeldMessage[]>();
   for (const message of waiting) {
     const detail = details.get(message.id);
     const isHeartbeat =
-      detail !== undefined && messageForm(message.type)?.isHeartbeat?.(detail.body) === true;
+      detail !== undefined && getMessageTypeInfo(message.type)?.isHeartbeat?.(detail.body) === true;
     const others = isHeartbeat && !isUnfolded ? heartbeats.get(message.type) : undefined;
     if (others !== undefined) {
       others.push(message);
@@ -72,19 +73,19 @@ function rowsOf(
 }
 
 /** How long a released row keeps its place, so that a double-click does not hit the next row's button. */
-export const GONE_MS = 1_000;
+export const PLACEHOLDER_MS = 1_000;
 
 /**
  * Merges the current rows into the previous ones without moving any. Released rows remain as placeholders for
- * `GONE_MS`, and new rows are appended.
+ * `PLACEHOLDER_MS`, and new rows are appended.
  *
- * @param isAimedAt True while the pointer is over the list, in which case no placeholder is removed.
+ * @param isHovered True while the pointer is over the list, in which case no placeholder is removed.
  */
-export function inPlace(
+export function mergeRowsInPlace(
   before: readonly HeldLink[],
   now: readonly HeldLink[],
   atMs: number,
-  isAimedAt = false,
+  isHovered = false,
 ): HeldLink[] {
   const waiting = new Map(now.map((link) => [link.link, link]));
   const kept = before.map((link) => {
@@ -95,7 +96,7 @@ export function inPlace(
       rows.delete(idOf(row));
       return still ?? { ...row, goneMs: row.goneMs ?? atMs };
     });
-    const shown = old.filter(({ goneMs = atMs }) => isAimedAt || atMs - goneMs < GONE_MS);
+    const shown = old.filter(({ goneMs = atMs }) => isHovered || atMs - goneMs < PLACEHOLDER_MS);
     return { ...link, rows: [...shown, ...rows.values()] };
   });
   return [...kept, ...waiting.values()].filter(({ rows }) => rows.length > 0);

@@ -1,39 +1,39 @@
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
-import { countHeld } from '../../../src-main/api/index.ts';
+import { countHeldMessages } from '../../../src-main/api/index.ts';
 import type { MessageDetail, MessageId } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
-import type { Waiting } from './held-rows.ts';
-import { heldLinks } from './held-rows.ts';
+import type { AddressedHeldMessage } from './held-rows.ts';
+import { groupHeldByLink } from './held-rows.ts';
 
 export type ReleaseHow = 'deliver' | 'drop' | 'twice';
 
 /** The maximum number of held messages that the panel lists. The rest are only counted. */
-const NAMED_MAX = 60;
-const AGAIN_MS = 400;
+const LISTED_MAX = 60;
+const RETRY_MS = 400;
 
 /** The messages that are held on links, oldest first, and their total count. */
-export const useHeldStore = defineStore('held', () => {
-  const displayed = useDisplayedStore();
+export const useHeldMessagesStore = defineStore('held', () => {
+  const displayed = useDisplayedStateStore();
   const control = useControlStore();
   const run = useRunStore();
 
-  const messages = computed<Waiting[]>(() =>
+  const messages = computed<AddressedHeldMessage[]>(() =>
     displayed.nodes
       .flatMap(({ id, held }) => held.map((message) => ({ ...message, to: id })))
       .sort((a, b) => a.sinceNs - b.sinceNs),
   );
-  const total = computed(() => displayed.nodes.reduce((sum, node) => sum + countHeld(node), 0));
+  const total = computed(() => displayed.nodes.reduce((sum, node) => sum + countHeldMessages(node), 0));
 
-  const named = computed(() => messages.value.slice(0, NAMED_MAX));
+  const named = computed(() => messages.value.slice(0, LISTED_MAX));
   /** The contents of the messages, loaded from the trace because the node state has only their types. */
   const details = shallowRef<ReadonlyMap<MessageId, MessageDetail>>(new Map());
   /** The links whose heartbeats are expanded. */
   const unfolded = ref(new Set<string>());
-  const links = computed(() => heldLinks(named.value, details.value, unfolded.value));
-  let isAsking = false;
+  const links = computed(() => groupHeldByLink(named.value, details.value, unfolded.value));
+  let isLoading = false;
   let soon: ReturnType<typeof setTimeout> | undefined;
   onScopeDispose(() => clearTimeout(soon));
 
@@ -41,9 +41,9 @@ export const useHeldStore = defineStore('held', () => {
    * Loads the message details. A message that was just sent may not be in the trace yet, so missing ones are
    * retried shortly.
    */
-  async function ask(): Promise<void> {
-    if (isAsking) return;
-    isAsking = true;
+  async function loadDetails(): Promise<void> {
+    if (isLoading) return;
+    isLoading = true;
     const { runId } = run;
     const known = new Map<MessageId, MessageDetail>();
     try {
@@ -54,17 +54,17 @@ export const useHeldStore = defineStore('held', () => {
       if (run.runId !== runId) return;
       details.value = known;
       clearTimeout(soon);
-      if (known.size < named.value.length) soon = setTimeout(() => void ask(), AGAIN_MS);
+      if (known.size < named.value.length) soon = setTimeout(() => void loadDetails(), RETRY_MS);
     } catch {
       // The panel can still list the messages without their details.
     } finally {
-      isAsking = false;
+      isLoading = false;
     }
   }
   watch(
     () => named.value.map(({ id }) => id).join(),
     (ids) => {
-      if (ids !== '') void ask();
+      if (ids !== '') void loadDetails();
     },
     { immediate: true },
   );
@@ -76,13 +76,13 @@ export const useHeldStore = defineStore('held', () => {
     },
   );
 
-  async function release(released: readonly Waiting[], how: ReleaseHow): Promise<void> {
+  async function release(released: readonly AddressedHeldMessage[], how: ReleaseHow): Promise<void> {
     const [first] = released;
     if (first === undefined) return;
     await control.execute({ kind: 'release', node: first.to, which: released.map(({ id }) => id), how });
   }
   async function releaseAll(how: ReleaseHow): Promise<void> {
-    const holding = displayed.nodes.filter((node) => countHeld(node) > 0).map(({ id }) => id);
+    const holding = displayed.nodes.filter((node) => countHeldMessages(node) > 0).map(({ id }) => id);
     for (const node of holding) await control.execute({ kind: 'release', node, which: 'all', how });
   }
   /** Delivers the oldest held message in the cluster. */

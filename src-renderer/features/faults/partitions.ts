@@ -1,27 +1,34 @@
 /** Partition presets, and helpers that compute the links a partition blocks and the groups that remain. */
 import {
-  cutsAroundBridge,
-  cutsBetweenGroups,
-  cutsOfMajorityRing,
-  endsOf,
+  bridgePartitionLinks,
+  linksBetweenGroups,
+  majorityRingPartitionLinks,
+  parseLinkName,
   linksBetween,
-  majorityOf,
+  majoritySize,
 } from '../../../src-main/api/index.ts';
 import type { ActiveFault, LinkName, NodeId } from '../../../src-main/api/index.ts';
 
-export type Groups = readonly (readonly NodeId[])[];
+export type NodeGroups = readonly (readonly NodeId[])[];
 
 /** A partition: the links to block and a description of its shape. */
-export interface Cut {
+export interface PartitionPlan {
   links: LinkName[];
   /** A human-readable description that is stored in the trace, such as `n1 n2 | n3 n4 n5`. */
   shape: string;
 }
 
-export const PRESETS = ['groups', 'halves', 'majority-ring', 'bridge', 'isolate-leader', 'one-way'] as const;
-export type Preset = (typeof PRESETS)[number];
+export const PARTITION_PRESETS = [
+  'groups',
+  'halves',
+  'majority-ring',
+  'bridge',
+  'isolate-leader',
+  'one-way',
+] as const;
+export type PartitionPreset = (typeof PARTITION_PRESETS)[number];
 
-export const PRESET_WORDS: Record<Preset, { title: string; does: string }> = {
+export const PARTITION_PRESET_TEXTS: Record<PartitionPreset, { title: string; does: string }> = {
   groups: { title: 'Groups', does: 'Nodes can communicate only within their own group.' },
   halves: {
     title: 'Halves',
@@ -43,28 +50,32 @@ export const PRESET_WORDS: Record<Preset, { title: string; does: string }> = {
  * Returns the partition for a preset. `chosen` is the node that the preset is built around, usually the
  * leader.
  */
-export function cutOf(preset: Exclude<Preset, 'groups'>, nodes: readonly NodeId[], chosen: NodeId): Cut {
+export function partitionFromPreset(
+  preset: Exclude<PartitionPreset, 'groups'>,
+  nodes: readonly NodeId[],
+  chosen: NodeId,
+): PartitionPlan {
   const others = nodes.filter((node) => node !== chosen);
   switch (preset) {
     case 'halves':
-      return cutOfGroups(halves(nodes, chosen), nodes);
+      return partitionFromGroups(halves(nodes, chosen), nodes);
     case 'majority-ring':
-      return { links: cutsOfMajorityRing(nodes), shape: 'majority ring' };
+      return { links: majorityRingPartitionLinks(nodes), shape: 'majority ring' };
     case 'bridge':
-      return { links: cutsAroundBridge(chosen, nodes), shape: `bridge ${chosen}` };
+      return { links: bridgePartitionLinks(chosen, nodes), shape: `bridge ${chosen}` };
     case 'isolate-leader':
-      return cutOfGroups([[chosen], others], nodes);
+      return partitionFromGroups([[chosen], others], nodes);
     case 'one-way':
       return { links: linksBetween([chosen], others), shape: `one-way from ${chosen}` };
   }
 }
 
-export function cutOfGroups(groups: Groups, nodes: readonly NodeId[]): Cut {
-  return { links: cutsBetweenGroups(groups, nodes), shape: groupWords(groups) };
+export function partitionFromGroups(groups: NodeGroups, nodes: readonly NodeId[]): PartitionPlan {
+  return { links: linksBetweenGroups(groups, nodes), shape: formatGroups(groups) };
 }
 
 /** Splits the nodes into a minority that contains `chosen`, and the rest. */
-function halves(nodes: readonly NodeId[], chosen: NodeId): Groups {
+function halves(nodes: readonly NodeId[], chosen: NodeId): NodeGroups {
   const minority = [chosen, ...nodes.filter((node) => node !== chosen)].slice(
     0,
     Math.floor(nodes.length / 2),
@@ -74,7 +85,7 @@ function halves(nodes: readonly NodeId[], chosen: NodeId): Groups {
 }
 
 /** Formats groups as `n1 n2 | n3 n4 n5`. */
-export function groupWords(groups: Groups): string {
+export function formatGroups(groups: NodeGroups): string {
   return groups.map((group) => group.join(' ')).join(' | ');
 }
 
@@ -82,7 +93,7 @@ export function groupWords(groups: Groups): string {
  * Returns the connected groups of nodes, in node order. Two nodes are connected unless the link between them
  * is blocked in both directions.
  */
-export function groupsLeft(nodes: readonly NodeId[], cut: ReadonlySet<LinkName>): Groups {
+export function findConnectedGroups(nodes: readonly NodeId[], cut: ReadonlySet<LinkName>): NodeGroups {
   const left = new Set(nodes);
   const groups: NodeId[][] = [];
   for (const first of nodes) {
@@ -101,7 +112,7 @@ export function groupsLeft(nodes: readonly NodeId[], cut: ReadonlySet<LinkName>)
 }
 
 /** Returns the links that the active partitions block. */
-export function cutLinks(faults: readonly Pick<ActiveFault, 'type' | 'targets'>[]): Set<LinkName> {
+export function partitionedLinks(faults: readonly Pick<ActiveFault, 'type' | 'targets'>[]): Set<LinkName> {
   return new Set(faults.filter(({ type }) => type === 'partition').flatMap(({ targets }) => targets));
 }
 
@@ -109,33 +120,40 @@ export function cutLinks(faults: readonly Pick<ActiveFault, 'type' | 'targets'>[
  * Where a dragged node is dropped: into another node's group, into a new group with another node, or into a
  * group of its own.
  */
-export type Destination = { kind: 'group' | 'apart'; with: NodeId } | { kind: 'alone' };
+export type DropTarget = { kind: 'group' | 'apart'; with: NodeId } | { kind: 'alone' };
 
-export function regroup(groups: Groups, node: NodeId, to: Destination): Groups {
+export function regroup(groups: NodeGroups, node: NodeId, to: DropTarget): NodeGroups {
   const without = groups.map((group) => group.filter((one) => one !== node));
   const beside = to.kind === 'alone' ? undefined : to.with;
-  if (beside === undefined) return filled([...without, [node]]);
+  if (beside === undefined) return nonEmptySorted([...without, [node]]);
   const together = groups.some((group) => group.includes(node) && group.includes(beside));
   if (to.kind === 'apart' && together)
-    return filled([...without.map((group) => group.filter((one) => one !== beside)), [beside, node].sort()]);
-  return filled(without.map((group) => (group.includes(beside) ? [...group, node].sort() : group)));
+    return nonEmptySorted([
+      ...without.map((group) => group.filter((one) => one !== beside)),
+      [beside, node].sort(),
+    ]);
+  return nonEmptySorted(without.map((group) => (group.includes(beside) ? [...group, node].sort() : group)));
 }
 
 /** Removes empty groups and sorts the rest by their first node. */
-function filled(groups: Groups): Groups {
+function nonEmptySorted(groups: NodeGroups): NodeGroups {
   return groups.filter((group) => group.length > 0).sort((a, b) => (a[0] ?? '').localeCompare(b[0] ?? ''));
 }
 
-export function isWhole(groups: Groups): boolean {
+export function isSingleGroup(groups: NodeGroups): boolean {
   return groups.length < 2;
 }
 
 /** Describes the effect of a partition: how many links it blocks and which side keeps a quorum. */
-export function cutSentence(cut: Cut, nodes: readonly NodeId[], voters: readonly NodeId[]): string {
+export function describePartition(
+  cut: PartitionPlan,
+  nodes: readonly NodeId[],
+  voters: readonly NodeId[],
+): string {
   const count = cut.links.length;
   if (count === 0) return 'No links are blocked.';
-  const needed = majorityOf(voters.length);
-  const groups = groupsLeft(nodes, new Set(cut.links));
+  const needed = majoritySize(voters.length);
+  const groups = findConnectedGroups(nodes, new Set(cut.links));
   const able = groups.find((group) => group.filter((node) => voters.includes(node)).length >= needed);
   const outcome =
     groups.length === 1
@@ -147,7 +165,7 @@ export function cutSentence(cut: Cut, nodes: readonly NodeId[], voters: readonly
 }
 
 /** Returns the sender and the receiver of a link. */
-export function nodesOf(link: LinkName): readonly [NodeId, NodeId] {
-  const { from, to } = endsOf(link);
+export function linkNodes(link: LinkName): readonly [NodeId, NodeId] {
+  const { from, to } = parseLinkName(link);
   return [from, to];
 }

@@ -1,24 +1,24 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { ActiveFault, LinkName, NodeId, NodeState } from '../../../src-main/api/index.ts';
-import { canCommit, MAJORITIES, quorumsIn, stopsLink } from '../../../src-main/api/index.ts';
-import { configurationOf, isOutsider } from '../../wording/membership.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { canCommit, MAJORITY_QUORUMS, readQuorums, blocksLink } from '../../../src-main/api/index.ts';
+import { getClusterConfiguration, isNonMember } from '../../wording/membership.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
-import type { Groups } from './partitions.ts';
-import { groupsLeft, isWhole } from './partitions.ts';
+import type { NodeGroups } from './partitions.ts';
+import { findConnectedGroups, isSingleGroup } from './partitions.ts';
 
 /**
  * Returns the links that are drawn as blocked. A hold is drawn as a queue instead, because the user can
  * deliver its messages.
  */
-export function stoppedLinks(faults: readonly ActiveFault[]): Set<LinkName> {
-  const cuts = faults.filter((fault) => stopsLink(fault) && fault.type !== 'hold');
+export function findBlockedLinks(faults: readonly ActiveFault[]): Set<LinkName> {
+  const cuts = faults.filter((fault) => blocksLink(fault) && fault.type !== 'hold');
   return new Set(cuts.flatMap(({ targets }) => targets.filter((target) => target.includes('>'))));
 }
 
 /** Returns the running leaders that cannot commit. */
-export function cutOffLeaders(
+export function findLeadersWithoutQuorum(
   nodes: readonly Pick<NodeState, 'id' | 'role' | 'status' | 'term' | 'configuration'>[],
   faults: readonly ActiveFault[],
   quorum: number,
@@ -38,23 +38,23 @@ export function cutOffLeaders(
 }
 
 /** The sides of the current partition, and the leaders that can no longer commit, at the displayed time. */
-export const useSidesStore = defineStore('sides', () => {
-  const displayed = useDisplayedStore();
+export const usePartitionSidesStore = defineStore('sides', () => {
+  const displayed = useDisplayedStateStore();
   const run = useRunStore();
-  const stopped = computed(() => stoppedLinks(displayed.faults));
-  const inForce = computed(() => configurationOf(displayed.nodes));
+  const stopped = computed(() => findBlockedLinks(displayed.faults));
+  const inForce = computed(() => getClusterConfiguration(displayed.nodes));
   /** Empty if every node can still reach every other node, at least indirectly. */
-  const sides = computed<Groups>(() => {
-    const members = displayed.nodes.filter((node) => !isOutsider(node, inForce.value));
-    const groups = groupsLeft(
+  const sides = computed<NodeGroups>(() => {
+    const members = displayed.nodes.filter((node) => !isNonMember(node, inForce.value));
+    const groups = findConnectedGroups(
       members.map(({ id }) => id),
       stopped.value,
     );
-    return isWhole(groups) ? [] : groups;
+    return isSingleGroup(groups) ? [] : groups;
   });
   const cutOff = computed(() => {
-    const { accept } = run.info ? quorumsIn(run.info.options) : MAJORITIES;
-    return cutOffLeaders(displayed.nodes, displayed.faults, accept);
+    const { accept } = run.info ? readQuorums(run.info.options) : MAJORITY_QUORUMS;
+    return findLeadersWithoutQuorum(displayed.nodes, displayed.faults, accept);
   });
   return { sides, cutOff };
 });

@@ -1,32 +1,32 @@
 <script setup lang="ts">
 import { useRunStore } from '../../stores/run.ts';
-import { count } from '../../wording/figures.ts';
-import type { EntryFate, Holding, NodeFate } from './entry-fate.ts';
-import type { MomentTone } from './followed-story.ts';
+import { formatCount } from '../../wording/figures.ts';
+import type { EntryOutcome, EntryPresence, NodeEntryStatus } from './entry-fate.ts';
+import type { StepTone } from './followed-story.ts';
 import { useFollowingStore } from './following-store.ts';
 
 /**
  * Shows the outcome of a write: each log entry that it became, whether that was committed, and which nodes
  * have it. Clicking a node moves the cursor to its event.
  */
-defineProps<{ fates: readonly EntryFate[] }>();
+defineProps<{ fates: readonly EntryOutcome[] }>();
 const run = useRunStore();
 const following = useFollowingStore();
 
-const TONES: Record<MomentTone, string> = {
+const TONES: Record<StepTone, string> = {
   begun: 'text-t1',
   plain: 'text-t1',
   ok: 'text-ok',
   fault: 'text-fault',
 };
-const HOLDINGS: Record<Holding, { look: string; words: string }> = {
+const HOLDINGS: Record<EntryPresence, { look: string; words: string }> = {
   has: { look: 'border-ok text-t1', words: 'has it' },
   removed: { look: 'border-fault text-fault line-through', words: 'removed it' },
   lost: { look: 'border-fault text-fault line-through', words: 'lost it' },
   never: { look: 'border-dashed border-line text-t2', words: 'never had it' },
 };
 
-function goTo({ node, event }: NodeFate): void {
+function goTo({ node, event }: NodeEntryStatus): void {
   const moment = following.followed?.moments.find((one) => one.event === event && one.node === node);
   if (moment) following.goTo(moment);
 }
@@ -37,7 +37,7 @@ function goTo({ node, event }: NodeFate): void {
     <li v-for="fate in fates" :key="`${fate.index}@${fate.term}`">
       <p :class="TONES[fate.tone]">
         <span v-if="fates.length > 1" class="font-semibold"
-          >{{ run.words.entry }} {{ count(fate.index) }} of {{ run.words.named(fate.term) }}:</span
+          >{{ run.words.entry }} {{ formatCount(fate.index) }} of {{ run.words.named(fate.term) }}:</span
         >
         {{ fate.sentence }}
       </p>

@@ -4,7 +4,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { parseEntry } from './follow-target.ts';
+import { parseEntryTarget } from './follow-target.ts';
 import { useFollowingStore } from './following-store.ts';
 
 /** Asks the user which entry or operation to follow. */
@@ -44,7 +44,7 @@ async function suggestion(asking: 'entry' | 'operation'): Promise<string> {
 
 async function go(): Promise<void> {
   if (entry.value) {
-    const target = parseEntry(text.value, run.words);
+    const target = parseEntryTarget(text.value, run.words);
     if (target === null) {
       const { term, entry: place } = run.words;
       error.value = `Enter the ${place}’s index, optionally with its ${term}: ${example.value}.`;

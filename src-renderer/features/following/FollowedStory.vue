@@ -5,10 +5,10 @@ import { keyLabel } from '../../commands/keys.ts';
 import { commandKey, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { capital, count } from '../../wording/figures.ts';
+import { capitalize, formatCount } from '../../wording/figures.ts';
 import EntryFates from './EntryFates.vue';
-import type { MomentTone } from './followed-story.ts';
-import { missingLines } from './missing-lines.ts';
+import type { StepTone } from './followed-story.ts';
+import { formatMissingSteps } from './missing-lines.ts';
 import { useFollowingStore } from './following-store.ts';
 
 /** Shows the followed item step by step, with the time between steps and the steps that never happened. */
@@ -17,7 +17,7 @@ const run = useRunStore();
 const followed = computed(() => following.followed);
 const list = useTemplateRef('list');
 
-const TONES: Record<MomentTone, string> = {
+const TONES: Record<StepTone, string> = {
   begun: 'bg-accent',
   plain: 'bg-t2',
   ok: 'bg-ok',
@@ -94,7 +94,8 @@ watch(
           title="Another entry that a node held at the same position"
           @click="following.follow({ kind: 'entry', ...other })"
         >
-          {{ capital(run.words.entry) }} {{ count(other.index) }} of {{ run.words.named(other.term) }}
+          {{ capitalize(run.words.entry) }} {{ formatCount(other.index) }} of
+          {{ run.words.named(other.term) }}
         </button>
       </div>
       <ul
@@ -102,7 +103,7 @@ watch(
         class="mb-1.5 list-disc pl-4 text-t2 marker:text-fault"
         aria-label="Steps that never happened"
       >
-        <li v-for="text in missingLines(followed.missing)" :key="text">{{ text }}</li>
+        <li v-for="text in formatMissingSteps(followed.missing)" :key="text">{{ text }}</li>
       </ul>
       <ol ref="list" class="-mx-3.5 max-h-[45vh] overflow-y-auto" aria-label="Steps">
         <li v-for="(row, at) in rows" :key="`${row.moment.event} ${row.moment.label}`">

@@ -8,37 +8,37 @@ import type {
   LogIndex,
   NodeId,
   OperationStory,
-  ProtocolWords,
-  StoryMoment,
+  ProtocolVocabulary,
+  StoryStep,
   StoryStage,
   Term,
 } from '../../../src-main/api/index.ts';
 import { formatDuration, formatTimestamp } from '../../../src-main/api/index.ts';
-import { capital, count, counted } from '../../wording/figures.ts';
-import type { MomentTone } from './followed-story.ts';
+import { capitalize, formatCount, pluralize } from '../../wording/figures.ts';
+import type { StepTone } from './followed-story.ts';
 
 /** Whether a node has an entry. `never` means that the entry never reached it. */
-export type Holding = 'has' | 'removed' | 'lost' | 'never';
+export type EntryPresence = 'has' | 'removed' | 'lost' | 'never';
 
-export interface NodeFate {
+export interface NodeEntryStatus {
   readonly node: NodeId;
-  readonly holding: Holding;
+  readonly holding: EntryPresence;
   /** The event that led to this state, or null for `never`. */
   readonly event: EventId | null;
 }
 
-export interface EntryFate {
+export interface EntryOutcome {
   readonly index: LogIndex;
   readonly term: Term;
   readonly isCommitted: boolean;
   /** True if the entry had no effect because the same operation had already been applied. */
   readonly isRepeated: boolean;
-  readonly tone: MomentTone;
+  readonly tone: StepTone;
   readonly sentence: string;
-  readonly nodes: readonly NodeFate[];
+  readonly nodes: readonly NodeEntryStatus[];
 }
 
-const HOLDINGS: Partial<Record<StoryStage, Holding>> = {
+const HOLDINGS: Partial<Record<StoryStage, EntryPresence>> = {
   created: 'has',
   adopted: 'has',
   appended: 'has',
@@ -49,7 +49,7 @@ const HOLDINGS: Partial<Record<StoryStage, Holding>> = {
   lost: 'lost',
 };
 
-export function entryFate(story: EntryStory, words: ProtocolWords): EntryFate {
+export function summarizeEntryOutcome(story: EntryStory, words: ProtocolVocabulary): EntryOutcome {
   const { index, term, moments } = story;
   const nodes = nodesOf(story);
   const committed = moments.find(({ stage }) => stage === 'committed' || stage === 'restored');
@@ -64,7 +64,7 @@ export function entryFate(story: EntryStory, words: ProtocolWords): EntryFate {
   const holders = nodes.filter(({ holding }) => holding === 'has').length;
   const gone = moments.findLast(({ stage }) => stage === 'truncated' || stage === 'lost');
   if (holders > 0 || gone === undefined) {
-    const has = `${counted(holders, 'node')} ${holders === 1 ? 'has' : 'have'} it`;
+    const has = `${pluralize(holders, 'node')} ${holders === 1 ? 'has' : 'have'} it`;
     return { ...common, tone: 'plain', sentence: `Not ${words.committed}: ${has}.` };
   }
   return {
@@ -76,19 +76,19 @@ export function entryFate(story: EntryStory, words: ProtocolWords): EntryFate {
 
 /** Describes when an entry was committed: `Committed at 2.204 s, 14.3 ms after n1 wrote it.` */
 function committedSentence(
-  { atNs }: StoryMoment,
-  moments: readonly StoryMoment[],
-  { committed, created }: ProtocolWords,
+  { atNs }: StoryStep,
+  moments: readonly StoryStep[],
+  { committed, created }: ProtocolVocabulary,
 ): string {
   const first = moments.find(({ stage }) => stage === 'created');
   const since =
     first === undefined ? '' : `, ${formatDuration(atNs - first.atNs)} after ${first.where} ${created} it`;
-  return `${capital(committed)} at ${formatTimestamp(atNs)}${since}.`;
+  return `${capitalize(committed)} at ${formatTimestamp(atNs)}${since}.`;
 }
 
 /** Lists the nodes that ever had the entry, and those that it never reached. */
-function nodesOf({ moments, missing }: EntryStory): NodeFate[] {
-  const fates = new Map<NodeId, NodeFate>();
+function nodesOf({ moments, missing }: EntryStory): NodeEntryStatus[] {
+  const fates = new Map<NodeId, NodeEntryStatus>();
   for (const { node } of missing) if (node !== null) fates.set(node, { node, holding: 'never', event: null });
   for (const { where: node, stage, event } of moments) {
     const holding = HOLDINGS[stage];
@@ -99,23 +99,23 @@ function nodesOf({ moments, missing }: EntryStory): NodeFate[] {
 }
 
 /** Describes whether a write took effect and whether its client knows. Returns null for a read. */
-export function operationFate(
+export function summarizeOperationOutcome(
   { operation: { call, outcome, invokedNs, completedNs }, entries }: OperationStory,
-  fates: readonly EntryFate[],
-  { committed, entries: places }: ProtocolWords,
-): { readonly tone: MomentTone; readonly sentence: string } | null {
+  fates: readonly EntryOutcome[],
+  { committed, entries: places }: ProtocolVocabulary,
+): { readonly tone: StepTone; readonly sentence: string } | null {
   if (call === 'get') return null;
   const effective = fates.filter(({ isCommitted, isRepeated }) => isCommitted && !isRepeated);
   if (effective.length > 0) {
     const twice =
       effective.length === 1
         ? ''
-        : ` It was ${committed} more than once, as ${places} ${effective.map(({ index }) => count(index)).join(' and ')}.`;
+        : ` It was ${committed} more than once, as ${places} ${effective.map(({ index }) => formatCount(index)).join(' and ')}.`;
     const after =
       outcome === 'ok' && completedNs !== null
         ? `It took effect, and the client got the reply after ${formatDuration(completedNs - invokedNs)}.`
-        : KNOWN[outcome].sentence;
-    return { tone: KNOWN[outcome].tone, sentence: `${after}${twice}` };
+        : COMMITTED_WRITE_TEXTS[outcome].sentence;
+    return { tone: COMMITTED_WRITE_TEXTS[outcome].tone, sentence: `${after}${twice}` };
   }
   if (outcome === 'ok')
     return {
@@ -129,9 +129,9 @@ export function operationFate(
 }
 
 /** Describes a committed write for each outcome that its client can see. */
-const KNOWN = {
+const COMMITTED_WRITE_TEXTS = {
   ok: { tone: 'ok', sentence: 'It took effect, and the client got the reply.' },
   fail: { tone: 'plain', sentence: 'It was decided but changed nothing, and the client knows why.' },
   unknown: { tone: 'fault', sentence: 'It took effect, but the client never got a reply.' },
   open: { tone: 'ok', sentence: 'It took effect, and the client is still waiting for the reply.' },
-} as const satisfies Record<string, { tone: MomentTone; sentence: string }>;
+} as const satisfies Record<string, { tone: StepTone; sentence: string }>;

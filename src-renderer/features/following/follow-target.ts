@@ -1,6 +1,6 @@
 /** The things that can be followed, and their text form in links and prompts. Pure. */
-import { RAFT_WORDS } from '../../../src-main/api/index.ts';
-import type { ProtocolWords } from '../../../src-main/api/index.ts';
+import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
+import type { ProtocolVocabulary } from '../../../src-main/api/index.ts';
 
 export type FollowTarget =
   /** An event or the message that it sent, with its causes and effects. */
@@ -9,23 +9,23 @@ export type FollowTarget =
   | { readonly kind: 'operation'; readonly id: string };
 
 /** Formats a target for use in a link: `entry:1353@5`, `operation:c1/7` or `message:n3/1/204`. */
-export function formatTarget(target: FollowTarget): string {
+export function formatFollowTarget(target: FollowTarget): string {
   if (target.kind === 'entry') return `entry:${target.index}${target.term === null ? '' : `@${target.term}`}`;
   return `${target.kind}:${target.id}`;
 }
 
 /** Parses a target from a link. Returns null if the text is invalid. */
-export function parseTarget(text: string): FollowTarget | null {
+export function parseFollowTarget(text: string): FollowTarget | null {
   const [, kind, rest] = /^(message|entry|operation):(.{1,80})$/.exec(text) ?? [];
   if (kind === undefined || rest === undefined) return null;
-  if (kind === 'entry') return parseEntry(rest);
+  if (kind === 'entry') return parseEntryTarget(rest);
   return kind === 'message' ? { kind, id: rest } : { kind: 'operation', id: rest };
 }
 
 /** Parses an entry as a user types it: `1353`, `1,353`, `1353@5` or, in Paxos, `1353@5.n2`. */
-export function parseEntry(
+export function parseEntryTarget(
   text: string,
-  { numbers }: Pick<ProtocolWords, 'numbers'> = RAFT_WORDS,
+  { numbers }: Pick<ProtocolVocabulary, 'numbers'> = RAFT_VOCABULARY,
 ): Extract<FollowTarget, { kind: 'entry' }> | null {
   const [, index, term] = /^(\d[\d,]{0,14})(?:@([\w.]{1,12}))?$/.exec(text.trim()) ?? [];
   const number = Number(index?.replaceAll(',', ''));

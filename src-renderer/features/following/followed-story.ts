@@ -2,7 +2,7 @@
  * Converts the results of the entry, operation and chain queries to one shape for the timeline and the
  * inspector. Pure.
  */
-import { RAFT_WORDS } from '../../../src-main/api/index.ts';
+import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type {
   EntryStory,
   EventDetail,
@@ -14,35 +14,35 @@ import type {
   Nanoseconds,
   OperationId,
   OperationStory,
-  ProtocolWords,
-  QueryAnswer,
+  ProtocolVocabulary,
+  QueryResult,
   SourceId,
-  StoryMoment,
+  StoryStep,
   StoryStage,
   Term,
 } from '../../../src-main/api/index.ts';
-import { capital, count } from '../../wording/figures.ts';
-import { withoutFilling } from '../../wording/values.ts';
-import type { EntryFate } from './entry-fate.ts';
-import { entryFate, operationFate } from './entry-fate.ts';
+import { capitalize, formatCount } from '../../wording/figures.ts';
+import { stripPadding } from '../../wording/values.ts';
+import type { EntryOutcome } from './entry-fate.ts';
+import { summarizeEntryOutcome, summarizeOperationOutcome } from './entry-fate.ts';
 import type { FollowTarget } from './follow-target.ts';
 
-export type MomentTone = 'begun' | 'plain' | 'ok' | 'fault';
+export type StepTone = 'begun' | 'plain' | 'ok' | 'fault';
 
-export interface FollowedMoment {
+export interface FollowedStep {
   /** A node, or `load` for the clients. */
   readonly node: SourceId;
   readonly atNs: Nanoseconds;
   /** A short label, such as `durable`. */
   readonly label: string;
-  readonly tone: MomentTone;
+  readonly tone: StepTone;
   /** A one-sentence description. */
   readonly text: string;
   readonly event: EventId;
   readonly message: MessageId | null;
 }
 
-export interface Followed {
+export interface FollowedItem {
   readonly kind: FollowTarget['kind'];
   readonly target: FollowTarget;
   readonly title: string;
@@ -51,13 +51,13 @@ export interface Followed {
   /** The ids of those messages. */
   readonly messages: ReadonlySet<MessageId>;
   /** The steps, in time order. */
-  readonly moments: readonly FollowedMoment[];
+  readonly moments: readonly FollowedStep[];
   readonly missing: readonly MissingStep[];
   /** A subtitle, such as the command or its outcome. */
   readonly note: string | null;
   /** The outcomes of the related entries. `outcome` summarizes them for an operation. */
-  readonly fates: readonly EntryFate[];
-  readonly outcome: { readonly tone: MomentTone; readonly sentence: string } | null;
+  readonly fates: readonly EntryOutcome[];
+  readonly outcome: { readonly tone: StepTone; readonly sentence: string } | null;
   /** Other entries that any node held at the same index. */
   readonly others: readonly { readonly index: LogIndex; readonly term: Term }[];
   /** The client operation that created the entry. */
@@ -92,7 +92,7 @@ const IN_BALLOT: Partial<Record<StoryStage, string>> = {
   appended: 'accepted',
 };
 
-const TONES: Partial<Record<StoryStage, MomentTone>> = {
+const TONES: Partial<Record<StoryStage, StepTone>> = {
   created: 'begun',
   adopted: 'begun',
   invoked: 'begun',
@@ -105,63 +105,63 @@ const TONES: Partial<Record<StoryStage, MomentTone>> = {
   lost: 'fault',
 };
 
-export function followedEntry(
+export function buildFollowedEntry(
   target: FollowTarget,
   story: EntryStory,
-  words: ProtocolWords = RAFT_WORDS,
-): Followed {
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): FollowedItem {
   const { index, term, otherTerms, command, moments, missing, operation } = story;
   return {
     kind: 'entry',
     // Include the term, so that a link still leads to this entry if another one replaces it.
     target: target.kind === 'entry' ? { ...target, term } : target,
-    title: `${capital(words.entry)} ${count(index)} of ${words.named(term)}`,
-    ...copiesOf([story]),
-    moments: moments.map((moment) => momentOf(moment, words)),
+    title: `${capitalize(words.entry)} ${formatCount(index)} of ${words.named(term)}`,
+    ...collectMessages([story]),
+    moments: moments.map((moment) => toStep(moment, words)),
     missing,
-    note: command === null ? null : withoutFilling(command),
-    fates: [entryFate(story, words)],
+    note: command === null ? null : stripPadding(command),
+    fates: [summarizeEntryOutcome(story, words)],
     outcome: null,
     others: otherTerms.map((other) => ({ index, term: other })),
     operation,
   };
 }
 
-export function followedOperation(
+export function buildFollowedOperation(
   target: FollowTarget,
   story: OperationStory,
-  words: ProtocolWords = RAFT_WORDS,
-): Followed {
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): FollowedItem {
   const { operation, entries, missing } = story;
-  const fates = entries.map((entry) => entryFate(entry, words));
+  const fates = entries.map((entry) => summarizeEntryOutcome(entry, words));
   const moments = [...story.moments, ...entries.flatMap((entry) => entry.moments)].sort(inOrder);
   return {
     kind: 'operation',
     target,
     title: `Operation ${operation.id}`,
-    ...copiesOf(entries),
-    moments: moments.map((moment) => momentOf(moment, words)),
+    ...collectMessages(entries),
+    moments: moments.map((moment) => toStep(moment, words)),
     missing,
-    note: `${operationWords(operation)}: ${operation.outcome}`,
+    note: `${formatOperation(operation)}: ${operation.outcome}`,
     fates,
-    outcome: operationFate(story, fates, words),
+    outcome: summarizeOperationOutcome(story, fates, words),
     others: [],
     operation: null,
   };
 }
 
 /** Formats an operation as a command: `put lamp on`, `cas lamp off on`, `get lamp`. */
-export function operationWords({
+export function formatOperation({
   call,
   key,
   value,
   expected,
 }: Pick<OperationStory['operation'], 'call' | 'key' | 'value'> & { expected?: string | null }): string {
-  return withoutFilling([call, key, expected ?? null, value].filter((word) => word !== null).join(' '));
+  return stripPadding([call, key, expected ?? null, value].filter((word) => word !== null).join(' '));
 }
 
 /** Sorts steps by time. Simultaneous steps on one node keep their recorded order. */
-function inOrder(a: StoryMoment, b: StoryMoment): number {
+function inOrder(a: StoryStep, b: StoryStep): number {
   if (a.atNs !== b.atNs || a.where !== b.where) return a.atNs - b.atNs;
   return seqOf(a.event) - seqOf(b.event);
 }
@@ -170,7 +170,7 @@ function seqOf(event: EventId): number {
   return Number(event.slice(event.lastIndexOf('/') + 1));
 }
 
-function copiesOf(stories: readonly EntryStory[]): Pick<Followed, 'rows' | 'messages'> {
+function collectMessages(stories: readonly EntryStory[]): Pick<FollowedItem, 'rows' | 'messages'> {
   const rows = new Map<MessageId, MessageRow>();
   for (const { messages, replies } of stories)
     for (const row of [...messages, ...replies]) rows.set(row.id, row);
@@ -178,16 +178,16 @@ function copiesOf(stories: readonly EntryStory[]): Pick<Followed, 'rows' | 'mess
   return { rows: copies, messages: new Set(rows.keys()) };
 }
 
-function labelOf(stage: StoryStage, ballot: Term | undefined, words: ProtocolWords): string {
+function labelOf(stage: StoryStage, ballot: Term | undefined, words: ProtocolVocabulary): string {
   const what = IN_BALLOT[stage];
   if (ballot !== undefined && what !== undefined) return `${what} in ${words.number(ballot)}`;
   return stage === 'committed' || stage === 'appended' ? words[stage] : LABELS[stage];
 }
 
-function momentOf(
-  { where, stage, atNs, event, message, outcome, ballot, text }: StoryMoment,
-  words: ProtocolWords,
-): FollowedMoment {
+function toStep(
+  { where, stage, atNs, event, message, outcome, ballot, text }: StoryStep,
+  words: ProtocolVocabulary,
+): FollowedStep {
   const label = labelOf(stage, ballot, words);
   const good = outcome === null || outcome === 'ok';
   return {
@@ -206,12 +206,12 @@ function momentOf(
  * Builds the steps for an event's causes and effects. Arrivals are omitted, because the message arrow shows
  * them and they have no effects.
  */
-export function followedChain(
+export function buildFollowedChain(
   target: FollowTarget,
   id: EventId,
-  chain: QueryAnswer<'chain'>,
-  words: ProtocolWords = RAFT_WORDS,
-): Followed {
+  chain: QueryResult<'chain'>,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): FollowedItem {
   const details = new Map([...chain.causes, ...chain.effects].map((detail) => [detail.id, detail]));
   const followed = details.get(id);
   return {
@@ -223,7 +223,7 @@ export function followedChain(
     moments: [...details.values()]
       .filter(({ event }) => event.kind !== 'arrive')
       .sort((a, b) => a.event.atNs - b.event.atNs)
-      .map((detail) => chainMoment(detail, words)),
+      .map((detail) => toChainStep(detail, words)),
     missing: [],
     note: null,
     fates: [],
@@ -238,7 +238,7 @@ function messageIn({ id, event }: EventDetail): MessageId | null {
   return event.kind === 'arrive' || event.kind === 'deliver' || event.kind === 'drop' ? event.message : null;
 }
 
-function chainMoment(detail: EventDetail, words: ProtocolWords): FollowedMoment {
+function toChainStep(detail: EventDetail, words: ProtocolVocabulary): FollowedStep {
   const { event, id, text } = detail;
   return {
     node: event.source,
@@ -251,7 +251,7 @@ function chainMoment(detail: EventDetail, words: ProtocolWords): FollowedMoment 
   };
 }
 
-function chainLabel({ event }: EventDetail, words: ProtocolWords): string {
+function chainLabel({ event }: EventDetail, words: ProtocolVocabulary): string {
   switch (event.kind) {
     case 'send':
       return `sends ${event.type} to ${event.to}`;
@@ -270,7 +270,7 @@ function chainLabel({ event }: EventDetail, words: ProtocolWords): string {
   }
 }
 
-function toneOf({ event }: EventDetail): MomentTone {
+function toneOf({ event }: EventDetail): StepTone {
   if (event.kind === 'drop' || event.kind === 'refuse' || event.kind === 'truncate') return 'fault';
   if (event.kind === 'timer-fired' || event.kind === 'invoke' || event.kind === 'operator') return 'begun';
   return event.kind === 'commit' || event.kind === 'apply' ? 'ok' : 'plain';

@@ -1,5 +1,5 @@
 import type { CommandDefinition } from '../../commands/registry.ts';
-import { useHistoryStore } from '../../stores/history.ts';
+import { useRunHistoryStore } from '../../stores/history.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import type { FollowTarget } from './follow-target.ts';
@@ -13,7 +13,7 @@ export function followingCommands(): CommandDefinition[] {
   const run = useRunStore();
   const selection = useSelectionStore();
   const following = useFollowingStore();
-  const history = useHistoryStore();
+  const history = useRunHistoryStore();
   const open = (): boolean => run.runId !== null && run.endNs > 0;
 
   /** Returns the follow target for the current selection: an operation, or an event's causes and effects. */
@@ -27,7 +27,7 @@ export function followingCommands(): CommandDefinition[] {
     }
     return null;
   }
-  const somethingFollowed = (): boolean => open() && following.followed !== null;
+  const isFollowing = (): boolean => open() && following.followed !== null;
   const eventSelected = (): boolean | string => {
     if (!open()) return false;
     const kind = selection.item?.kind;
@@ -75,7 +75,7 @@ export function followingCommands(): CommandDefinition[] {
       title: 'Next step of the followed item',
       group: 'Follow',
       keys: ['J'],
-      when: somethingFollowed,
+      when: isFollowing,
       run: () => following.step('next'),
     },
     {
@@ -83,7 +83,7 @@ export function followingCommands(): CommandDefinition[] {
       title: 'Previous step of the followed item',
       group: 'Follow',
       keys: ['Shift+J'],
-      when: somethingFollowed,
+      when: isFollowing,
       run: () => following.step('previous'),
     },
     {

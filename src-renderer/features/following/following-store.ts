@@ -1,18 +1,18 @@
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
-import type { EventDetail, EventId, ProtocolWords } from '../../../src-main/api/index.ts';
+import type { EventDetail, EventId, ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
-import { contains, spanOf } from '../../drawing/viewport.ts';
+import { viewportContains, viewportSpan } from '../../drawing/viewport.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { capital, sentenceOf } from '../../wording/figures.ts';
+import { capitalize, getErrorMessage } from '../../wording/figures.ts';
 import type { FollowTarget } from './follow-target.ts';
-import { formatTarget } from './follow-target.ts';
-import type { Followed, FollowedMoment } from './followed-story.ts';
-import { followedChain, followedEntry, followedOperation } from './followed-story.ts';
+import { formatFollowTarget } from './follow-target.ts';
+import type { FollowedItem, FollowedStep } from './followed-story.ts';
+import { buildFollowedChain, buildFollowedEntry, buildFollowedOperation } from './followed-story.ts';
 
 /** The maximum number of causes and effects to fetch. A leader's timer can have very many. */
 const CHAIN_MAX = 200;
@@ -32,39 +32,39 @@ export const useFollowingStore = defineStore('following', () => {
   const announcer = useAnnouncer();
   const timeline = useTimelineStore();
   const target = shallowRef<FollowTarget | null>(null);
-  const followed = shallowRef<Followed | null>(null);
+  const followed = shallowRef<FollowedItem | null>(null);
   const error = ref<string | null>(null);
   /** The kind of item that the prompt is asking for, or null if the prompt is closed. */
   const asking = ref<'entry' | 'operation' | null>(null);
-  let wish = 0;
-  let looksUnderWay = 0;
+  let requestId = 0;
+  let refreshesInFlight = 0;
 
   /** Starts following an item. Resolves once it is shown or `error` is set. */
   async function follow(next: FollowTarget): Promise<void> {
     target.value = next;
     followed.value = null;
     error.value = null;
-    await look();
+    await refresh();
   }
 
   /**
    * Zooms the timeline to the item, from its start to its first success, if it is off screen or too small to
    * see. For a causal chain, which can reach far back, any visible step is enough.
    */
-  function reveal({ kind, moments }: Followed): void {
+  function reveal({ kind, moments }: FollowedItem): void {
     const [first, last] = [moments[0], moments.at(-1)];
     if (!first || !last) return;
     const done = moments.find(({ tone }) => tone === 'ok') ?? last;
-    const told = kind === 'message' ? moments : [first, done];
-    const inSight = told.some(({ atNs }) => contains(timeline.view, atNs));
-    const isDot = kind !== 'message' && done.atNs - first.atNs < spanOf(timeline.view) * DOT_SHARE;
+    const keySteps = kind === 'message' ? moments : [first, done];
+    const inSight = keySteps.some(({ atNs }) => viewportContains(timeline.view, atNs));
+    const isDot = kind !== 'message' && done.atNs - first.atNs < viewportSpan(timeline.view) * DOT_SHARE;
     // Following the live position would scroll the item out of view.
     if (inSight && !isDot && (kind === 'message' || timeline.follow !== 'edge')) return;
     timeline.show(first.atNs, Math.max(done.atNs, first.atNs + 1_000));
   }
 
   function stop(): void {
-    wish++;
+    requestId++;
     target.value = null;
     followed.value = null;
     error.value = null;
@@ -74,17 +74,17 @@ export const useFollowingStore = defineStore('following', () => {
    * Fetches the followed item, and reveals it when it is first found. In a live run, the first query may run
    * before the item is recorded.
    */
-  async function look(): Promise<void> {
+  async function refresh(): Promise<void> {
     const wanted = target.value;
     if (!wanted) return;
-    const number = ++wish;
-    looksUnderWay++;
+    const number = ++requestId;
+    refreshesInFlight++;
     try {
       const found = await ask(wanted);
-      if (number !== wish) return;
+      if (number !== requestId) return;
       const isFirst = followed.value === null;
       followed.value = found;
-      if (found === null) refuse(`${nameOf(wanted, run.words)} is not in this trace.`);
+      if (found === null) fail(`${nameOf(wanted, run.words)} is not in this trace.`);
       else if (isFirst) {
         error.value = null;
         reveal(found);
@@ -92,36 +92,36 @@ export const useFollowingStore = defineStore('following', () => {
       }
     } catch (cause) {
       // Keep the previous result, because the next refresh may succeed.
-      if (number === wish && followed.value === null) refuse(sentenceOf(cause));
+      if (number === requestId && followed.value === null) fail(getErrorMessage(cause));
     } finally {
-      looksUnderWay--;
+      refreshesInFlight--;
     }
   }
 
-  function refuse(sentence: string): void {
+  function fail(sentence: string): void {
     followed.value = null;
     error.value = sentence;
     announcer.announce(sentence);
   }
 
-  async function ask(wanted: FollowTarget): Promise<Followed | null> {
+  async function ask(wanted: FollowTarget): Promise<FollowedItem | null> {
     if (wanted.kind === 'entry') {
       const { index, term } = wanted;
       const story = await run.query('entryStory', { index, ...(term === null ? {} : { term }) });
-      return story && followedEntry(wanted, story, run.words);
+      return story && buildFollowedEntry(wanted, story, run.words);
     }
     if (wanted.kind === 'operation') {
       const story = await run.query('operationStory', { id: wanted.id });
-      return story && followedOperation(wanted, story, run.words);
+      return story && buildFollowedOperation(wanted, story, run.words);
     }
     const chain = await run.query('chain', { id: wanted.id, limit: CHAIN_MAX });
-    return chain.causes.length === 0 ? null : followedChain(wanted, wanted.id, chain, run.words);
+    return chain.causes.length === 0 ? null : buildFollowedChain(wanted, wanted.id, chain, run.words);
   }
 
   /** True if this exact target is being followed. */
   function isFollowed(candidate: FollowTarget): boolean {
-    const wanted = formatTarget(candidate);
-    return [target.value, followed.value?.target].some((one) => one && formatTarget(one) === wanted);
+    const wanted = formatFollowTarget(candidate);
+    return [target.value, followed.value?.target].some((one) => one && formatFollowTarget(one) === wanted);
   }
 
   /**
@@ -141,14 +141,14 @@ export const useFollowingStore = defineStore('following', () => {
   function step(direction: 'next' | 'previous'): void {
     const moments = followed.value?.moments ?? [];
     const at = position.value;
-    const stands = moments[at]?.atNs === cursor.atNs;
-    const next = direction === 'next' ? at + 1 : stands ? at - 1 : at;
+    const isAtStep = moments[at]?.atNs === cursor.atNs;
+    const next = direction === 'next' ? at + 1 : isAtStep ? at - 1 : at;
     const moment = moments[next];
     if (moment) goTo(moment);
     else announcer.announce(`There is no ${direction} step.`);
   }
 
-  function goTo(moment: FollowedMoment): void {
+  function goTo(moment: FollowedStep): void {
     cursor.pause();
     cursor.seek(moment.atNs);
     const isMessage =
@@ -175,7 +175,7 @@ export const useFollowingStore = defineStore('following', () => {
       else selection.select('event', detail.id);
       announcer.announce(`${formatTimestamp(detail.event.atNs)}: ${detail.text}`);
     } catch (cause) {
-      announcer.announce(sentenceOf(cause));
+      announcer.announce(getErrorMessage(cause));
     }
   }
 
@@ -185,10 +185,10 @@ export const useFollowingStore = defineStore('following', () => {
     (tick) => {
       // Skip the refresh while one is in flight. On a busy machine, each would supersede the last and none
       // would be shown.
-      if (tick !== null && looksUnderWay === 0) void look();
+      if (tick !== null && refreshesInFlight === 0) void refresh();
     },
   );
-  onScopeDispose(() => wish++);
+  onScopeDispose(() => requestId++);
   return { target, followed, error, asking, position, follow, stop, isFollowed, step, goTo, walk };
 });
 
@@ -198,8 +198,8 @@ function firstEffect(effects: readonly EventDetail[], of: EventId): EventDetail 
   return others.find(({ event }) => event.kind !== 'arrive') ?? others[0];
 }
 
-function nameOf(target: FollowTarget, words: ProtocolWords): string {
+function nameOf(target: FollowTarget, words: ProtocolVocabulary): string {
   if (target.kind === 'entry')
-    return `${capital(words.entry)} ${target.index}${target.term === null ? '' : ` of ${words.named(target.term)}`}`;
+    return `${capitalize(words.entry)} ${target.index}${target.term === null ? '' : ` of ${words.named(target.term)}`}`;
   return target.kind === 'operation' ? `Operation ${target.id}` : 'The event';
 }

@@ -1,9 +1,9 @@
 /** Formats the steps that never happened, with one line per reason. Pure. */
 import type { MissingStep, NodeId } from '../../../src-main/api/index.ts';
-import { listed } from '../../wording/figures.ts';
+import { formatList } from '../../wording/figures.ts';
 
 /** Merges lines that differ only in the node: `never replicated to n1, n3 and n4: …`. */
-export function missingLines(steps: readonly MissingStep[]): string[] {
+export function formatMissingSteps(steps: readonly MissingStep[]): string[] {
   const lines = new Map<string, NodeId[]>();
   for (const { node, text } of steps) {
     // Replace only the first mention of the node, because the rest of the text may refer to other nodes.
@@ -12,5 +12,5 @@ export function missingLines(steps: readonly MissingStep[]): string[] {
     if (nodes === undefined) lines.set(form, node === null ? [] : [node]);
     else if (node !== null) nodes.push(node);
   }
-  return [...lines].map(([form, nodes]) => form.replace('\0', listed(nodes)));
+  return [...lines].map(([form, nodes]) => form.replace('\0', formatList(nodes)));
 }

@@ -24,7 +24,7 @@ const run = useRunStore();
     Also perform the remaining faults and actions
   </label>
   <label class="flex min-h-7 cursor-pointer items-center gap-2">
-    <input v-model="draft.otherLuck" type="checkbox" class="accent-(--accent)" />
+    <input v-model="draft.newSeed" type="checkbox" class="accent-(--accent)" />
     Use a new random seed from here on
   </label>
   <p v-if="fork.problem" class="text-fault" role="alert">{{ fork.problem }}</p>

@@ -3,12 +3,12 @@ import { computed } from 'vue';
 import type { ForkedFrom } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { usePlaceStore } from '../places/place-store.ts';
+import { useLocationStore } from '../places/place-store.ts';
 
 /** Shows which run this one was forked from, with a link to the fork point. */
 const props = defineProps<{ from: ForkedFrom }>();
 const runs = useRunsStore();
-const place = usePlaceStore();
+const place = useLocationStore();
 const known = computed(() => runs.byId.get(props.from.runId));
 const words = computed(
   () => `forked from “${known.value?.title ?? props.from.title}” at ${formatTimestamp(props.from.atNs)}`,

@@ -1,4 +1,4 @@
-import { importedFrom } from '../../../src-main/api/index.ts';
+import { getImportFormat } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -21,7 +21,7 @@ export function forkCommands(): CommandDefinition[] {
       keys: ['Shift+B'],
       when: () => {
         if (!run.runId || !run.info || !VIEWS.has(view.name)) return false;
-        if (importedFrom(run.info.options) !== undefined)
+        if (getImportFormat(run.info.options) !== undefined)
           return 'an imported run cannot be forked, because its file does not contain the full cluster state.';
         if (connection.state === 'lost') return 'the connection to the lab is lost.';
         return true;

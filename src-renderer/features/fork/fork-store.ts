@@ -1,15 +1,15 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
-import type { ForkAnswer, ForkAsked } from '../../../src-main/api/index.ts';
+import type { ForkResponse, ForkRequest } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
-import { sentenceOf } from '../../wording/figures.ts';
-import { usePlaceStore } from '../places/place-store.ts';
-import { changedTimers, timersOf, timersProblem, type TimerFigures } from '../timers/timers.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
+import { useLocationStore } from '../places/place-store.ts';
+import { changedTimers, readTimerValues, validateTimers, type TimerValues } from '../timers/timers.ts';
 
 /** The fork request as it is being edited in the dialog. */
 export interface ForkDraft {
@@ -25,12 +25,12 @@ export interface ForkDraft {
   readonly down: readonly string[];
   readonly paused: readonly string[];
   /** The timers of the original run. */
-  readonly timersBefore: Readonly<TimerFigures>;
-  timers: TimerFigures;
+  readonly timersBefore: Readonly<TimerValues>;
+  timers: TimerValues;
   clients: number;
   keepFaults: boolean;
   /** True to use a new random seed from the fork point onwards. */
-  otherLuck: boolean;
+  newSeed: boolean;
 }
 
 const CLIENTS_MAX = 256;
@@ -41,19 +41,19 @@ export const useForkStore = defineStore('fork', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
   const cluster = useClusterState();
-  const place = usePlaceStore();
+  const place = useLocationStore();
   const announcer = useAnnouncer();
   const settings = useSettingsStore();
   const draft = ref<ForkDraft | null>(null);
   /** The result of the fork, kept until the user dismisses it. */
-  const answer = shallowRef<ForkAnswer | null>(null);
+  const answer = shallowRef<ForkResponse | null>(null);
   const busy = ref(false);
   const error = ref<string | null>(null);
 
   function begin(): void {
     const { info } = run;
     if (!run.runId || !info) return;
-    const timers = timersOf(info.options);
+    const timers = readTimerValues(info.options);
     // Read the state before pausing. The live state is available now, whereas a past state has to be queried.
     const { nodes, state } = cluster;
     const atNs = Math.round(cursor.atNs);
@@ -74,12 +74,12 @@ export const useForkStore = defineStore('fork', () => {
       timers: { ...timers },
       clients: state?.clients ?? 0,
       keepFaults: true,
-      otherLuck: false,
+      newSeed: false,
     };
   }
 
   /** The validation error of the draft, or null if it is valid. */
-  const problem = computed(() => (draft.value ? problemOf(draft.value, run.words.isLed) : null));
+  const problem = computed(() => (draft.value ? validateDraft(draft.value, run.words.isLed) : null));
 
   async function start(): Promise<void> {
     const wanted = draft.value;
@@ -87,7 +87,7 @@ export const useForkStore = defineStore('fork', () => {
     busy.value = true;
     error.value = null;
     try {
-      const forked = await bridge.call('forkRun', { ...asked(wanted), ...settings.recording });
+      const forked = await bridge.call('forkRun', { ...toForkRequest(wanted), ...settings.recording });
       draft.value = null;
       answer.value = forked;
       announcer.announce(`${forked.replayMismatch ?? ''} ${forked.same}`.trim());
@@ -97,7 +97,7 @@ export const useForkStore = defineStore('fork', () => {
         ...(forked.live ? {} : { atNs: wanted.atNs }),
       });
     } catch (cause) {
-      error.value = sentenceOf(cause);
+      error.value = getErrorMessage(cause);
       announcer.announce(error.value);
     } finally {
       busy.value = false;
@@ -115,8 +115,8 @@ export const useForkStore = defineStore('fork', () => {
 
 const DOWN: ReadonlySet<string> = new Set(['killed', 'stopped', 'failed']);
 
-function problemOf({ timers, clients }: ForkDraft, isLed: boolean): string | null {
-  const problem = timersProblem(timers, isLed);
+function validateDraft({ timers, clients }: ForkDraft, isLed: boolean): string | null {
+  const problem = validateTimers(timers, isLed);
   if (problem !== null) return problem;
   if (!Number.isInteger(clients) || clients < 0 || clients > CLIENTS_MAX)
     return `The number of clients must be between 0 and ${CLIENTS_MAX}.`;
@@ -124,13 +124,13 @@ function problemOf({ timers, clients }: ForkDraft, isLed: boolean): string | nul
 }
 
 /** Builds the fork request, leaving out the timers that are unchanged. */
-function asked(draft: ForkDraft): ForkAsked {
-  const { runId, atNs, simulated, timersBefore, timers, clients, keepFaults, otherLuck } = draft;
+function toForkRequest(draft: ForkDraft): ForkRequest {
+  const { runId, atNs, simulated, timersBefore, timers, clients, keepFaults, newSeed } = draft;
   return {
     runId,
     atNs,
     ...changedTimers(timersBefore, timers),
-    ...(otherLuck ? { seed: Math.floor(Math.random() * 1_000_000) } : {}),
+    ...(newSeed ? { seed: Math.floor(Math.random() * 1_000_000) } : {}),
     ...(simulated ? { keepFaults } : { clients }),
   };
 }

@@ -2,16 +2,16 @@ import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
 import type { HelpPageSummary } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { ofTheWindow } from '../../stores/scope.ts';
-import { sentenceOf } from '../../wording/figures.ts';
-import { findSections, indexSections, type HelpHit, type HelpIndex } from './search-index.ts';
-import { sectionsOf } from './sections.ts';
+import { windowScoped } from '../../stores/scope.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
+import { searchSections, indexSections, type HelpHit, type HelpIndex } from './search-index.ts';
+import { splitIntoSections } from './sections.ts';
 
 /** The licences page is not indexed, because it would match almost every query. */
 const UNSEARCHED = 'licences';
 
 /** The list of Help pages and their search index. */
-export const useHelpStore = ofTheWindow(
+export const useHelpStore = windowScoped(
   defineStore('help', () => {
     const bridge = useBridge();
     const pages = shallowRef<readonly HelpPageSummary[]>([]);
@@ -24,7 +24,7 @@ export const useHelpStore = ofTheWindow(
         ({ pages: pages.value } = answer);
       })
       .catch((cause: unknown) => {
-        error.value = sentenceOf(cause);
+        error.value = getErrorMessage(cause);
       });
 
     /** Loads all pages and builds the search index, unless it already exists. */
@@ -34,13 +34,15 @@ export const useHelpStore = ofTheWindow(
       const sections = await Promise.all(
         pages.value
           .filter(({ name }) => name !== UNSEARCHED)
-          .map(async (page) => sectionsOf(page, (await bridge.call('help', { name: page.name })).markdown)),
+          .map(async (page) =>
+            splitIntoSections(page, (await bridge.call('help', { name: page.name })).markdown),
+          ),
       );
       index.value = indexSections(sections.flat());
     }
 
     function find(typed: string, max: number): HelpHit[] {
-      return index.value === null ? [] : findSections(index.value, typed, max);
+      return index.value === null ? [] : searchSections(index.value, typed, max);
     }
 
     return { pages, error, listed, prepare, find };

@@ -11,7 +11,7 @@ export interface HelpHit extends HelpSection {
 
 const AROUND_CHARS = 140;
 /** Synonyms. A section that contains a word is also indexed under the words listed for it. */
-const ALSO: ReadonlyMap<string, readonly string[]> = new Map([
+const SYNONYMS: ReadonlyMap<string, readonly string[]> = new Map([
   ['undo', ['remove', 'cancel', 'revert', 'repair', 'fix', 'restore', 'heal']],
   ['heal', ['repair', 'fix', 'whole']],
   ['heals', ['repair', 'fix', 'whole']],
@@ -32,18 +32,18 @@ const ALSO: ReadonlyMap<string, readonly string[]> = new Map([
  * Pages for developers of the lab or of trace tools. They mention nearly every topic, so they are ranked
  * lower.
  */
-const FOR_BUILDERS: ReadonlySet<string> = new Set(['architecture', 'extending', 'trace-format', 'papers']);
-const BUILDERS_WEIGHT = 0.1;
+const DEVELOPER_PAGES: ReadonlySet<string> = new Set(['architecture', 'extending', 'trace-format', 'papers']);
+const DEVELOPER_PAGE_WEIGHT = 0.1;
 /** Stop words, which appear in most sections and in most questions. */
-const COMMON = new Set(
+const STOP_WORDS = new Set(
   'a an and are as at be by can do does for from how i in is it my of on or seconds so some that the there this to was what when where which who why with'.split(
     ' ',
   ),
 );
 
 function termOf(word: string): string | null {
-  const said = word.toLowerCase();
-  return COMMON.has(said) ? null : said;
+  const term = word.toLowerCase();
+  return STOP_WORDS.has(term) ? null : term;
 }
 
 export function indexSections(sections: readonly HelpSection[]): HelpIndex {
@@ -51,13 +51,13 @@ export function indexSections(sections: readonly HelpSection[]): HelpIndex {
     fields: ['title', 'pageTitle', 'text'],
     storeFields: ['page', 'pageTitle', 'section', 'title', 'text'],
     processTerm: (word) => {
-      const said = termOf(word);
-      return said && [said, ...(ALSO.get(said) ?? [])];
+      const term = termOf(word);
+      return term && [term, ...(SYNONYMS.get(term) ?? [])];
     },
     searchOptions: {
       processTerm: termOf,
       boostDocument: (_id, _term, stored) =>
-        FOR_BUILDERS.has(String(stored?.['page'])) ? BUILDERS_WEIGHT : 1,
+        DEVELOPER_PAGES.has(String(stored?.['page'])) ? DEVELOPER_PAGE_WEIGHT : 1,
       boost: { title: 5, pageTitle: 2 },
       prefix: true,
       fuzzy: (word) => (word.length > 4 ? 0.2 : false),
@@ -70,7 +70,7 @@ export function indexSections(sections: readonly HelpSection[]): HelpIndex {
 }
 
 /** Searches the manual. Sections that contain all words come first, then those that contain some. */
-export function findSections(index: HelpIndex, typed: string, max: number): HelpHit[] {
+export function searchSections(index: HelpIndex, typed: string, max: number): HelpHit[] {
   if (typed.trim() === '') return [];
   const all = index.search(typed);
   const ids = new Set(all.map(({ id }) => id as string));

@@ -20,7 +20,7 @@ export function headingId(title: string): string {
     .replace(/\s+/g, '-');
 }
 
-export function sectionsOf(
+export function splitIntoSections(
   { name: page, title: pageTitle }: HelpPageSummary,
   markdown: string,
 ): HelpSection[] {
@@ -30,7 +30,7 @@ export function sectionsOf(
   let lines: string[] = [];
   let isCode = false;
   const close = (): void => {
-    const text = plain(lines);
+    const text = stripMarkdown(lines);
     if (text !== '' || section !== undefined)
       sections.push(
         section === undefined
@@ -48,7 +48,7 @@ export function sectionsOf(
     if (heading === '') lines.push(line);
     else if (marks.length > 1) {
       close();
-      title = plain([heading]);
+      title = stripMarkdown([heading]);
       section = headingId(title);
     }
   }
@@ -57,7 +57,7 @@ export function sectionsOf(
 }
 
 /** Joins lines and strips their Markdown syntax. */
-function plain(lines: readonly string[]): string {
+function stripMarkdown(lines: readonly string[]): string {
   return lines
     .join(' ')
     .replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1')

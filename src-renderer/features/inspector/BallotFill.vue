@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { AnswerStage, BallotPhase, SlotSpan } from '../../../src-main/api/index.ts';
+import type { ReplyStage, BallotPhase, SlotSpan } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { makePalette } from '../../drawing/palette.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { useAskedAtCursor } from '../../stores/asked-at-cursor.ts';
+import { useQueryAtCursor } from '../../stores/asked-at-cursor.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import { useFollowingStore } from '../following/following-store.ts';
-import { phaseInWords } from './ballot-words.ts';
+import { describeBallotPhase } from './ballot-words.ts';
 
 /**
  * Shows the progress of a ballot's two phases at the cursor, with one box per voter in reply order and a line
@@ -39,7 +39,7 @@ const slot = computed(() => {
     ? ('first' as const)
     : undefined;
 });
-const { answer: newest, error } = useAskedAtCursor(
+const { answer: newest, error } = useQueryAtCursor(
   'ballot',
   () => ({
     ballot: props.ballot,
@@ -68,7 +68,7 @@ const phases = computed<ShownPhase[]>(() => {
 });
 
 const fills = computed(() => makePalette(appearance.tokens, run.words).term(props.ballot));
-function styleOf(stage: AnswerStage): Record<string, string> {
+function styleOf(stage: ReplyStage): Record<string, string> {
   if (stage !== 'counted' && stage !== 'given') return {};
   const { fill, ink } = stage === 'counted' ? fills.value.solid : fills.value.tint;
   return { background: fill, color: ink };
@@ -84,7 +84,7 @@ const takenUp = computed(() => {
 });
 
 function slotsIn({ first, last }: SlotSpan): string {
-  return first === last ? count(first) : `${count(first)} to ${count(last)}`;
+  return first === last ? formatCount(first) : `${formatCount(first)} to ${formatCount(last)}`;
 }
 
 function follow(index: number): void {
@@ -105,7 +105,7 @@ function follow(index: number): void {
             class="cursor-pointer text-accent hover:underline"
             @click="follow(answer.slot)"
           >
-            for slot {{ count(answer.slot) }}
+            for slot {{ formatCount(answer.slot) }}
           </button>
           <span v-else class="text-t3">nothing proposed</span>
         </template>
@@ -113,7 +113,7 @@ function follow(index: number): void {
           {{ phase.counted }} of {{ phase.needed }} needed
         </span>
       </p>
-      <p class="sr-only">{{ phaseInWords(phase) }}</p>
+      <p class="sr-only">{{ describeBallotPhase(phase) }}</p>
       <ul class="flex gap-1" aria-hidden="true">
         <li
           v-for="({ node, stage }, at) in phase.answers"
@@ -146,7 +146,9 @@ function follow(index: number): void {
           {{ slotsIn(span) }}
         </button>
       </template>
-      <template v-if="spans.length > SPANS_SHOWN"> and {{ count(spans.length - SPANS_SHOWN) }} more</template>
+      <template v-if="spans.length > SPANS_SHOWN">
+        and {{ formatCount(spans.length - SPANS_SHOWN) }} more</template
+      >
     </p>
   </InspectorSection>
 </template>

@@ -3,12 +3,12 @@ import { computed } from 'vue';
 import { formatDuration, formatMilliseconds, formatTimestamp } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { ballotOutcome } from '../../wording/ballots.ts';
-import { capital } from '../../wording/figures.ts';
+import { describeBallotOutcome } from '../../wording/ballots.ts';
+import { capitalize } from '../../wording/figures.ts';
 import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
@@ -22,13 +22,13 @@ const selection = useSelectionStore();
 const timeline = useTimelineStore();
 const number = computed(() => (/^\d{1,12}$/.test(props.id) ? Number(props.id) : 0));
 /** In a live run the ballot may still be in progress, so the query is repeated every second. */
-const { answer, error } = useAsked(
+const { answer, error } = useTraceQuery(
   'ballot',
   () => ({ ballot: number.value, atNs: Math.ceil(run.endNs) }),
   () => (run.live ? Math.floor(run.endNs / 1e9) : 0),
 );
 const row = computed(() => answer.value?.course ?? null);
-const { answer: chain } = useAsked('chain', () =>
+const { answer: chain } = useTraceQuery('chain', () =>
   row.value ? { id: row.value.event, limit: CHAIN_ROWS } : null,
 );
 
@@ -62,7 +62,7 @@ const ending = computed(() => {
   const { end, reason, by } = row.value;
   const because = run.words.reason(reason);
   if (end === 'outbid')
-    return `${by === null ? 'A higher ballot' : capital(run.words.named(by))} preempted it: ${because}. Acceptors that promised the higher ballot reject this one.`;
+    return `${by === null ? 'A higher ballot' : capitalize(run.words.named(by))} preempted it: ${because}. Acceptors that promised the higher ballot reject this one.`;
   if (end === 'chosen') return `Its value is chosen, because a quorum has it on disk: ${because}.`;
   return end === null ? 'The ballot is still in progress.' : `The ballot ended: ${because}.`;
 });
@@ -73,7 +73,7 @@ const ending = computed(() => {
     <p v-if="error && !row" class="text-fault">{{ error }}</p>
     <template v-else-if="row">
       <h3 class="mb-1.5 text-title font-semibold wrap-anywhere">
-        {{ run.words.number(row.ballot) }}: {{ ballotOutcome(row, run.words) }}
+        {{ run.words.number(row.ballot) }}: {{ describeBallotOutcome(row, run.words) }}
       </h3>
       <p v-if="why" class="mb-1.5 wrap-anywhere" data-testid="ballot-value">{{ why }}</p>
       <p class="mb-2 wrap-anywhere" data-testid="ballot-end">

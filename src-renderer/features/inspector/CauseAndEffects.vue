@@ -6,7 +6,7 @@ import { commandKey, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { messageOf } from '../../wording/events.ts';
+import { getMessageIdOfEvent } from '../../wording/events.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import EventRow from './EventRow.vue';
 
@@ -47,7 +47,7 @@ const rows = computed(() => {
 const hidden = computed(() => everything.value.length - rows.value.length);
 
 function go(detail: EventDetail): void {
-  const message = messageOf(detail);
+  const message = getMessageIdOfEvent(detail);
   cursor.pause();
   cursor.seek(detail.event.atNs);
   if (message) selection.select('message', message);

@@ -1,26 +1,32 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { MAJORITIES, neededOf, quorumsIn, suffice, votersOf } from '../../../src-main/api/index.ts';
+import {
+  MAJORITY_QUORUMS,
+  resolveQuorumSize,
+  readQuorums,
+  formsQuorum,
+  votersOf,
+} from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useControlStore } from '../../stores/control.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { count, counted } from '../../wording/figures.ts';
-import { configurationOf } from '../../wording/membership.ts';
+import { formatCount, pluralize } from '../../wording/figures.ts';
+import { getClusterConfiguration } from '../../wording/membership.ts';
 import { useExercisesStore } from '../exercises/exercises-store.ts';
 import ForkOrigin from '../fork/ForkOrigin.vue';
 import MemberList from './MemberList.vue';
 
 /** Shows a summary of the whole cluster when nothing is selected. */
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const control = useControlStore();
 const run = useRunStore();
 /** The quorum size is hidden while an exercise question is open, because it may be the answer. */
 const exercises = useExercisesStore();
 
 /** Paxos quorums do not have to be majorities. */
-const quorums = computed(() => (run.info ? quorumsIn(run.info.options) : MAJORITIES));
+const quorums = computed(() => (run.info ? readQuorums(run.info.options) : MAJORITY_QUORUMS));
 const summary = computed(() => {
   const nodes = displayed.nodes;
   const running = nodes.filter((node) => node.status === 'running');
@@ -30,7 +36,7 @@ const summary = computed(() => {
       (best, node) => (!best || node.term > best.term ? node : best),
       null,
     );
-  const inForce = configurationOf(nodes);
+  const inForce = getClusterConfiguration(nodes);
   const runs = new Set(running.map(({ id }) => id));
   const voters = inForce ? votersOf(inForce.configuration) : nodes.map(({ id }) => id);
   return {
@@ -41,16 +47,16 @@ const summary = computed(() => {
     voters,
     up: voters.filter((id) => runs.has(id)).length,
     hasQuorum: inForce
-      ? suffice(inForce.configuration, quorums.value.accept, (id) => runs.has(id))
-      : running.length >= neededOf(nodes.length, quorums.value.accept),
+      ? formsQuorum(inForce.configuration, quorums.value.accept, (id) => runs.has(id))
+      : running.length >= resolveQuorumSize(nodes.length, quorums.value.accept),
   };
 });
 /** Formats a quorum size: `3`, or `2 and 2` for a joint configuration. */
 function sizeOf(quorum: number): string {
   const configuration = summary.value.inForce?.configuration;
-  if (!configuration) return String(neededOf(summary.value.nodes.length, quorum));
+  if (!configuration) return String(resolveQuorumSize(summary.value.nodes.length, quorum));
   const halves = [configuration.outgoing, configuration.voters].filter((half) => half.length > 0);
-  return halves.map((half) => neededOf(half.length, quorum)).join(' and ');
+  return halves.map((half) => resolveQuorumSize(half.length, quorum)).join(' and ');
 }
 /**
  * True if the run is shutting down. A node stops gracefully without a `stop` fault only at the end of a run.
@@ -68,7 +74,7 @@ const sentence = computed(() => {
   if (!hasQuorum && isEnding.value)
     return 'The run has ended. The remaining nodes were shut down gracefully.';
   if (!hasQuorum) {
-    return `Only ${up} of ${counted(voters.length, run.words.voter, run.words.voters)} running. A quorum needs ${quorum.value}, so nothing can be ${run.words.committed}.`;
+    return `Only ${up} of ${pluralize(voters.length, run.words.voter, run.words.voters)} running. A quorum needs ${quorum.value}, so nothing can be ${run.words.committed}.`;
   }
   if (!run.words.isLed)
     return `Every node proposes for its own clients. ${up} of ${voters.length} ${run.words.voters} are running, and a value is chosen once it is accepted by ${quorum.value}.`;
@@ -99,13 +105,15 @@ const operations = computed(() => displayed.state?.operations ?? null);
       <template v-else>
         <dt class="text-t2">workload</dt>
         <dd class="mono">
-          {{ displayed.state?.clients ? counted(displayed.state.clients, 'client') : 'off'
+          {{ displayed.state?.clients ? pluralize(displayed.state.clients, 'client') : 'off'
           }}{{ displayed.state?.perSecond ? `, ${displayed.state.perSecond}/s` : '' }}
         </dd>
         <dt class="text-t2">acknowledged</dt>
-        <dd class="mono">{{ count(operations.acknowledged) }} of {{ count(operations.invoked) }}</dd>
+        <dd class="mono">
+          {{ formatCount(operations.acknowledged) }} of {{ formatCount(operations.invoked) }}
+        </dd>
         <dt class="text-t2">failed / unknown</dt>
-        <dd class="mono">{{ count(operations.failed) }} / {{ count(operations.unknown) }}</dd>
+        <dd class="mono">{{ formatCount(operations.failed) }} / {{ formatCount(operations.unknown) }}</dd>
       </template>
     </dl>
     <div class="mt-2 flex flex-wrap items-center gap-x-3 gap-y-1">

@@ -1,31 +1,31 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import {
-  certaintyOf,
+  measureCertainty,
   formatDuration,
   formatTimestamp,
   hasBallots,
   leaderlessMs,
-  measureText,
-  qualified,
-  toldCommand,
+  formatMeasure,
+  qualifyValue,
+  parseRecordedCommand,
 } from '../../../src-main/api/index.ts';
 import type { ElectionRow } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { electionEndNs, findElection } from '../../drawing/spans.ts';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useRunClock } from '../../stores/run-clock.ts';
+import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import {
   electionHeadline,
-  electionParts,
-  electionTerm,
+  formatElectionPhases,
+  formatElectionTerm,
   electionTermName,
-  firstCommitText,
-  votersText,
+  formatFirstCommit,
+  formatVoters,
 } from '../../wording/election-times.ts';
 import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
@@ -36,14 +36,14 @@ const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
 /** A leader may start several leadership transfers, so fetch more than one event. */
-const LAST_WORDS_MAX = 20;
+const PREVIOUS_LEADER_EVENTS_MAX = 20;
 const run = useRunStore();
-const when = useRunClock();
+const when = useTimestampFormatter();
 const cursor = useCursorStore();
 const timeline = useTimelineStore();
 // An election can get its first commit after it is selected, so the query is repeated when the live snapshot
 // has a new election.
-const { answer, error } = useAsked(
+const { answer, error } = useTraceQuery(
   'elections',
   () => ({}),
   () => run.snapshot?.elections.length,
@@ -52,7 +52,7 @@ const election = computed(() => {
   const live = findElection(run.snapshot?.elections ?? [], props.id);
   return live ?? findElection(answer.value?.elections ?? [], props.id) ?? null;
 });
-const { answer: chain } = useAsked('chain', () =>
+const { answer: chain } = useTraceQuery('chain', () =>
   election.value ? { id: election.value.event, limit: CHAIN_ROWS } : null,
 );
 
@@ -63,13 +63,13 @@ const phases = computed(() => {
   const row = election.value;
   if (!row) return [];
   const ms = [row.detectionMs, row.campaignMs, row.firstCommitMs ?? 0];
-  const { detection, campaign, commit } = electionParts(row);
+  const { detection, campaign, commit } = formatElectionPhases(row);
   const { coverage, words } = run;
   const total = Math.max(leaderlessMs(row), Number.EPSILON);
   const texts = [
-    measureText('detection', coverage, row.detectionMs, () => `${detection} ms`),
-    measureText('campaign', coverage, row.campaignMs, () => `${campaign} ms`),
-    firstCommitText(row, `${commit} ms`, words, coverage),
+    formatMeasure('detection', coverage, row.detectionMs, () => `${detection} ms`),
+    formatMeasure('campaign', coverage, row.campaignMs, () => `${campaign} ms`),
+    formatFirstCommit(row, `${commit} ms`, words, coverage),
   ];
   const from = [row.startedNs, Math.max(row.firstCandidacyNs, row.startedNs), row.electedNs];
   return ['detection', 'campaign', words.firstCommit].map((name, at) => ({
@@ -86,27 +86,27 @@ const facts = computed(() => {
   if (!row) return [];
   const { words, coverage } = run;
   return [
-    { name: words.term, value: electionTerm(row, words) },
+    { name: words.term, value: formatElectionTerm(row, words) },
     {
       name: 'previous leader',
       value: row.previousLeader ?? (coverage.roles === 'full' ? 'none' : 'unknown'),
     },
     { name: words.candidates, value: row.candidates.join(', ') },
-    { name: `${words.votes} from`, value: votersText(row, coverage) },
-    { name: words.splitVotes, value: measureText('splitVotes', coverage, row.splitVotes) },
+    { name: `${words.votes} from`, value: formatVoters(row, coverage) },
+    { name: words.splitVotes, value: formatMeasure('splitVotes', coverage, row.splitVotes) },
     { name: 'elected', value: formatTimestamp(row.electedNs) },
     {
       name: 'client downtime',
-      value: qualified(
+      value: qualifyValue(
         row.downtimeMs === null ? 'not measurable' : formatDuration(row.downtimeMs * 1e6),
-        certaintyOf('downtime', coverage),
+        measureCertainty('downtime', coverage),
       ),
     },
   ];
 });
 
 /** True if the previous leader triggered this election with a TimeoutNow message. */
-const handedOver = computed(() => {
+const wasTransferred = computed(() => {
   const row = election.value;
   return (
     chain.value?.causes.some(
@@ -122,16 +122,19 @@ const handedOver = computed(() => {
 const forcedTimeout = computed(() => {
   const leader = election.value?.leader;
   // Use the last trigger, because the causal chain also includes the timers of earlier candidacies.
-  const spur = chain.value?.causes.findLast(
+  const trigger = chain.value?.causes.findLast(
     ({ event }) => event.source === leader && (event.kind === 'operator' || event.kind === 'timer-fired'),
   )?.event;
-  const wasTold = spur?.kind === 'operator' && toldCommand(spur.command)?.kind === 'campaign';
-  return wasTold ? `${leader} was asked to start an election.` : null;
+  const wasForced =
+    trigger?.kind === 'operator' && parseRecordedCommand(trigger.command)?.kind === 'campaign';
+  return wasForced ? `${leader} was asked to start an election.` : null;
 });
 const NOTICING =
   'Nodes are not notified of a lost leader: they detect it when their election timeout expires.';
 const sections = computed(() =>
-  handedOver.value ? { sections: ['5.2'], dissertation: ['3.10'] } : { sections: run.words.electionSections },
+  wasTransferred.value
+    ? { sections: ['5.2'], dissertation: ['3.10'] }
+    : { sections: run.words.electionSections },
 );
 
 /** The election of the previous leader. */
@@ -141,26 +144,26 @@ const before = computed(() => {
   return row?.leader === previousLeader ? row : undefined;
 });
 /** For imported server logs, the events that show how the previous leader's term ended. */
-const { answer: lastWords } = useAsked('events', () =>
+const { answer: previousLeaderEvents } = useTraceQuery('events', () =>
   !hasFaults.value && before.value
     ? {
         fromNs: before.value.electedNs + 1,
         toNs: (run.info?.durationNs ?? 0) + 1,
-        limit: LAST_WORDS_MAX,
+        limit: PREVIOUS_LEADER_EVENTS_MAX,
         filter: { nodes: [before.value.leader], kinds: ['role', 'process-exited', 'transfer'] },
       }
     : null,
 );
 
 function lossInLogs({ previousLeader, leader, candidates }: ElectionRow): string {
-  const said = (lastWords.value?.events ?? []).map(({ event }) => event);
-  const at = said.findIndex(({ kind }) => kind !== 'transfer');
-  const handedTo = said
-    .slice(0, at === -1 ? said.length : at)
+  const events = (previousLeaderEvents.value?.events ?? []).map(({ event }) => event);
+  const at = events.findIndex(({ kind }) => kind !== 'transfer');
+  const handedTo = events
+    .slice(0, at === -1 ? events.length : at)
     .findLast((event) => event.kind === 'transfer' && event.to === leader);
   if (handedTo)
     return `${previousLeader} transferred leadership to ${leader} at ${when.value(handedTo.atNs)}.`;
-  const end = said[at];
+  const end = events[at];
   if (end?.kind === 'process-exited')
     return `${previousLeader} ${end.via === 'derived' ? 'probably ' : ''}${end.reason} at ${when.value(end.atNs)}${end.error ? `: ${end.error}` : ''}.`;
   if (end?.kind === 'role' && end.term === before.value?.term)
@@ -175,7 +178,7 @@ function lossInLogs({ previousLeader, leader, candidates }: ElectionRow): string
 const FAULTS: Readonly<Record<string, string>> = { kill: 'was killed', pause: 'was paused' };
 const ENDS = { killed: 'was killed', stopped: 'was stopped', crashed: 'crashed', failed: 'failed' } as const;
 /** The faults and process events at the time the previous leader was lost. */
-const { answer: deeds } = useAsked('events', () => {
+const { answer: lossEvents } = useTraceQuery('events', () => {
   const lostNs = election.value?.lostNs ?? null;
   return !hasFaults.value || lostNs === null
     ? null
@@ -186,8 +189,8 @@ const { answer: deeds } = useAsked('events', () => {
         filter: { kinds: ['fault-started', 'process-exited', 'process-paused'] },
       };
 });
-function deedTo(node: string): string | undefined {
-  for (const { event } of deeds.value?.events ?? []) {
+function describeLossCause(node: string): string | undefined {
+  for (const { event } of lossEvents.value?.events ?? []) {
     if (event.kind === 'fault-started' && event.targets.includes(node)) return FAULTS[event.type];
     if ((event.kind === 'process-exited' || event.kind === 'process-paused') && event.node === node)
       return event.kind === 'process-paused' ? FAULTS['pause'] : ENDS[event.reason];
@@ -196,16 +199,16 @@ function deedTo(node: string): string | undefined {
 }
 
 /** Describes how the previous leader was lost. */
-function lossOf(row: ElectionRow): string {
+function describeLoss(row: ElectionRow): string {
   const { previousLeader, leader, lostNs, firstCandidacyNs } = row;
   const { toCommit, stood } = run.words;
-  if (handedOver.value)
+  if (wasTransferred.value)
     return `${previousLeader ?? 'The leader'} transferred leadership by telling ${leader} to start an election immediately.`;
   if (!previousLeader)
     return run.coverage.roles === 'full' ? 'There was no leader yet.' : 'No earlier leader is recorded.';
   if (!hasFaults.value) return lossInLogs(row);
   if (lostNs !== null && firstCandidacyNs >= lostNs)
-    return `${previousLeader} ${deedTo(previousLeader) ?? `could no longer ${toCommit}`} at ${formatTimestamp(lostNs)}; the first node ${stood} ${electionParts(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
+    return `${previousLeader} ${describeLossCause(previousLeader) ?? `could no longer ${toCommit}`} at ${formatTimestamp(lostNs)}; the first node ${stood} ${formatElectionPhases(row).detection} ms later (detection). ${forcedTimeout.value ?? NOTICING}`;
   return `${previousLeader} could still ${toCommit} until ${row.candidates.join(' and ')} ${stood}, which cost it its quorum. ${forcedTimeout.value ?? ''}`.trimEnd();
 }
 
@@ -218,8 +221,8 @@ const story = computed(() => {
       ? ''
       : ` ${row.splitVotes === 1 ? `One ${words.term}` : `${row.splitVotes} ${words.terms}`} ended ${words.tie}, and random election timeouts broke the tie.`;
   const votes =
-    certaintyOf('voters', run.coverage) === 'exact' ? ` with ${row.voters.length} ${words.votes}` : '';
-  return `${lossOf(row)}${split} ${row.leader} won ${electionTermName(row, words)}${votes}.`;
+    measureCertainty('voters', run.coverage) === 'exact' ? ` with ${row.voters.length} ${words.votes}` : '';
+  return `${describeLoss(row)}${split} ${row.leader} won ${electionTermName(row, words)}${votes}.`;
 });
 </script>
 
@@ -229,7 +232,7 @@ const story = computed(() => {
     <template v-else-if="election">
       <div class="mb-1.5 flex flex-wrap items-baseline gap-2">
         <h3 class="text-title font-semibold">
-          {{ election.leader }} leads {{ run.words.term }} {{ electionTerm(election, run.words) }}
+          {{ election.leader }} leads {{ run.words.term }} {{ formatElectionTerm(election, run.words) }}
         </h3>
       </div>
       <p class="mb-2">{{ electionHeadline(election, run.coverage) }}</p>

@@ -3,10 +3,10 @@ import { computed } from 'vue';
 import { formatEventTimestamp, hasBallots } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { eventFacts, messageOf, technicalEventFacts } from '../../wording/events.ts';
+import { eventFacts, getMessageIdOfEvent, technicalEventFacts } from '../../wording/events.ts';
 import { ballotOfEvent } from './ballot-of.ts';
 import BallotFill from './BallotFill.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
@@ -15,21 +15,21 @@ import CauseAndEffects from './CauseAndEffects.vue';
 const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
-const PUT_OFF_NS_MIN = 5e6;
+const TIMER_RESET_NS_MIN = 5e6;
 const run = useRunStore();
 const selection = useSelectionStore();
-const { answer: detail, error } = useAsked('event', () => ({ id: props.id }));
-const { answer: chain } = useAsked('chain', () => ({ id: props.id, limit: CHAIN_ROWS }));
-const message = computed(() => (detail.value ? messageOf(detail.value) : null));
+const { answer: detail, error } = useTraceQuery('event', () => ({ id: props.id }));
+const { answer: chain } = useTraceQuery('chain', () => ({ id: props.id, limit: CHAIN_ROWS }));
+const message = computed(() => (detail.value ? getMessageIdOfEvent(detail.value) : null));
 const ballot = computed(() =>
   detail.value && hasBallots(run.protocol) ? ballotOfEvent(detail.value.event) : null,
 );
 /** True if the election timer fired at a different deadline than the one it was set to. */
-const wasPutOff = computed(() => {
+const wasTimerReset = computed(() => {
   const [armed, fired] = (chain.value?.causes ?? []).slice(-2).map(({ event }) => event);
   if (armed?.kind !== 'timer-armed' || fired?.kind !== 'timer-fired' || fired.timer !== 'election')
     return false;
-  return Math.abs(fired.atNs - fired.lateNs - armed.deadlineNs) > PUT_OFF_NS_MIN;
+  return Math.abs(fired.atNs - fired.lateNs - armed.deadlineNs) > TIMER_RESET_NS_MIN;
 });
 const facts = computed(() => {
   if (!detail.value) return [];
@@ -60,7 +60,7 @@ const technicalFacts = computed(() =>
         <summary class="cursor-pointer text-t2">Technical details</summary>
         <FactList :facts="technicalFacts" />
       </details>
-      <p v-if="wasPutOff" class="mt-1.5 text-t2">
+      <p v-if="wasTimerReset" class="mt-1.5 text-t2">
         The deadline has moved since the timer was set. Every message from the leader resets this timer, and
         the trace does not record those resets.
       </p>

@@ -4,16 +4,16 @@ import { formatDuration, formatTimestamp } from '../../../src-main/api/index.ts'
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { findFault } from '../../drawing/spans.ts';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useControlStore } from '../../stores/control.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { faultTitle, parameterFacts } from '../../wording/faults.ts';
-import { targetWords } from '../../wording/targets.ts';
+import { faultTitle, faultParameterFacts } from '../../wording/faults.ts';
+import { formatFaultTargets } from '../../wording/targets.ts';
 import AboutFault from '../faults/AboutFault.vue';
-import { faultEntry } from '../faults/catalogue.ts';
+import { findFaultEntry } from '../faults/catalogue.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
 import CauseAndEffects from './CauseAndEffects.vue';
 
@@ -25,15 +25,15 @@ const run = useRunStore();
 const views = useViewStore();
 const timeline = useTimelineStore();
 const control = useControlStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const faults = useFaultsStore();
-const { answer, error } = useAsked(
+const { answer, error } = useTraceQuery(
   'faults',
   () => ({}),
   () => run.snapshot?.state.faults.length,
 );
 const fault = computed(() => findFault(answer.value?.faults ?? [], props.id) ?? null);
-const { answer: chain } = useAsked('chain', () =>
+const { answer: chain } = useTraceQuery('chain', () =>
   fault.value ? { id: fault.value.event, limit: CHAIN_ROWS } : null,
 );
 /** True if the fault is active and can be healed. */
@@ -44,11 +44,11 @@ const facts = computed(() => {
   const row = fault.value;
   if (!row) return [];
   return [
-    { name: 'targets', value: targetWords(row.targets) },
+    { name: 'targets', value: formatFaultTargets(row.targets) },
     { name: 'from', value: formatTimestamp(row.fromNs) },
     { name: 'until', value: row.toNs === null ? 'still active' : formatTimestamp(row.toNs) },
     ...(row.toNs === null ? [] : [{ name: 'duration', value: formatDuration(row.toNs - row.fromNs) }]),
-    ...parameterFacts(row.parameters),
+    ...faultParameterFacts(row.parameters),
   ];
 });
 
@@ -76,7 +76,7 @@ function show(): void {
           Heal
         </button>
         <button type="button" class="button" @click="show">Show in the Timeline</button>
-        <AboutFault v-if="faultEntry(fault.type)" :type="fault.type" class="px-1" />
+        <AboutFault v-if="findFaultEntry(fault.type)" :type="fault.type" class="px-1" />
       </div>
     </template>
     <p v-else class="text-t3">This fault is not in the trace.</p>

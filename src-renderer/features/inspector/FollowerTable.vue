@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { NodeState } from '../../../src-main/api/index.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 
 /**
  * Shows a leader's view of each follower: its replication progress, its flow control state and the messages
@@ -47,12 +47,18 @@ const WHY = {
           {{ row.id }}<span v-if="row.learner" class="text-learner" title="learner (does not vote)"> L</span>
         </th>
         <td :class="TONES[row.state]" :title="WHY[row.state]">{{ row.state }}</td>
-        <td class="mono text-right">{{ count(row.match) }}</td>
-        <td class="mono text-right">{{ row.state === 'snapshot' ? '–' : count(row.next) }}</td>
+        <td class="mono text-right">{{ formatCount(row.match) }}</td>
+        <td class="mono text-right">{{ row.state === 'snapshot' ? '–' : formatCount(row.next) }}</td>
         <td class="mono text-right">
-          {{ row.sending ? `up to ${count(row.sending.index)}` : row.state === 'probe' ? '–' : row.inFlight }}
+          {{
+            row.sending
+              ? `up to ${formatCount(row.sending.index)}`
+              : row.state === 'probe'
+                ? '–'
+                : row.inFlight
+          }}
         </td>
-        <td class="mono text-right" :class="row.behind > 0 && 'text-fault'">{{ count(row.behind) }}</td>
+        <td class="mono text-right" :class="row.behind > 0 && 'text-fault'">{{ formatCount(row.behind) }}</td>
       </tr>
     </tbody>
   </table>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { countHeld, endsOf, linkName } from '../../../src-main/api/index.ts';
+import { countHeldMessages, parseLinkName, linkName } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { count } from '../../wording/figures.ts';
-import { targetWords } from '../../wording/targets.ts';
+import { formatCount } from '../../wording/figures.ts';
+import { formatFaultTargets } from '../../wording/targets.ts';
 import FaultList from '../faults/FaultList.vue';
 import FaultPicker from '../faults/FaultPicker.vue';
 import { useFaultsStore } from '../faults/faults-store.ts';
@@ -17,7 +17,7 @@ import LinkMatrix from '../faults/LinkMatrix.vue';
  * Shows the selected directed links: their traffic, their active faults, and the faults that can be injected.
  */
 const selection = useSelectionStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const cursor = useCursorStore();
 const run = useRunStore();
 const faults = useFaultsStore();
@@ -30,27 +30,29 @@ const perSecond = computed(() =>
 );
 const held = computed(() =>
   links.value.reduce((sum, link) => {
-    const { from, to } = endsOf(link);
+    const { from, to } = parseLinkName(link);
     const receiver = displayed.nodes.find(({ id }) => id === to);
-    return sum + (receiver === undefined ? 0 : countHeld(receiver, from));
+    return sum + (receiver === undefined ? 0 : countHeldMessages(receiver, from));
   }, 0),
 );
 const acting = computed(() =>
   displayed.faults.filter(({ targets }) => targets.some((target) => links.value.includes(target))),
 );
-const back = computed(() => links.value.map((link) => linkName(endsOf(link).to, endsOf(link).from)));
+const back = computed(() =>
+  links.value.map((link) => linkName(parseLinkName(link).to, parseLinkName(link).from)),
+);
 const bothWays = computed(() => back.value.every((link) => links.value.includes(link)));
 </script>
 
 <template>
   <InspectorSection>
-    <h2 class="mb-1 text-large font-semibold wrap-anywhere">{{ targetWords(links) }}</h2>
+    <h2 class="mb-1 text-large font-semibold wrap-anywhere">{{ formatFaultTargets(links) }}</h2>
     <p class="mb-2 text-t2">
       {{ links.length === 1 ? 'One direction of a link' : `${links.length} directed links` }}
       <template v-if="displayed.snapshot && cursor.atEdge">
-        · {{ count(Math.round(perSecond)) }} messages/s</template
+        · {{ formatCount(Math.round(perSecond)) }} messages/s</template
       >
-      <template v-if="held > 0"> · {{ count(held) }} held</template>
+      <template v-if="held > 0"> · {{ formatCount(held) }} held</template>
     </p>
     <div class="flex flex-wrap gap-1.5">
       <button

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { ConfigurationInForce } from '../../../src-main/api/index.ts';
+import type { ActiveConfiguration } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { originWords } from '../../wording/membership.ts';
+import { describeConfigurationOrigin } from '../../wording/membership.ts';
 
 /**
  * Lists the members: the voters (both halves of a joint configuration) and the learners. Clicking one selects
  * that node.
  */
-const props = defineProps<{ inForce: ConfigurationInForce }>();
+const props = defineProps<{ inForce: ActiveConfiguration }>();
 const run = useRunStore();
 const selection = useSelectionStore();
 
@@ -55,7 +55,9 @@ const joint = computed(() => props.inForce.configuration.outgoing.length > 0);
       </dd>
     </template>
     <dt class="text-t2">since</dt>
-    <dd :class="inForce.committed === false ? 'text-fault' : ''">{{ originWords(inForce, run.words) }}</dd>
+    <dd :class="inForce.committed === false ? 'text-fault' : ''">
+      {{ describeConfigurationOrigin(inForce, run.words) }}
+    </dd>
   </dl>
   <p v-if="joint" class="mt-1.5 text-t2">
     This is a joint configuration: every decision needs a majority of both the old and the new voters{{

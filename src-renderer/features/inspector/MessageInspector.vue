@@ -4,10 +4,10 @@ import { formatDuration, formatEventTimestamp, hasBallots } from '../../../src-m
 import type { MessageDetail } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { capital, count } from '../../wording/figures.ts';
-import { bodyFacts, entriesOf, explainMessage } from '../../wording/messages.ts';
+import { capitalize, formatCount } from '../../wording/figures.ts';
+import { messageBodyFacts, getCarriedEntries, explainMessage } from '../../wording/messages.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import { ballotOfMessage } from './ballot-of.ts';
 import BallotFill from './BallotFill.vue';
@@ -21,17 +21,17 @@ const run = useRunStore();
 const following = useFollowingStore();
 const ENTRIES_SHOWN = 24;
 const CHAIN_ROWS = 40;
-const { answer: message, error } = useAsked('message', () => ({ id: props.id }));
-const { answer: chain } = useAsked('chain', () => ({ id: props.id, limit: CHAIN_ROWS }));
+const { answer: message, error } = useTraceQuery('message', () => ({ id: props.id }));
+const { answer: chain } = useTraceQuery('chain', () => ({ id: props.id, limit: CHAIN_ROWS }));
 
 const facts = computed(() =>
-  message.value ? [...bodyFacts(message.value, run.protocol), ...timeFacts(message.value)] : [],
+  message.value ? [...messageBodyFacts(message.value, run.protocol), ...timeFacts(message.value)] : [],
 );
 const ballot = computed(() =>
   message.value && hasBallots(run.protocol) ? ballotOfMessage(message.value) : null,
 );
 const entries = computed(() =>
-  (message.value ? entriesOf(message.value) : []).flatMap(({ first, last, term }) =>
+  (message.value ? getCarriedEntries(message.value) : []).flatMap(({ first, last, term }) =>
     Array.from({ length: last - first + 1 }, (_, at) => ({ index: first + at, term })),
   ),
 );
@@ -55,7 +55,7 @@ function timeFacts({
     ...(arrivedNs === null ? [] : [{ name: 'arrived', value: after(arrivedNs) }]),
     ...(deliveredNs === null ? [] : [{ name: 'delivered', value: after(deliveredNs) }]),
     // A size of 0 means that an external trace did not record it.
-    { name: 'bytes', value: bytes === 0 ? '—' : count(bytes) },
+    { name: 'bytes', value: bytes === 0 ? '—' : formatCount(bytes) },
   ];
 }
 </script>
@@ -79,8 +79,8 @@ function timeFacts({
     <p>{{ why.text }} <PaperSections :sections="why.sections" :dissertation="why.dissertation" /></p>
   </InspectorSection>
   <BallotFill v-if="ballot" :ballot="ballot" />
-  <InspectorSection v-if="entries.length > 0" :title="capital(run.words.entries)">
-    <ul class="flex flex-wrap gap-1.5" :aria-label="`${capital(run.words.entries)} in this message`">
+  <InspectorSection v-if="entries.length > 0" :title="capitalize(run.words.entries)">
+    <ul class="flex flex-wrap gap-1.5" :aria-label="`${capitalize(run.words.entries)} in this message`">
       <li v-for="entry in entries.slice(0, ENTRIES_SHOWN)" :key="entry.index">
         <button
           type="button"
@@ -89,12 +89,12 @@ function timeFacts({
           :aria-pressed="following.isFollowed({ kind: 'entry', ...entry })"
           @click="following.follow({ kind: 'entry', ...entry })"
         >
-          {{ count(entry.index) }}<span class="text-t3">@{{ run.words.number(entry.term) }}</span>
+          {{ formatCount(entry.index) }}<span class="text-t3">@{{ run.words.number(entry.term) }}</span>
         </button>
       </li>
     </ul>
     <p v-if="entries.length > ENTRIES_SHOWN" class="mt-1 text-t3">
-      and {{ count(entries.length - ENTRIES_SHOWN) }} more; press I to follow any of them
+      and {{ formatCount(entries.length - ENTRIES_SHOWN) }} more; press I to follow any of them
     </p>
   </InspectorSection>
   <CauseAndEffects v-if="chain" :causes="chain.causes" :effects="chain.effects" :current-id="id" />

@@ -3,26 +3,31 @@ import { computed } from 'vue';
 import CommandButton from '../../components/CommandButton.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import RoleGlyph from '../../components/RoleGlyph.vue';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { configurationOf, standingWord } from '../../wording/membership.ts';
+import { getClusterConfiguration, membershipLabel } from '../../wording/membership.ts';
 import { nodeFacts } from '../../wording/node-facts.ts';
-import { CANNOT_COMMIT, nodeSentence, percent, waitingWords } from '../../wording/nodes.ts';
+import {
+  CANNOT_COMMIT,
+  describeNodeStatus,
+  formatWholePercent,
+  describeUncommitted,
+} from '../../wording/nodes.ts';
 import FaultList from '../faults/FaultList.vue';
 import FaultPicker from '../faults/FaultPicker.vue';
-import { useSidesStore } from '../faults/sides-store.ts';
+import { usePartitionSidesStore } from '../faults/sides-store.ts';
 import FollowerTable from './FollowerTable.vue';
 import MemberList from './MemberList.vue';
 
 /** Shows one node at the cursor: its process, term and log and, for a leader, its view of the followers. */
 const props = defineProps<{ node: string }>();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const run = useRunStore();
-const sides = useSidesStore();
+const sides = usePartitionSidesStore();
 const state = computed(() => displayed.nodes.find((candidate) => candidate.id === props.node) ?? null);
 
 const cutOff = computed(() => sides.cutOff.has(props.node));
-const waiting = computed(() => state.value && waitingWords(state.value, run.words));
+const waiting = computed(() => state.value && describeUncommitted(state.value, run.words));
 /** True if the process exited unexpectedly. Its last error message gives the reason. */
 const failed = computed(() => state.value?.status === 'failed');
 
@@ -51,8 +56,8 @@ const fields = computed<[string, string][]>(() =>
   state.value ? nodeFacts(state.value, displayed.atNs, failed.value, run.words) : [],
 );
 const acting = computed(() => displayed.faults.filter(({ targets }) => targets.includes(props.node)));
-const configuration = computed(() => configurationOf(displayed.nodes));
-const standing = computed(() => (state.value ? standingWord(state.value, configuration.value) : null));
+const configuration = computed(() => getClusterConfiguration(displayed.nodes));
+const standing = computed(() => (state.value ? membershipLabel(state.value, configuration.value) : null));
 </script>
 
 <template>
@@ -61,7 +66,7 @@ const standing = computed(() => (state.value ? standingWord(state.value, configu
       <RoleGlyph :node="state" :cut-off="cutOff" class="self-center" />
       <h2 class="text-large font-semibold">{{ state.id }}</h2>
       <span class="min-w-0 text-t2" data-testid="node-sentence"
-        >{{ nodeSentence(state, displayed.atNs, run.words)
+        >{{ describeNodeStatus(state, displayed.atNs, run.words)
         }}<template v-if="standing">, {{ standing }}</template></span
       >
     </div>
@@ -85,7 +90,7 @@ const standing = computed(() => (state.value ? standingWord(state.value, configu
     <div v-if="state.incoming" class="mb-2.5" data-testid="incoming-snapshot">
       <p class="text-learner">
         Receiving the snapshot at {{ run.words.entry }} {{ state.incoming.index }} from
-        {{ state.incoming.from }}: {{ percent(state.incoming.bytes, state.incoming.total) }}
+        {{ state.incoming.from }}: {{ formatWholePercent(state.incoming.bytes, state.incoming.total) }}
       </p>
       <span class="mt-1 block h-1 overflow-hidden rounded-sm bg-s3" aria-hidden="true">
         <span

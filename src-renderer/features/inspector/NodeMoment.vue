@@ -6,8 +6,8 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { count } from '../../wording/figures.ts';
-import { appliedText, indexText, processWords } from '../../wording/node-facts.ts';
+import { formatCount } from '../../wording/figures.ts';
+import { formatAppliedIndex, formatLogIndex, describeProcess } from '../../wording/node-facts.ts';
 
 /** Shows a summary of one node's state at the cursor. */
 const props = defineProps<{ id: string }>();
@@ -41,13 +41,13 @@ const facts = computed(() => {
   const since = Math.max(0, cursor.atNs - (status === 'running' ? roleSinceNs : statusSinceNs));
   const runs = log
     .slice(-4)
-    .map(({ first, last, term }) => `${count(first)}–${count(last)} @ ${words.number(term)}`);
+    .map(({ first, last, term }) => `${formatCount(first)}–${formatCount(last)} @ ${words.number(term)}`);
   return [
     { name: 'in this state for', value: formatDuration(since) },
-    { name: 'process', value: processWords({ ...node.value, port: null }) },
+    { name: 'process', value: describeProcess({ ...node.value, port: null }) },
     { name: words.vote, value: votedFor ?? 'none' },
     ...(votes.length > 0 ? [{ name: `${words.votes} from`, value: votes.join(', ') }] : []),
-    { name: 'log ends at', value: indexText(node.value, 'lastIndex') },
+    { name: 'log ends at', value: formatLogIndex(node.value, 'lastIndex') },
     ...(logUntold === true
       ? []
       : [
@@ -56,13 +56,13 @@ const facts = computed(() => {
             value: runs.length > 0 ? `${log.length > 4 ? '… ' : ''}${runs.join(', ')}` : 'empty',
           },
         ]),
-    ...(compacted > 0 ? [{ name: 'log starts at', value: count(compacted + 1) }] : []),
-    ...(snapshot ? [{ name: 'snapshot', value: `at ${words.entry} ${count(snapshot.index)}` }] : []),
+    ...(compacted > 0 ? [{ name: 'log starts at', value: formatCount(compacted + 1) }] : []),
+    ...(snapshot ? [{ name: 'snapshot', value: `at ${words.entry} ${formatCount(snapshot.index)}` }] : []),
     ...(configuration ? [{ name: 'members', value: describeMembers(configuration.configuration) }] : []),
     ...(lease ? [{ name: 'lease', value: 'held' }] : []),
     {
       name: `${words.commit} / applied`,
-      value: `${indexText(node.value, 'commit')} / ${appliedText(node.value)}`,
+      value: `${formatLogIndex(node.value, 'commit')} / ${formatAppliedIndex(node.value)}`,
     },
     ...(error ? [{ name: 'error', value: words.reason(error) }] : []),
   ];

@@ -5,18 +5,18 @@ import { formatTimestamp } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { ownBallotWords } from '../../wording/ballots.ts';
-import { indexText } from '../../wording/node-facts.ts';
-import { roleWord } from '../../wording/nodes.ts';
+import { describeOwnBallot } from '../../wording/ballots.ts';
+import { formatLogIndex } from '../../wording/node-facts.ts';
+import { roleOrStatusLabel } from '../../wording/nodes.ts';
 
 /** Shows the state of every node at the cursor as a table. */
 const run = useRunStore();
 const cursor = useCursorStore();
 const clusterState = useClusterState();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
 
 const isNow = computed(() => cursor.atEdge && run.live);
@@ -31,8 +31,8 @@ const TONES: Record<Role, string> = {
 };
 function word(node: NodeState): string {
   if (!run.words.isLed && node.status === 'running' && node.ownBallot)
-    return ownBallotWords(node.ownBallot, run.words);
-  return roleWord(node, run.words);
+    return describeOwnBallot(node.ownBallot, run.words);
+  return roleOrStatusLabel(node, run.words);
 }
 function tone(node: NodeState): string {
   if (node.status !== 'running')
@@ -71,8 +71,8 @@ function tone(node: NodeState): string {
           <td :class="tone(node)">{{ word(node) }}</td>
           <td class="mono text-right">{{ run.words.number(node.term) }}</td>
           <td v-if="run.words.isLed" class="mono">{{ node.votedFor ?? '–' }}</td>
-          <td class="mono text-right">{{ indexText(node, 'lastIndex') }}</td>
-          <td class="mono text-right">{{ indexText(node, 'commit') }}</td>
+          <td class="mono text-right">{{ formatLogIndex(node, 'lastIndex') }}</td>
+          <td class="mono text-right">{{ formatLogIndex(node, 'commit') }}</td>
         </tr>
       </tbody>
     </table>

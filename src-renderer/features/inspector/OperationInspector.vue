@@ -3,10 +3,10 @@ import { computed } from 'vue';
 import { formatDuration, formatEventTimestamp } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { count } from '../../wording/figures.ts';
-import { operationWords } from '../following/followed-story.ts';
+import { formatCount } from '../../wording/figures.ts';
+import { formatOperation } from '../following/followed-story.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 
 /** Shows one client operation, with buttons to follow it through the cluster. */
@@ -14,7 +14,7 @@ const props = defineProps<{ id: string }>();
 
 const run = useRunStore();
 const following = useFollowingStore();
-const { answer: story, error } = useAsked('operationStory', () => ({ id: props.id }));
+const { answer: story, error } = useTraceQuery('operationStory', () => ({ id: props.id }));
 const operation = computed(() => story.value?.operation ?? null);
 const facts = computed(() => {
   const of = operation.value;
@@ -25,8 +25,8 @@ const facts = computed(() => {
     { name: 'called', value: formatEventTimestamp(invokedNs) },
     ...(completedNs === null ? [] : [{ name: 'took', value: formatDuration(completedNs - invokedNs) }]),
     ...(node === null ? [] : [{ name: 'answered by', value: node }]),
-    ...(index === null ? [] : [{ name: run.words.entry, value: count(index) }]),
-    ...(attempts === null ? [] : [{ name: 'attempts', value: count(attempts) }]),
+    ...(index === null ? [] : [{ name: run.words.entry, value: formatCount(index) }]),
+    ...(attempts === null ? [] : [{ name: 'attempts', value: formatCount(attempts) }]),
     ...(result === null ? [] : [{ name: 'result', value: result }]),
     ...(why === null ? [] : [{ name: 'error', value: why }]),
   ];
@@ -43,7 +43,7 @@ const isFollowed = computed(() => following.isFollowed({ kind: 'operation', id: 
     <p v-if="error" class="text-fault">{{ error }}</p>
     <template v-else-if="operation">
       <div class="mb-1.5 flex flex-wrap items-center gap-2">
-        <h3 class="text-title font-semibold wrap-anywhere">{{ operationWords(operation) }}</h3>
+        <h3 class="text-title font-semibold wrap-anywhere">{{ formatOperation(operation) }}</h3>
         <span class="mono">{{ id }}</span>
         <span class="badge uppercase" :class="tone">{{ operation.outcome }}</span>
       </div>
@@ -64,7 +64,7 @@ const isFollowed = computed(() => following.isFollowed({ kind: 'operation', id: 
           class="button"
           @click="following.follow({ kind: 'entry', index: entry.index, term: entry.term })"
         >
-          Follow {{ run.words.entry }} {{ count(entry.index) }}@{{ run.words.number(entry.term) }}
+          Follow {{ run.words.entry }} {{ formatCount(entry.index) }}@{{ run.words.number(entry.term) }}
         </button>
       </div>
     </template>

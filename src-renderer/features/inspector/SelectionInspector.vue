@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { useSelectionStore } from '../../stores/selection.ts';
 import SelectedFinding from '../checks/SelectedFinding.vue';
 import ClusterInspector from './ClusterInspector.vue';
-import { inspectorOf } from './kinds.ts';
+import { getInspectorComponent } from './kinds.ts';
 import LinkInspector from './LinkInspector.vue';
 import NodeInspector from './NodeInspector.vue';
 
@@ -12,7 +12,7 @@ import NodeInspector from './NodeInspector.vue';
  * whole cluster.
  */
 const selection = useSelectionStore();
-const component = computed(() => (selection.item ? inspectorOf(selection.item.kind) : undefined));
+const component = computed(() => (selection.item ? getInspectorComponent(selection.item.kind) : undefined));
 </script>
 
 <template>

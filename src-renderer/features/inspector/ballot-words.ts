@@ -1,7 +1,7 @@
 /** Describes the phases of a ballot for screen readers. Pure. */
-import type { AnswerStage, BallotPhase } from '../../../src-main/api/index.ts';
+import type { ReplyStage, BallotPhase } from '../../../src-main/api/index.ts';
 
-const STAGES: readonly (readonly [AnswerStage, string])[] = [
+const STAGES: readonly (readonly [ReplyStage, string])[] = [
   ['counted', 'counted'],
   ['given', 'replied, not yet received'],
   ['refused', 'rejected'],
@@ -9,14 +9,14 @@ const STAGES: readonly (readonly [AnswerStage, string])[] = [
 ];
 
 /** Describes one phase: `Quorum reached. Counted: n2, n1. No reply yet: n3.` */
-export function phaseInWords({ needed, answers }: BallotPhase): string {
-  const by = (wanted: AnswerStage): string[] =>
+export function describeBallotPhase({ needed, answers }: BallotPhase): string {
+  const by = (wanted: ReplyStage): string[] =>
     answers.filter(({ stage }) => stage === wanted).map(({ node }) => node);
   const lacking = needed - by('counted').length;
-  const told = STAGES.flatMap(([stage, words]) => {
+  const groups = STAGES.flatMap(([stage, words]) => {
     const nodes = by(stage);
     return nodes.length === 0 ? [] : [`${words}: ${nodes.join(', ')}`];
   });
   const first = lacking <= 0 ? 'quorum reached' : `${lacking} more needed`;
-  return `${[first, ...told].map((part) => part.charAt(0).toUpperCase() + part.slice(1)).join('. ')}.`;
+  return `${[first, ...groups].map((part) => part.charAt(0).toUpperCase() + part.slice(1)).join('. ')}.`;
 }

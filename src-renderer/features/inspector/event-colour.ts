@@ -1,5 +1,5 @@
-import { messageForm, type TraceEvent } from '../../../src-main/api/index.ts';
-import { MARK_COLOURS } from '../../drawing/message-colours.ts';
+import { getMessageTypeInfo, type TraceEvent } from '../../../src-main/api/index.ts';
+import { MESSAGE_COLOURS } from '../../drawing/message-colours.ts';
 import type { ColourName } from '../../drawing/tokens.ts';
 
 /** Returns the colour token for an event's dot, based on the kind of event. */
@@ -54,6 +54,6 @@ export function eventColour(event: TraceEvent): ColourName {
 
 /** Returns the colour of a message type, which is the same in every view. */
 export function messageColour(type: string): ColourName {
-  const mark = messageForm(type)?.mark;
-  return mark === undefined ? 'follower' : MARK_COLOURS[mark];
+  const mark = getMessageTypeInfo(type)?.mark;
+  return mark === undefined ? 'follower' : MESSAGE_COLOURS[mark];
 }

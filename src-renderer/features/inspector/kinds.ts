@@ -21,7 +21,7 @@ const loaded = new Map<SelectionKind, Component>();
  * Returns the inspector component for a kind of selection, or undefined if there is none. The component takes
  * an `id` prop.
  */
-export function inspectorOf(kind: SelectionKind): Component | undefined {
+export function getInspectorComponent(kind: SelectionKind): Component | undefined {
   const known = loaded.get(kind);
   if (known) return known;
   const loader = found[FILES[kind] ?? ''];

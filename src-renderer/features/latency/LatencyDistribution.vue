@@ -3,29 +3,29 @@ import { computed, ref, useTemplateRef } from 'vue';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import DistributionChart from '../../components/charts/DistributionChart.vue';
-import type { Subject } from '../../components/charts/subjects.ts';
-import { subjectLabel, SUBJECTS } from '../../components/charts/subjects.ts';
+import type { DistributionMetric } from '../../components/charts/subjects.ts';
+import { metricLabel, DISTRIBUTION_METRICS } from '../../components/charts/subjects.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { count } from '../../wording/figures.ts';
-import { usePlaceStore } from '../places/place-store.ts';
+import { formatCount } from '../../wording/figures.ts';
+import { useLocationStore } from '../places/place-store.ts';
 import type { LatencyData } from './latency-data.ts';
-import { momentOf, useMoments } from './moments.ts';
+import { locateLatencySample, useShowLatencySample } from './moments.ts';
 import { useRunDistributions } from './run-distributions.ts';
 import { distributionSql } from './trace-sql.ts';
 
 /** The latency distribution of a run, optionally overlaid with other runs and published curves. */
 const props = defineProps<{ data: LatencyData | null; asTable: boolean; file: string; sqlOf: string }>();
 const run = useRunStore();
-const place = usePlaceStore();
-const show = useMoments(() => props.data);
+const place = useLocationStore();
+const show = useShowLatencySample(() => props.data);
 
 const form = ref<'cdf' | 'histogram'>('cdf');
-const wanted = ref<Subject | null>(null);
+const wanted = ref<DistributionMetric | null>(null);
 /** Basic Paxos has no elections, so only operation latency is available. */
-const subjects = computed(() => (run.words.isLed ? SUBJECTS : SUBJECTS.slice(0, 1)));
+const subjects = computed(() => (run.words.isLed ? DISTRIBUTION_METRICS : DISTRIBUTION_METRICS.slice(0, 1)));
 /** The selected metric. It defaults to leaderless time if the run has no client operations. */
-const subject = computed<Subject>({
+const subject = computed<DistributionMetric>({
   get: () => {
     if (!run.words.isLed) return 'operation';
     return wanted.value ?? (props.data && props.data.classes.length === 0 ? 'leaderless' : 'operation');
@@ -57,7 +57,7 @@ const legend = computed(() =>
 const table = computed<ChartTable>(() => ({
   columns: [
     { name: 'curve' },
-    { name: 'values', read: count },
+    { name: 'values', read: formatCount },
     { name: 'p50 ms' },
     { name: 'p99 ms' },
     { name: 'distance', read: (share) => share.toFixed(2) },
@@ -76,7 +76,7 @@ async function choose(at: number, ms: number): Promise<void> {
     await show(subject.value, ms);
     return;
   }
-  const there = momentOf(chosen.run, subject.value, ms);
+  const there = locateLatencySample(chosen.run, subject.value, ms);
   await place.go({ runId: chosen.run.runId, view: there ? 'timeline' : 'latency', ...there });
 }
 </script>
@@ -95,7 +95,7 @@ async function choose(at: number, ms: number): Promise<void> {
     <template #controls>
       <select v-model="subject" class="field !min-h-6.5 text-t1" aria-label="Metric">
         <option v-for="one in subjects" :key="one.value" :value="one.value">
-          {{ subjectLabel(one.value, run.words) }}
+          {{ metricLabel(one.value, run.words) }}
         </option>
       </select>
       <ChoiceRow
@@ -112,11 +112,11 @@ async function choose(at: number, ms: number): Promise<void> {
     <DistributionChart
       v-if="series.length > 0"
       ref="chart"
-      :label="`Distribution of “${subjectLabel(subject, run.words)}”: ${series.length} curves. The values are available as a table.`"
+      :label="`Distribution of “${metricLabel(subject, run.words)}”: ${series.length} curves. The values are available as a table.`"
       :form="form"
       :series="drawn"
       unit="ms"
-      :quantity="subjectLabel(subject, run.words)"
+      :quantity="metricLabel(subject, run.words)"
       @choose="choose"
     />
     <p v-else-if="data === null" class="text-t2">Reading the trace…</p>

@@ -1,36 +1,41 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { RunMeasure } from '../../../src-main/api/index.ts';
-import { certaintyOf, formatMillisecondsValue, measureText, qualified } from '../../../src-main/api/index.ts';
-import { electionFigures } from '../../components/charts/series.ts';
-import type { Subject } from '../../components/charts/subjects.ts';
+import {
+  measureCertainty,
+  formatMillisecondsValue,
+  formatMeasure,
+  qualifyValue,
+} from '../../../src-main/api/index.ts';
+import { summarizeElections } from '../../components/charts/series.ts';
+import type { DistributionMetric } from '../../components/charts/subjects.ts';
 import FigureStrip from '../../components/FigureStrip.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import type { LatencyData } from './latency-data.ts';
-import { useMoments } from './moments.ts';
+import { useShowLatencySample } from './moments.ts';
 
 /** The key metrics of a run. Each time value links to the operation or election behind it. */
 const props = defineProps<{ data: LatencyData | null }>();
 const run = useRunStore();
-const show = useMoments(() => props.data);
+const show = useShowLatencySample(() => props.data);
 const figures = computed(() => {
-  const found = electionFigures(props.data?.elections ?? [], props.data?.leaderless ?? []);
+  const found = summarizeElections(props.data?.elections ?? [], props.data?.leaderless ?? []);
   const whole = props.data?.whole;
   const answers = (...counts: readonly (number | undefined)[]): string =>
-    counts.map((one) => count(one ?? 0)).join(' · ');
-  const ms = (value: number | null | undefined, subject: Subject, measure: RunMeasure) => {
-    const certainty = certaintyOf(measure, run.coverage, value);
+    counts.map((one) => formatCount(one ?? 0)).join(' · ');
+  const ms = (value: number | null | undefined, subject: DistributionMetric, measure: RunMeasure) => {
+    const certainty = measureCertainty(measure, run.coverage, value);
     if (certainty === 'unknown') return { value: 'unknown', unit: '' };
     if (value === null || value === undefined) return { value: '–', unit: '' };
     return {
-      value: qualified(formatMillisecondsValue(value), certainty),
+      value: qualifyValue(formatMillisecondsValue(value), certainty),
       unit: 'ms',
       go: () => show(subject, value),
     };
   };
   const sum = (of: 'chosen' | 'outbid'): string =>
-    count((props.data?.ballots ?? []).reduce((total, ballots) => total + ballots[of], 0));
+    formatCount((props.data?.ballots ?? []).reduce((total, ballots) => total + ballots[of], 0));
   const ballots = [
     { name: 'ballots chosen', value: sum('chosen'), unit: '' },
     { name: 'ballots preempted', value: sum('outbid'), unit: '' },
@@ -38,8 +43,8 @@ const figures = computed(() => {
   const elections = [
     {
       name: 'elections',
-      value: measureText('elections', run.coverage, found.elections, count),
-      unit: found.splitVotes > 0 ? `${count(found.splitVotes)} ${run.words.split}` : '',
+      value: formatMeasure('elections', run.coverage, found.elections, formatCount),
+      unit: found.splitVotes > 0 ? `${formatCount(found.splitVotes)} ${run.words.split}` : '',
     },
     { name: 'median leaderless time', ...ms(found.medianLeaderlessMs, 'leaderless', 'leaderless') },
     { name: 'longest client downtime', ...ms(found.downtimeMaxMs, 'downtime', 'downtime') },

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { counted, wallClock } from '../../wording/figures.ts';
+import { pluralize, formatDateTime } from '../../wording/figures.ts';
 import { OVERLAID_MAX, useOverlayStore } from './overlay-store.ts';
 
 /** The dialog for choosing the runs and published curves to overlay on the open run. */
@@ -46,7 +46,7 @@ const isLaid = (runId: string): boolean => overlay.runs.some((other) => other.ru
           />
           <span class="min-w-0 flex-1 truncate">{{ other.title }}</span>
           <span class="mono text-t2"
-            >{{ wallClock(other.startedAt) }} · {{ counted(other.elections, 'election') }}</span
+            >{{ formatDateTime(other.startedAt) }} · {{ pluralize(other.elections, 'election') }}</span
           >
         </label>
       </fieldset>

@@ -7,11 +7,11 @@ import type {
   FaultRow,
   LeaderlessRow,
   OperationBucket,
-  QueryAnswer,
+  QueryResult,
 } from '../../../src-main/api/index.ts';
-import { roundBuckets } from '../../drawing/ticks.ts';
+import { alignBuckets } from '../../drawing/ticks.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 
 /** All the data that the Latency view shows, loaded from the trace in one pass. */
 export interface LatencyData {
@@ -25,7 +25,7 @@ export interface LatencyData {
   /** One bucket that covers the whole run. */
   readonly whole: OperationBucket | null;
   /** The latency histogram of acknowledged operations. */
-  readonly classes: QueryAnswer<'latencies'>['classes'];
+  readonly classes: QueryResult<'latencies'>['classes'];
 }
 
 const LIVE_MS = 600;
@@ -39,21 +39,21 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
   const data = shallowRef<LatencyData | null>(null);
   const error = ref<string | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let underWay = false;
+  let isLoading = false;
   let ended = false;
   let lastMs = -Infinity;
 
-  function wish(): void {
+  function scheduleLoad(): void {
     if (timer !== undefined) return;
-    timer = setTimeout(() => void look(), Math.max(0, lastMs + LIVE_MS - performance.now()));
+    timer = setTimeout(() => void load(), Math.max(0, lastMs + LIVE_MS - performance.now()));
   }
 
-  async function look(): Promise<void> {
+  async function load(): Promise<void> {
     timer = undefined;
     const runId = run.runId;
     const endNs = Math.ceil(run.endNs);
-    if (underWay || ended || !runId || endNs <= 0 || visibility.value === 'hidden') return;
-    underWay = true;
+    if (isLoading || ended || !runId || endNs <= 0 || visibility.value === 'hidden') return;
+    isLoading = true;
     lastMs = performance.now();
     try {
       const all = { fromNs: 0, toNs: endNs };
@@ -61,7 +61,7 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
         run.query('elections', {}),
         run.query('leaderless', {}),
         run.query('faults', {}),
-        run.query('operationBuckets', roundBuckets(all, Math.max(endNs / BUCKETS, BUCKET_NS_MIN))),
+        run.query('operationBuckets', alignBuckets(all, Math.max(endNs / BUCKETS, BUCKET_NS_MIN))),
         run.query('operationBuckets', { ...all, buckets: 1 }),
         run.query('latencies', {}),
         run.words.isLed ? null : run.query('totals', {}),
@@ -79,10 +79,10 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
       };
       error.value = null;
     } catch (cause) {
-      if (!ended && run.runId === runId) error.value = sentenceOf(cause);
+      if (!ended && run.runId === runId) error.value = getErrorMessage(cause);
     } finally {
-      underWay = false;
-      if (!ended && run.live && data.value?.endNs !== Math.ceil(run.endNs)) wish();
+      isLoading = false;
+      if (!ended && run.live && data.value?.endNs !== Math.ceil(run.endNs)) scheduleLoad();
     }
   }
 
@@ -95,7 +95,7 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
     },
     { flush: 'sync' },
   );
-  watch([() => run.runId, () => run.endNs, () => run.live, visibility], wish, { immediate: true });
+  watch([() => run.runId, () => run.endNs, () => run.live, visibility], scheduleLoad, { immediate: true });
   onScopeDispose(() => {
     ended = true;
     clearTimeout(timer);

@@ -1,49 +1,52 @@
 import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
-import { nearest } from '../../components/charts/curves.ts';
-import type { ElectionPart, Subject } from '../../components/charts/subjects.ts';
-import { leaderlessTimes, partOf } from '../../components/charts/subjects.ts';
+import { findNearestIndex } from '../../components/charts/curves.ts';
+import type { ElectionMetric, DistributionMetric } from '../../components/charts/subjects.ts';
+import { leaderlessTimes, getElectionMetric } from '../../components/charts/subjects.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import type { LatencyData } from './latency-data.ts';
 
 /** Returns the election whose metric `part` is closest to `ms`. */
-function electionTaking(
+function findElectionByDuration(
   elections: readonly ElectionRow[],
-  part: ElectionPart,
+  part: ElectionMetric,
   ms: number,
 ): ElectionRow | undefined {
-  const values = elections.map((row) => partOf(row, part));
-  return elections[nearest(values, ms)];
+  const values = elections.map((row) => getElectionMetric(row, part));
+  return elections[findNearestIndex(values, ms)];
 }
 
 /** Returns the leaderless period whose length is closest to `ms`. */
-function stretchTaking(leaderless: readonly LeaderlessRow[], ms: number): LeaderlessRow | undefined {
+function findLeaderlessByDuration(
+  leaderless: readonly LeaderlessRow[],
+  ms: number,
+): LeaderlessRow | undefined {
   const over = leaderless.filter(({ toNs }) => toNs !== null);
-  return over[nearest(leaderlessTimes(over), ms)];
+  return over[findNearestIndex(leaderlessTimes(over), ms)];
 }
 
 /**
  * Finds the location in another run at which a metric was closest to `ms`. Returns undefined for operation
  * latency, which can be looked up only in the open run.
  */
-export function momentOf(
+export function locateLatencySample(
   { elections, leaderless }: Pick<LatencyData, 'elections' | 'leaderless'>,
-  subject: Subject,
+  subject: DistributionMetric,
   ms: number,
 ): { readonly atNs: number; readonly select?: string } | undefined {
   if (subject === 'operation') return undefined;
   if (subject === 'leaderless') {
-    const stretch = stretchTaking(leaderless, ms);
-    if (stretch === undefined) return undefined;
-    const { fromNs: atNs, election } = stretch;
+    const period = findLeaderlessByDuration(leaderless, ms);
+    if (period === undefined) return undefined;
+    const { fromNs: atNs, election } = period;
     return election === null ? { atNs } : { atNs, select: `election:${election}` };
   }
-  const election = electionTaking(elections, subject, ms);
+  const election = findElectionByDuration(elections, subject, ms);
   return election && { atNs: election.startedNs, select: `election:${election.number}` };
 }
 
@@ -51,7 +54,9 @@ export function momentOf(
  * Returns a function that shows, in the Timeline, the election or operation of the open run that took about
  * `ms`.
  */
-export function useMoments(data: () => LatencyData | null): (subject: Subject, ms: number) => Promise<void> {
+export function useShowLatencySample(
+  data: () => LatencyData | null,
+): (subject: DistributionMetric, ms: number) => Promise<void> {
   const run = useRunStore();
   const cursor = useCursorStore();
   const selection = useSelectionStore();
@@ -62,7 +67,7 @@ export function useMoments(data: () => LatencyData | null): (subject: Subject, m
   async function showOperation(ms: number): Promise<void> {
     const classes = data()?.classes ?? [];
     const ends = classes.map(({ toMs }) => toMs);
-    const toNs = (ends[nearest(ends, ms)] ?? ms) * 1e6;
+    const toNs = (ends[findNearestIndex(ends, ms)] ?? ms) * 1e6;
     // Search slightly beyond the histogram bucket, because its upper bound is rounded.
     const { operation } = await run.query('operationTaking', { fromNs: toNs * 0.95, toNs: toNs * 1.001 });
     const { id, invokedNs, completedNs } = operation ?? {};
@@ -76,7 +81,7 @@ export function useMoments(data: () => LatencyData | null): (subject: Subject, m
     view.show('timeline');
   }
 
-  function showStretch({ fromNs, toNs, election }: LeaderlessRow): void {
+  function showLeaderlessPeriod({ fromNs, toNs, election }: LeaderlessRow): void {
     const row = data()?.elections.find(({ number }) => number === election);
     if (row) {
       timeline.showElection(row);
@@ -90,15 +95,15 @@ export function useMoments(data: () => LatencyData | null): (subject: Subject, m
 
   return async (subject, ms) => {
     if (subject === 'operation') {
-      await showOperation(ms).catch((cause: unknown) => announcer.announce(sentenceOf(cause)));
+      await showOperation(ms).catch((cause: unknown) => announcer.announce(getErrorMessage(cause)));
       return;
     }
     if (subject === 'leaderless') {
-      const stretch = stretchTaking(data()?.leaderless ?? [], ms);
-      if (stretch) showStretch(stretch);
+      const period = findLeaderlessByDuration(data()?.leaderless ?? [], ms);
+      if (period) showLeaderlessPeriod(period);
       return;
     }
-    const election = electionTaking(data()?.elections ?? [], subject, ms);
+    const election = findElectionByDuration(data()?.elections ?? [], subject, ms);
     if (election) timeline.showElection(election);
   };
 }

@@ -4,13 +4,13 @@ import type {
   ElectionRow,
   LeaderlessRow,
   PublishedCurves,
-  QueryAnswer,
+  QueryResult,
   RunId,
 } from '../../../src-main/api/index.ts';
 import { queryTrace } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 
 /** The latency data of another run that is overlaid on the open run. */
 export interface OverlaidRun {
@@ -18,7 +18,7 @@ export interface OverlaidRun {
   readonly title: string;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
-  readonly classes: QueryAnswer<'latencies'>['classes'];
+  readonly classes: QueryResult<'latencies'>['classes'];
 }
 
 /** The maximum number of overlays: one for each series colour that the open run does not use. */
@@ -59,7 +59,7 @@ export const useOverlayStore = defineStore('overlay', () => {
       if (runs.value.some((other) => other.runId === runId)) return;
       runs.value = [...runs.value, { runId, title, elections, leaderless, classes }];
     } catch (cause) {
-      error.value = sentenceOf(cause);
+      error.value = getErrorMessage(cause);
     }
   }
 

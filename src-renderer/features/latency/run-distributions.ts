@@ -1,15 +1,15 @@
 import { computed } from 'vue';
 import type { ComputedRef } from 'vue';
 import {
-  curveOfClasses,
-  curveOfValues,
-  distanceBetween,
-  distanceTo,
-  quantileOf,
+  cdfFromBuckets,
+  cdfFromValues,
+  ksDistance,
+  ksDistanceAtPoints,
+  curveQuantile,
 } from '../../components/charts/curves.ts';
 import type { Curve } from '../../components/charts/curves.ts';
-import type { Subject } from '../../components/charts/subjects.ts';
-import { leaderlessTimes, partOf } from '../../components/charts/subjects.ts';
+import type { DistributionMetric } from '../../components/charts/subjects.ts';
+import { leaderlessTimes, getElectionMetric } from '../../components/charts/subjects.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useOverlayStore } from './overlay-store.ts';
@@ -33,25 +33,28 @@ export interface RunDistribution {
 
 type Measured = Pick<LatencyData, 'elections' | 'leaderless' | 'classes'>;
 
-function valuesOf({ elections, leaderless }: Measured, subject: Exclude<Subject, 'operation'>): number[] {
+function valuesOf(
+  { elections, leaderless }: Measured,
+  subject: Exclude<DistributionMetric, 'operation'>,
+): number[] {
   if (subject === 'leaderless') return leaderlessTimes(leaderless);
-  return elections.flatMap((row) => partOf(row, subject) ?? []);
+  return elections.flatMap((row) => getElectionMetric(row, subject) ?? []);
 }
 
-function measured(of: Measured, subject: Subject): { curve: Curve; values: number } {
+function measured(of: Measured, subject: DistributionMetric): { curve: Curve; values: number } {
   if (subject === 'operation')
     return {
-      curve: curveOfClasses(of.classes),
+      curve: cdfFromBuckets(of.classes),
       values: of.classes.reduce((sum, { count }) => sum + count, 0),
     };
   const values = valuesOf(of, subject);
-  return { curve: curveOfValues(values), values: values.length };
+  return { curve: cdfFromValues(values), values: values.length };
 }
 
 /** Computes the distribution of the open run, followed by those of the overlays. */
 export function useRunDistributions(
   data: () => LatencyData | null,
-  subject: () => Subject,
+  subject: () => DistributionMetric,
 ): ComputedRef<RunDistribution[]> {
   const overlay = useOverlayStore();
   const appearance = useAppearanceStore();
@@ -81,12 +84,12 @@ export function useRunDistributions(
         curve,
         colour: appearance.tokens.curve(at + 1),
         published: rest.values === null,
-        p50: quantileOf(curve, 0.5),
-        p99: quantileOf(curve, 0.99),
+        p50: curveQuantile(curve, 0.5),
+        p99: curveQuantile(curve, 0.99),
         distance:
           curve === ours.curve
             ? null
-            : (rest.values === null ? distanceTo : distanceBetween)(ours.curve, curve),
+            : (rest.values === null ? ksDistanceAtPoints : ksDistance)(ours.curve, curve),
       }));
   });
 }

@@ -2,14 +2,14 @@
  * The SQL queries that reproduce the charts of a run from its trace file. A test checks their results against
  * the charts.
  */
-import type { ElectionPart, Subject } from '../../components/charts/subjects.ts';
+import type { ElectionMetric, DistributionMetric } from '../../components/charts/subjects.ts';
 
 export const ELECTIONS_SQL = `SELECT number, leader, term, elected_ns / 1e9 AS at_s,
   detection_ms + campaign_ms + coalesce(first_commit_ms, 0) AS leaderless_ms,
   detection_ms, campaign_ms, first_commit_ms, downtime_ms, split_votes
 FROM election ORDER BY number`;
 
-const PARTS: Readonly<Record<ElectionPart, string>> = {
+const PARTS: Readonly<Record<ElectionMetric, string>> = {
   election: 'detection_ms + campaign_ms',
   detection: 'detection_ms',
   campaign: 'campaign_ms',
@@ -18,7 +18,7 @@ const PARTS: Readonly<Record<ElectionPart, string>> = {
 };
 
 /** Returns a query for each value of a metric and its cumulative fraction. */
-export function distributionSql(subject: Subject): string {
+export function distributionSql(subject: DistributionMetric): string {
   if (subject === 'operation')
     return `SELECT (completed_ns - invoked_ns) / 1e6 AS ms,
   cume_dist() OVER (ORDER BY completed_ns - invoked_ns) AS share

@@ -2,11 +2,11 @@
 import { ref, watch } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useViewStore } from '../../stores/view.ts';
-import { usePlaceStore } from './place-store.ts';
+import { useLocationStore } from './place-store.ts';
 
 /** A dialog for pasting a link, for systems that do not open `quorum-lab://` links automatically. */
 const view = useViewStore();
-const place = usePlaceStore();
+const place = useLocationStore();
 const text = ref('');
 const error = ref<string | null>(null);
 

@@ -1,31 +1,31 @@
 import { watch } from 'vue';
 import { useBridge } from '../../stores/bridge.ts';
-import { readPlace, usePlaceStore, writePlace } from './place-store.ts';
+import { parseLocationQuery, useLocationStore, formatLocationQuery } from './place-store.ts';
 
-const MIRROR_MS = 400;
+const URL_UPDATE_MS = 400;
 
 /**
  * Keeps the window's URL in sync with what it shows, navigates on load and on Back and Forward, and follows
  * `quorum-lab://` links. Returns a function that stops all this.
  */
-export function mirrorAddress(): () => void {
-  const place = usePlaceStore();
+export function syncUrl(): () => void {
+  const place = useLocationStore();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function write(push: boolean): void {
-    const url = `${window.location.pathname}${writePlace(place.here)}`;
+    const url = `${window.location.pathname}${formatLocationQuery(place.here)}`;
     if (url === window.location.pathname + window.location.search) return;
     if (push) window.history.pushState(null, '', url);
     else window.history.replaceState(null, '', url);
   }
 
   /** Schedules a throttled URL update. It is postponed while a navigation is in progress. */
-  function mirror(): void {
+  function scheduleUpdate(): void {
     timer ??= setTimeout(() => {
       timer = undefined;
-      if (place.going) mirror();
+      if (place.going) scheduleUpdate();
       else write(false);
-    }, MIRROR_MS);
+    }, URL_UPDATE_MS);
   }
 
   const stops = [
@@ -36,12 +36,12 @@ export function mirrorAddress(): () => void {
       },
       { flush: 'post' },
     ),
-    watch(() => place.here, mirror),
+    watch(() => place.here, scheduleUpdate),
     useBridge().onOpenLink((text) => void place.goToLink(text)),
   ];
-  const onPop = (): void => void place.go(readPlace(window.location.search));
+  const onPop = (): void => void place.go(parseLocationQuery(window.location.search));
   window.addEventListener('popstate', onPop);
-  if (window.location.search) void place.go(readPlace(window.location.search));
+  if (window.location.search) void place.go(parseLocationQuery(window.location.search));
 
   return () => {
     clearTimeout(timer);

@@ -3,13 +3,13 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { copyLink } from './copy-link.ts';
-import { usePlaceStore } from './place-store.ts';
+import { useLocationStore } from './place-store.ts';
 
 /** Returns the commands that copy and open links. */
 export function linkCommands(): CommandDefinition[] {
   const run = useRunStore();
   const view = useViewStore();
-  const place = usePlaceStore();
+  const place = useLocationStore();
   const announcer = useAnnouncer();
 
   return [

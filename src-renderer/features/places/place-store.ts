@@ -1,7 +1,13 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
-import { formatLink, parseLink, putPlace, takePlace, VIEWS } from '../../../src-main/api/links.ts';
-import type { RunPlace } from '../../../src-main/api/links.ts';
+import {
+  formatLink,
+  parseLink,
+  writeRunLocation,
+  readRunLocation,
+  VIEWS,
+} from '../../../src-main/api/links.ts';
+import type { RunLocation } from '../../../src-main/api/links.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useOtherRunStore } from '../../stores/other-run.ts';
@@ -10,25 +16,25 @@ import { formatSelection, parseSelection, useSelectionStore } from '../../stores
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { isViewName, useViewStore } from '../../stores/view.ts';
-import { formatTarget, parseTarget } from '../following/follow-target.ts';
+import { formatFollowTarget, parseFollowTarget } from '../following/follow-target.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 
-export interface Place extends RunPlace {
+export interface WindowLocation extends RunLocation {
   runId: string | null;
   view: string | null;
 }
 
 /** Parses a location from a query string such as `?run=…&view=…&at=…&select=…`. */
-export function readPlace(search: string): Place {
+export function parseLocationQuery(search: string): WindowLocation {
   const query = new URLSearchParams(search);
-  return { runId: query.get('run'), view: query.get('view'), ...takePlace(query) };
+  return { runId: query.get('run'), view: query.get('view'), ...readRunLocation(query) };
 }
 
-export function writePlace(place: Place): string {
+export function formatLocationQuery(place: WindowLocation): string {
   const query = new URLSearchParams();
   if (place.runId) query.set('run', place.runId);
   if (place.view && place.view !== 'home') query.set('view', place.view);
-  if (place.runId) putPlace(query, place);
+  if (place.runId) writeRunLocation(query, place);
   return query.size > 0 ? `?${query}` : '';
 }
 
@@ -36,7 +42,7 @@ export function writePlace(place: Place): string {
  * The window's current location, and navigation to other locations from the URL, from links, and after a file
  * is opened.
  */
-export const usePlaceStore = defineStore('place', () => {
+export const useLocationStore = defineStore('place', () => {
   const view = useViewStore();
   const run = useRunStore();
   const cursor = useCursorStore();
@@ -52,14 +58,14 @@ export const usePlaceStore = defineStore('place', () => {
    * The target of a link whose run is not on this machine. It is followed once the user opens that run's
    * file.
    */
-  const awaited = shallowRef<Place | null>(null);
+  const awaited = shallowRef<WindowLocation | null>(null);
 
-  const here = computed<Place>(() => {
-    const place: Place = { runId: run.runId, view: view.name };
+  const here = computed<WindowLocation>(() => {
+    const place: WindowLocation = { runId: run.runId, view: view.name };
     if (!run.runId) return place;
     if (!cursor.atEdge) place.atNs = Math.round(cursor.atNs);
     if (selection.item) place.select = formatSelection(selection.item);
-    if (following.target) place.follow = formatTarget(following.followed?.target ?? following.target);
+    if (following.target) place.follow = formatFollowTarget(following.followed?.target ?? following.target);
     if (view.name === 'compare' && other.runId) {
       place.with = other.runId;
       if (other.wanted.a !== null) place.alignA = other.wanted.a;
@@ -76,7 +82,7 @@ export const usePlaceStore = defineStore('place', () => {
     return place;
   });
 
-  async function go(to: Place, choices = view.choices): Promise<void> {
+  async function go(to: WindowLocation, choices = view.choices): Promise<void> {
     // If this is the run that an earlier link could not find, follow that link now.
     const waiting = awaited.value;
     const place = waiting && waiting.runId === to.runId && to.atNs === undefined ? waiting : to;
@@ -96,7 +102,7 @@ export const usePlaceStore = defineStore('place', () => {
   }
 
   /** Navigates to a location within the open run. */
-  function show(place: RunPlace): void {
+  function show(place: RunLocation): void {
     if (place.layout !== undefined) timeline.arrangement = place.layout;
     if (place.with !== undefined)
       other.take(
@@ -115,7 +121,7 @@ export const usePlaceStore = defineStore('place', () => {
     else if (place.atNs !== undefined) selection.clear();
     filter.set(place.filter ?? '');
     if (place.atNs !== undefined) timeline.arrangement = place.layout ?? 'time';
-    const target = place.follow === undefined ? null : parseTarget(place.follow);
+    const target = place.follow === undefined ? null : parseFollowTarget(place.follow);
     if (target) void following.follow(target);
     else if (place.atNs !== undefined) following.stop();
   }

@@ -13,21 +13,21 @@ import { formatEventTimestamp, formatTimestamp } from '../../../src-main/api/ind
 import { keyLabel } from '../../commands/keys.ts';
 import { commandKey, runCommand } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
-import { RATES, rateLabel, rateWords } from '../../stores/playback.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { PLAYBACK_SPEEDS, formatSpeed, describeSpeed } from '../../stores/playback.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { digitsAtRate } from '../../wording/figures.ts';
+import { decimalsForSpeed } from '../../wording/figures.ts';
 import { usePlayFocus } from './play-focus.ts';
 
 const run = useRunStore();
 const cursor = useCursorStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 
 const running = computed(() => cursor.playing || cursor.atEdge);
-const digits = computed(() => (cursor.playing || cursor.atEdge ? digitsAtRate(cursor.rate) : 6));
+const digits = computed(() => (cursor.playing || cursor.atEdge ? decimalsForSpeed(cursor.rate) : 6));
 const time = computed(() => formatTimestamp(displayed.atNs, digits.value));
 const longest = computed(() => Math.max(formatEventTimestamp(run.endNs).length, 10));
-const label = computed(() => rateLabel(cursor.rate));
+const label = computed(() => formatSpeed(cursor.rate));
 const backwardsKey = computed(() => commandKey('playback.backwards'));
 usePlayFocus(useTemplateRef<HTMLElement>('play'));
 const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
@@ -95,7 +95,7 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
     <DropdownMenuRoot>
       <DropdownMenuTrigger
         class="button mono"
-        :aria-label="`Speed ${label}: ${rateWords(cursor.rate)}`"
+        :aria-label="`Speed ${label}: ${describeSpeed(cursor.rate)}`"
         title="Playback speed (press , for slower or . for faster)"
       >
         <span v-if="run.live" class="group-data-compact/bar:hidden">Speed</span> {{ label }}
@@ -103,14 +103,14 @@ const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
       <DropdownMenuPortal>
         <DropdownMenuContent class="menu" align="start" :side-offset="4">
           <DropdownMenuItem
-            v-for="rate in RATES"
+            v-for="rate in PLAYBACK_SPEEDS"
             :key="rate"
             class="menu-item"
             :aria-current="rate === cursor.rate || undefined"
             @select="cursor.setRate(rate)"
           >
-            <span class="mono">{{ rateLabel(rate) }}</span>
-            <span class="text-t2">{{ rateWords(rate) }}</span>
+            <span class="mono">{{ formatSpeed(rate) }}</span>
+            <span class="text-t2">{{ describeSpeed(rate) }}</span>
           </DropdownMenuItem>
           <DropdownMenuSeparator class="my-1 h-px bg-line" />
           <DropdownMenuItem class="menu-item" @select="runCommand('playback.backwards')">

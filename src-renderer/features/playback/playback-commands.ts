@@ -1,7 +1,7 @@
 import type { StepKind } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { RATES, rateLabel, rateWords } from '../../stores/playback.ts';
+import { PLAYBACK_SPEEDS, formatSpeed, describeSpeed } from '../../stores/playback.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useSteppingStore } from './stepping-store.ts';
@@ -54,10 +54,13 @@ export function playbackCommands(): CommandDefinition[] {
 
   const nearestRate = (): number => {
     const distance = (rate: number): number => Math.abs(Math.log(rate / cursor.rate));
-    return RATES.reduce((best, rate, at) => (distance(rate) < distance(RATES[best] ?? 1) ? at : best), 0);
+    return PLAYBACK_SPEEDS.reduce(
+      (best, rate, at) => (distance(rate) < distance(PLAYBACK_SPEEDS[best] ?? 1) ? at : best),
+      0,
+    );
   };
   const shiftRate = (by: number): void => {
-    const rate = RATES[nearestRate() + by];
+    const rate = PLAYBACK_SPEEDS[nearestRate() + by];
     if (rate !== undefined) cursor.setRate(rate);
   };
 
@@ -114,9 +117,9 @@ export function playbackCommands(): CommandDefinition[] {
       when: open,
       run: () => shiftRate(-1),
     },
-    ...RATES.map((rate): CommandDefinition => ({
+    ...PLAYBACK_SPEEDS.map((rate): CommandDefinition => ({
       id: rate > 1 ? `playback.rate-times-${rate}` : `playback.rate-${Math.round(1 / rate)}`,
-      title: `Speed ${rateLabel(rate)}: ${rateWords(rate)}`,
+      title: `Speed ${formatSpeed(rate)}: ${describeSpeed(rate)}`,
       group: 'Playback',
       keys: [],
       when: open,

@@ -1,16 +1,16 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
-import type { MetStep, ProtocolWords, StepKind } from '../../../src-main/api/index.ts';
+import type { StepResult, ProtocolVocabulary, StepKind } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { useHistoryStore } from '../../stores/history.ts';
+import { useRunHistoryStore } from '../../stores/history.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
-import { selectedBy } from '../checks/known-checks.ts';
+import { selectionForFinding } from '../checks/known-checks.ts';
 
 /**
  * Moves the cursor to the next or previous item of a kind (event, message, election…), then selects and
@@ -21,23 +21,23 @@ export const useSteppingStore = defineStore('stepping', () => {
   const cursor = useCursorStore();
   const selection = useSelectionStore();
   const announcer = useAnnouncer();
-  const history = useHistoryStore();
+  const history = useRunHistoryStore();
   const filter = useTimelineFilterStore();
   const checks = useChecksStore();
   /** The item that the last step landed on. It is shown next to the cursor. */
-  const met = ref<(MetStep & { kind: StepKind }) | null>(null);
-  let underWay = false;
+  const met = ref<(StepResult & { kind: StepKind }) | null>(null);
+  let isStepping = false;
 
   /**
    * Finds the nearest item of a kind, or returns null if there is none. With a filter, the match may be far
    * away, so the trace is searched in parts. Returns undefined if the cursor or the filter changes during the
    * search.
    */
-  async function ask(
+  async function findStep(
     kind: StepKind,
     direction: 'next' | 'previous',
     id: string | undefined,
-  ): Promise<MetStep | null | undefined> {
+  ): Promise<StepResult | null | undefined> {
     const { atNs } = cursor;
     const { runId } = run;
     const passing = kind === 'event' || kind === 'message' ? filter.asked : {};
@@ -53,8 +53,8 @@ export const useSteppingStore = defineStore('stepping', () => {
   }
 
   async function step(kind: StepKind, direction: 'next' | 'previous'): Promise<void> {
-    if (underWay || !run.runId) return;
-    underWay = true;
+    if (isStepping || !run.runId) return;
+    isStepping = true;
     cursor.pause();
     try {
       const from = met.value;
@@ -63,7 +63,7 @@ export const useSteppingStore = defineStore('stepping', () => {
       const answer =
         kind === 'finding' && checks.findings.length > 0
           ? stepFinding(direction)
-          : await ask(kind, direction, continues ? from.id : undefined);
+          : await findStep(kind, direction, continues ? from.id : undefined);
       if (answer === undefined) return;
       if (answer === null) {
         const where = direction === 'next' ? 'after' : 'before';
@@ -76,18 +76,18 @@ export const useSteppingStore = defineStore('stepping', () => {
       }
       cursor.seek(answer.atNs);
       met.value = { ...answer, kind };
-      if (answer.ballot === undefined) selectMet(kind, answer.id);
+      if (answer.ballot === undefined) selectStepResult(kind, answer.id);
       else selection.select('ballot', String(answer.ballot));
       announcer.announce(`${formatTimestamp(answer.atNs)}: ${answer.text}`);
     } catch (cause) {
-      announcer.announce(sentenceOf(cause));
+      announcer.announce(getErrorMessage(cause));
     } finally {
-      underWay = false;
+      isStepping = false;
     }
   }
 
   /** Steps through the findings in the checks store, because they are not necessarily stored in the trace. */
-  function stepFinding(direction: 'next' | 'previous'): MetStep | null {
+  function stepFinding(direction: 'next' | 'previous'): StepResult | null {
     const { atNs } = cursor;
     const found =
       direction === 'next'
@@ -95,14 +95,14 @@ export const useSteppingStore = defineStore('stepping', () => {
         : checks.findings.findLast((finding) => finding.atNs < atNs);
     return found === undefined
       ? null
-      : { atNs: found.atNs, id: selectedBy(found)?.id ?? found.rule, text: found.text };
+      : { atNs: found.atNs, id: selectionForFinding(found)?.id ?? found.rule, text: found.text };
   }
 
   /**
    * A step returns an event id. Select the message, election or fault that it belongs to, so that the
    * inspector explains that.
    */
-  function selectMet(kind: StepKind, id: string): void {
+  function selectStepResult(kind: StepKind, id: string): void {
     const election = history.elections.find((candidate) => candidate.event === id);
     const fault = history.faults.find((candidate) => candidate.event === id);
     const finding = checks.findings.find((candidate) => candidate.operation === id);
@@ -115,7 +115,7 @@ export const useSteppingStore = defineStore('stepping', () => {
   return { met, step };
 });
 
-function nameOf(kind: StepKind, { term, contest }: ProtocolWords): string {
+function nameOf(kind: StepKind, { term, contest }: ProtocolVocabulary): string {
   if (kind === 'election') return contest;
   return kind === 'term' ? `${term} change` : kind;
 }

@@ -4,14 +4,14 @@
  */
 import type { Explanation } from '../../../src-main/api/index.ts';
 import { BAR_PX, layoutContradiction } from '../checks/contradiction-layout.ts';
-import type { Bar, ContradictionLayout } from '../checks/contradiction-layout.ts';
+import type { OperationBar, ContradictionLayout } from '../checks/contradiction-layout.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 
 const WIDTH = 880;
 const STROKES = { step: 'var(--follower)', failing: 'var(--violation)', origin: 'var(--t3)' } as const;
 
-export function contradictionFigure(explanation: Explanation): Markup {
+export function renderContradictionFigure(explanation: Explanation): Markup {
   const layout = layoutContradiction(explanation, WIDTH - 24);
   return html`<figure>
     <svg
@@ -45,7 +45,7 @@ function ruler({ ticks, lanes, heightPx }: ContradictionLayout): Markup[] {
   ];
 }
 
-function barMark({ x, y, width, role, text, open }: Bar): Markup {
+function barMark({ x, y, width, role, text, open }: OperationBar): Markup {
   return html`<rect
       x="${x}"
       y="${y}"

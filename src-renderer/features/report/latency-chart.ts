@@ -1,9 +1,9 @@
 /** Draws the latency and throughput of a run as an SVG chart, which stays sharp in print. */
 import type { ElectionRow, FaultRow, OperationBucket } from '../../../src-main/api/index.ts';
-import { isIsolated, operationSeries } from '../../components/charts/operation-series.ts';
+import { isIsolatedPoint, buildOperationSeries } from '../../components/charts/operation-series.ts';
 import type { TimePoint } from '../../components/charts/operation-series.ts';
-import { decadesAround } from '../../components/charts/series.ts';
-import { count } from '../../wording/figures.ts';
+import { decadeRange } from '../../components/charts/series.ts';
+import { formatCount } from '../../wording/figures.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 
@@ -15,7 +15,7 @@ const RATE = { top: 220, bottom: 290 };
 const HEIGHT = 320;
 const TICKS = 8;
 
-export interface LatencyChart {
+export interface LatencyChartData {
   readonly buckets: readonly OperationBucket[];
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
@@ -23,13 +23,13 @@ export interface LatencyChart {
 }
 
 /** Returns the chart, or null if no operation was acknowledged. */
-export function latencyChart({ buckets, elections, faults, endNs }: LatencyChart): Markup | null {
-  const { p50, p99, perSecond } = operationSeries(buckets, endNs);
+export function renderLatencyChart({ buckets, elections, faults, endNs }: LatencyChartData): Markup | null {
+  const { p50, p99, perSecond } = buildOperationSeries(buckets, endNs);
   if (!p50.some(({ y }) => y !== null)) return null;
   const endS = Math.max(endNs / 1e9, 1e-9);
   const x = (seconds: number): number =>
     LEFT + (Math.min(Math.max(seconds, 0), endS) / endS) * (RIGHT - LEFT);
-  const decades = decadesAround([...p50, ...p99].map(({ y }) => y));
+  const decades = decadeRange([...p50, ...p99].map(({ y }) => y));
   const logSpan = Math.log10(decades.max / decades.min);
   const latencyY = (ms: number): number =>
     LATENCY.bottom - (Math.log10(ms / decades.min) / logSpan) * (LATENCY.bottom - LATENCY.top);
@@ -87,7 +87,7 @@ export function latencyChart({ buckets, elections, faults, endNs }: LatencyChart
     ${line(p50, x, latencyY, 'var(--follower)')}${line(p99, x, latencyY, 'var(--candidate)')}
     ${line(perSecond, x, rateY, 'var(--ok)')}
     <path d="M${LEFT} ${RATE.bottom}H${RIGHT}" stroke="var(--line)" />
-    <text x="${LEFT - 8}" y="${RATE.top + 4}" text-anchor="end">${count(Math.round(most))}/s</text>
+    <text x="${LEFT - 8}" y="${RATE.top + 4}" text-anchor="end">${formatCount(Math.round(most))}/s</text>
     <text x="${LEFT - 8}" y="${RATE.bottom + 4}" text-anchor="end">0</text>
   </svg>`;
 }
@@ -104,7 +104,8 @@ function line(
   for (const [at, point] of points.entries()) {
     if (point.y === null) continue;
     const [left, top] = [place(x(point.x)), place(y(point.y))];
-    if (isIsolated(points, at)) dots.push(html`<circle cx="${left}" cy="${top}" r="2" fill="${colour}" />`);
+    if (isIsolatedPoint(points, at))
+      dots.push(html`<circle cx="${left}" cy="${top}" r="2" fill="${colour}" />`);
     else path += `${typeof points[at - 1]?.y === 'number' ? 'L' : 'M'}${left} ${top}`;
   }
   return html`<path d="${path}" fill="none" stroke="${colour}" stroke-width="1.75" />${dots}`;

@@ -2,7 +2,7 @@
  * Safe HTML templates. Titles and notes are untrusted, so every interpolated value is escaped unless it is
  * `Markup`.
  */
-import { escaped } from '../../wording/escape-markup.ts';
+import { escapeMarkup } from '../../wording/escape-markup.ts';
 
 /** A piece of trusted HTML, normally created by {@link html}. */
 export class Markup {
@@ -28,5 +28,5 @@ function write(part: Part): string {
   if (part === null || part === false) return '';
   if (part instanceof Markup) return part.text;
   if (typeof part === 'object') return part.map(write).join('');
-  return escaped(String(part));
+  return escapeMarkup(String(part));
 }

@@ -5,16 +5,16 @@
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import type { Palette } from '../../drawing/palette.ts';
-import { RUN_SCALE, writeMoment } from '../../drawing/ruler.ts';
+import { RUN_TIME_SCALE, formatTimeAtZoom } from '../../drawing/ruler.ts';
 import { stackSpans } from '../../drawing/spans.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
-import { clampViewport, spanOf } from '../../drawing/viewport.ts';
-import { drawGutter, gutterWords } from '../timeline/picture/draw-gutter.ts';
+import { clampViewport, viewportSpan } from '../../drawing/viewport.ts';
+import { drawGutter, buildGutterLabels } from '../timeline/picture/draw-gutter.ts';
 import { drawCursor } from '../timeline/picture/draw-overlay.ts';
 import { GUTTER_PX, layoutTimeline } from '../timeline/picture/layout.ts';
-import { askFacts, askTimeline } from '../timeline/picture/look.ts';
-import { paintTimeline, placePicture } from '../timeline/picture/paint.ts';
-import type { AskRun, Picture, PicturedMoment } from './report-data.ts';
+import { loadRunWideData, loadTimelineData } from '../timeline/picture/look.ts';
+import { paintTimeline, layOutPicture } from '../timeline/picture/paint.ts';
+import type { RunQueryFunction, ReportImage, TimelineImageRange } from './report-data.ts';
 
 const WIDTH_PX = 896;
 const SCALE = 2;
@@ -26,16 +26,16 @@ const AROUND_NS = 1e9;
 /** A saved range wider than this is too coarse to show what happened at the bookmark. */
 const CLOSE_NS_MAX = 4e9;
 
-export async function paintMoment(
-  ask: AskRun,
+export async function renderTimelineImage(
+  ask: RunQueryFunction,
   palette: Palette,
-  moment: PicturedMoment,
+  moment: TimelineImageRange,
   info: TraceInfo,
-): Promise<Picture | null> {
+): Promise<ReportImage | null> {
   const { nodes, durationNs: edgeNs } = info;
   const { atNs } = moment;
   const view = viewAround(moment, info);
-  const facts = await askFacts(ask);
+  const facts = await loadRunWideData(ask);
   const wish = {
     view,
     plotPx: WIDTH_PX - GUTTER_PX,
@@ -44,7 +44,7 @@ export async function paintMoment(
     heartbeats: false,
     isLed: palette.words.isLed,
   };
-  const data = await askTimeline(ask, facts, wish);
+  const data = await loadTimelineData(ask, facts, wish);
   const state = await ask('stateAt', { atNs });
   const faults = stackSpans(
     data.faults,
@@ -66,21 +66,24 @@ export async function paintMoment(
   context.scale(SCALE, SCALE);
   context.fillStyle = palette.s0;
   context.fillRect(0, 0, layout.widthPx, layout.heightPx);
-  const picture = placePicture({
+  const picture = layOutPicture({
     layout,
     view,
     data,
     edgeNs,
-    scale: RUN_SCALE,
+    scale: RUN_TIME_SCALE,
     clocks: null,
     cursorNs: atNs,
     faults,
   });
-  const names = { ...gutterWords(state.nodes, state.clients, palette.words), ruler: RUN_SCALE.name };
+  const names = {
+    ...buildGutterLabels(state.nodes, state.clients, palette.words),
+    ruler: RUN_TIME_SCALE.name,
+  };
   drawGutter(context, layout, names, palette);
   paintTimeline(context, picture, palette);
   context.translate(layout.gutterPx, 0);
-  const text = writeMoment(RUN_SCALE, atNs, spanOf(view) / layout.plotPx);
+  const text = formatTimeAtZoom(RUN_TIME_SCALE, atNs, viewportSpan(view) / layout.plotPx);
   drawCursor(context, layout, picture.axis, { atNs, text, ticks: picture.ticks }, palette);
   return {
     dataUrl: canvas.toDataURL('image/png'),
@@ -95,7 +98,7 @@ export async function paintMoment(
  * one second on each side.
  */
 function viewAround(
-  { atNs, fromNs, toNs, isWhole = false }: PicturedMoment,
+  { atNs, fromNs, toNs, isWhole = false }: TimelineImageRange,
   { durationNs }: TraceInfo,
 ): Viewport {
   const shown =

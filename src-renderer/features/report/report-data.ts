@@ -6,16 +6,16 @@ import type {
   EventDetail,
   FaultRow,
   OperationBucket,
-  QueryAnswer,
+  QueryResult,
   QueryName,
   QueryParams,
-  RunFigures,
+  RunMetrics,
   TraceCheck,
   TraceInfo,
   TraceTotals,
 } from '../../../src-main/api/index.ts';
-import { roundBuckets } from '../../drawing/ticks.ts';
-import { reportFindings } from './report-findings.ts';
+import { alignBuckets } from '../../drawing/ticks.ts';
+import { gatherReportFindings } from './report-findings.ts';
 import type { ReportFinding } from './report-findings.ts';
 
 export const REPORT_SECTIONS = [
@@ -29,14 +29,14 @@ export const REPORT_SECTIONS = [
 ] as const;
 export type ReportSection = (typeof REPORT_SECTIONS)[number]['name'];
 
-export interface ReportChoice {
+export interface ReportOptions {
   readonly sections: ReadonlySet<ReportSection>;
   /** True to omit the keys and values written by clients and operators. A scenario may contain them too. */
   readonly redacted: boolean;
 }
 
 /** An image that is embedded in the page as a data URL. */
-export interface Picture {
+export interface ReportImage {
   readonly dataUrl: string;
   /** The display size. The image has twice this resolution. */
   readonly widthPx: number;
@@ -45,16 +45,16 @@ export interface Picture {
   readonly text: string;
 }
 
-export interface ReportMoment {
+export interface ReportBookmark {
   readonly bookmark: BookmarkRow;
   /** The event that was selected when the bookmark was created. */
   readonly event: EventDetail | null;
   readonly state: ClusterState;
-  readonly picture: Picture | null;
+  readonly picture: ReportImage | null;
 }
 
 /** The result of checking the whole trace, or the error that prevented it. */
-export type Checked =
+export type ReportCheckResult =
   | { readonly check: TraceCheck; readonly error?: undefined }
   | { readonly check?: undefined; readonly error: string };
 
@@ -62,15 +62,15 @@ export interface ReportData {
   readonly info: TraceInfo;
   /** When the report was created, in ISO 8601 format. */
   readonly madeAt: string;
-  readonly moments: readonly ReportMoment[];
+  readonly moments: readonly ReportBookmark[];
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
   /** Server crashes and stops. Only loaded if the trace does not record faults. */
   readonly exits: readonly EventDetail[];
-  readonly figures: RunFigures;
+  readonly figures: RunMetrics;
   readonly totals: TraceTotals;
   /** Null if the Checks section was not requested. */
-  readonly checked: Checked | null;
+  readonly checked: ReportCheckResult | null;
   /** The findings in time order. Empty if the Checks section was not requested. */
   readonly findings: readonly ReportFinding[];
   /** The bucketed operations of the run, for the latency chart. */
@@ -78,19 +78,22 @@ export interface ReportData {
 }
 
 /** Runs a query on the trace of the run that the report is about. */
-export type AskRun = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryAnswer<Q>>;
+export type RunQueryFunction = <Q extends QueryName>(
+  query: Q,
+  params: QueryParams<Q>,
+) => Promise<QueryResult<Q>>;
 
-export interface PicturedMoment extends Pick<BookmarkRow, 'atNs' | 'fromNs' | 'toNs'> {
+export interface TimelineImageRange extends Pick<BookmarkRow, 'atNs' | 'fromNs' | 'toNs'> {
   /** True to show the whole range from `fromNs` to `toNs`, however long it is. */
   readonly isWhole?: boolean;
 }
 
-export interface ReportWork {
-  readonly ask: AskRun;
+export interface ReportContext {
+  readonly ask: RunQueryFunction;
   /** Renders an image of the Timeline around a point in time. */
-  paint(moment: PicturedMoment, info: TraceInfo): Promise<Picture | null>;
+  paint(moment: TimelineImageRange, info: TraceInfo): Promise<ReportImage | null>;
   /** Checks the whole trace. */
-  check(): Promise<Checked>;
+  check(): Promise<ReportCheckResult>;
   readonly madeAt: string;
   /** Reports progress: `done` out of `of` parts are complete. */
   onProgress?(done: number, of: number): void;
@@ -105,14 +108,14 @@ const BUCKET_NS_MIN = 20_000_000;
  * Gathers the data for a report. The queries run one at a time, so that the reader can still serve the
  * window. Rejects if a query fails.
  */
-export async function gatherReport(
-  { ask, paint, check, madeAt, onProgress }: ReportWork,
-  { sections }: ReportChoice,
+export async function gatherReportData(
+  { ask, paint, check, madeAt, onProgress }: ReportContext,
+  { sections }: ReportOptions,
 ): Promise<ReportData> {
   const info = await ask('info', {});
   const bookmarks = sections.has('moments') ? (await ask('bookmarks', {})).bookmarks : [];
   const parts = bookmarks.length + 1;
-  const moments: ReportMoment[] = [];
+  const moments: ReportBookmark[] = [];
   for (const bookmark of bookmarks) {
     onProgress?.(moments.length, parts);
     const event = bookmark.event === null ? null : await ask('event', { id: bookmark.event });
@@ -144,9 +147,11 @@ export async function gatherReport(
     totals: await ask('totals', {}),
     checked,
     findings:
-      checked === null ? [] : await reportFindings({ ask, paint }, info, checked.check ?? null, recorded),
+      checked === null
+        ? []
+        : await gatherReportFindings({ ask, paint }, info, checked.check ?? null, recorded),
     buckets: sections.has('latency')
-      ? (await ask('operationBuckets', roundBuckets(all, Math.max(info.durationNs / BUCKETS, BUCKET_NS_MIN))))
+      ? (await ask('operationBuckets', alignBuckets(all, Math.max(info.durationNs / BUCKETS, BUCKET_NS_MIN))))
           .buckets
       : [],
   };

@@ -1,13 +1,13 @@
 /** Prepares the findings of a run for a report, with enough evidence to read them without the trace. */
 import type { Evidence, FindingRow, TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
-import { allFindings } from '../checks/known-checks.ts';
+import { mergeFindings } from '../checks/known-checks.ts';
 import type { ListedFinding } from '../checks/known-checks.ts';
-import type { Picture, ReportWork } from './report-data.ts';
+import type { ReportImage, ReportContext } from './report-data.ts';
 
 export interface ReportFinding extends ListedFinding {
   readonly evidence: readonly Evidence[];
   /** An image of the Timeline around the evidence. */
-  readonly picture: Picture | null;
+  readonly picture: ReportImage | null;
 }
 
 /** The maximum number of images. Only the first finding of each rule gets one. */
@@ -16,15 +16,15 @@ const EVIDENCE_MAX = 12;
 /** The minimum context shown on each side of the evidence. */
 const AROUND_NS_MIN = 25_000_000;
 
-export async function reportFindings(
-  { ask, paint }: Pick<ReportWork, 'ask' | 'paint'>,
+export async function gatherReportFindings(
+  { ask, paint }: Pick<ReportContext, 'ask' | 'paint'>,
   info: TraceInfo,
   check: TraceCheck | null,
   recorded: readonly FindingRow[],
 ): Promise<ReportFinding[]> {
   const pictured = new Set<string>();
   const findings: ReportFinding[] = [];
-  for (const finding of allFindings(check, recorded)) {
+  for (const finding of mergeFindings(check, recorded)) {
     const { rule, atNs, operation } = finding;
     const evidence = finding.evidence ?? (await eventsOf({ ask }, finding));
     // A finding about a client operation has its own diagram.
@@ -40,7 +40,7 @@ export async function reportFindings(
  * Loads the events of a finding that has no described evidence. Events that are no longer in the trace are
  * skipped.
  */
-async function eventsOf({ ask }: Pick<ReportWork, 'ask'>, { events }: FindingRow): Promise<Evidence[]> {
+async function eventsOf({ ask }: Pick<ReportContext, 'ask'>, { events }: FindingRow): Promise<Evidence[]> {
   const evidence: Evidence[] = [];
   for (const id of events.slice(-EVIDENCE_MAX)) {
     const detail = await ask('event', { id });

@@ -1,38 +1,38 @@
 /** The sections of a report that follow the bookmarks: the tables, the latency chart and the settings. */
 import {
   ASPECT_NAMES,
-  certaintyOf,
+  measureCertainty,
   formatMilliseconds,
   formatTimestamp,
   leaderlessMs,
-  measureText,
-  qualified,
-  wordsOf,
+  formatMeasure,
+  qualifyValue,
+  getVocabulary,
 } from '../../../src-main/api/index.ts';
 import type {
-  Aspect,
+  CoverageAspect,
   Coverage,
   ElectionRow,
   EventDetail,
-  ProtocolWords,
+  ProtocolVocabulary,
   RunMeasure,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
-import { electionTerm, firstCommitText, votersText } from '../../wording/election-times.ts';
-import { faultTitle, parameterLines } from '../../wording/faults.ts';
-import { bytes, count, counted } from '../../wording/figures.ts';
-import { latencyChart } from './latency-chart.ts';
+import { formatElectionTerm, formatFirstCommit, formatVoters } from '../../wording/election-times.ts';
+import { faultTitle, faultParameterLines } from '../../wording/faults.ts';
+import { bytes, formatCount, pluralize } from '../../wording/figures.ts';
+import { renderLatencyChart } from './latency-chart.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
-import type { ReportChoice, ReportData } from './report-data.ts';
-import { headings, linkTo, numbers, table } from './report-table.ts';
+import type { ReportOptions, ReportData } from './report-data.ts';
+import { headingCells, renderRunLink, numberCells, renderTableSection } from './report-table.ts';
 
-export function elections(data: ReportData): Markup {
+export function renderElectionsSection(data: ReportData): Markup {
   const { elections: rows, info } = data;
-  const words = wordsOf(info.protocol);
+  const words = getVocabulary(info.protocol);
   if (!words.isLed) return ballots(data);
   const { coverage } = info;
-  return table({
+  return renderTableSection({
     id: 'elections',
     title: 'Elections',
     none: emptyText('roles', coverage, 'No leader was elected.'),
@@ -54,36 +54,36 @@ export function elections(data: ReportData): Markup {
       (row) =>
         html`<tr>
           <th scope="row">${row.leader}</th>
-          ${numbers(electionTerm(row, words))}
+          ${numberCells(formatElectionTerm(row, words))}
           <td>${row.previousLeader ?? (coverage.roles === 'full' ? 'none' : 'unknown')}</td>
-          ${numbers(formatTimestamp(row.electedNs), ...electionTimes(row, words, coverage))}
-          <td>${votersText(row, coverage)}</td>
-          <td>${linkTo(info, row.startedNs, `election:${row.number}`)}</td>
+          ${numberCells(formatTimestamp(row.electedNs), ...electionTimes(row, words, coverage))}
+          <td>${formatVoters(row, coverage)}</td>
+          <td>${renderRunLink(info, row.startedNs, `election:${row.number}`)}</td>
         </tr>`,
     ),
   });
 }
 
-function electionTimes(row: ElectionRow, words: ProtocolWords, coverage: Coverage): string[] {
+function electionTimes(row: ElectionRow, words: ProtocolVocabulary, coverage: Coverage): string[] {
   return [
     msText('detection', coverage, row.detectionMs),
     msText('campaign', coverage, row.campaignMs),
-    firstCommitText(row, formatMilliseconds(row.firstCommitMs ?? 0), words, coverage),
+    formatFirstCommit(row, formatMilliseconds(row.firstCommitMs ?? 0), words, coverage),
     msText('leaderless', coverage, leaderlessMs(row)),
     msText('downtime', coverage, row.downtimeMs),
-    measureText('splitVotes', coverage, row.splitVotes, count),
+    formatMeasure('splitVotes', coverage, row.splitVotes, formatCount),
   ];
 }
 
 function msText(measure: RunMeasure, coverage: Coverage, ms: number | null): string {
-  return qualified(ms === null ? '–' : formatMilliseconds(ms), certaintyOf(measure, coverage, ms));
+  return qualifyValue(ms === null ? '–' : formatMilliseconds(ms), measureCertainty(measure, coverage, ms));
 }
 
 /**
  * Returns the text of an empty section. `absent` claims that nothing happened, so it is used only if the
  * trace fully records this aspect.
  */
-function emptyText(aspect: Aspect, coverage: Coverage, absent: string): string {
+function emptyText(aspect: CoverageAspect, coverage: Coverage, absent: string): string {
   if (coverage[aspect] === 'full') return absent;
   const name = ASPECT_NAMES[aspect];
   return coverage[aspect] === 'none'
@@ -93,7 +93,7 @@ function emptyText(aspect: Aspect, coverage: Coverage, absent: string): string {
 
 /** Renders the ballots table, which replaces the elections table for basic Paxos. */
 function ballots({ totals }: ReportData): Markup {
-  return table({
+  return renderTableSection({
     id: 'elections',
     title: 'Ballots',
     none: 'No value was proposed.',
@@ -102,15 +102,15 @@ function ballots({ totals }: ReportData): Markup {
       ({ node, chosen, outbid }) =>
         html`<tr>
           <th scope="row">${node}</th>
-          ${numbers(count(chosen), count(outbid))}
+          ${numberCells(formatCount(chosen), formatCount(outbid))}
         </tr>`,
     ),
   });
 }
 
-export function figures(data: ReportData): Markup {
+export function renderMetricsSection(data: ReportData): Markup {
   const { coverage } = data.info;
-  const unknown = (aspect: Aspect): Markup | false =>
+  const unknown = (aspect: CoverageAspect): Markup | false =>
     coverage[aspect] === 'none' && html`<p class="muted">${emptyText(aspect, coverage, '')}</p>`;
   return html`<section aria-labelledby="figures">
     <h2 id="figures">Operations and messages</h2>
@@ -121,8 +121,8 @@ export function figures(data: ReportData): Markup {
 function operationsTable({ figures: run, totals, info }: ReportData): Markup {
   const { coverage, forgotten } = info;
   const names = { ok: 'acknowledged', fail: 'failed', unknown: 'unknown', open: 'never completed' };
-  const invoked = measureText('operations', coverage, totals.operations.invoked, (n) =>
-    counted(n, 'operation'),
+  const invoked = formatMeasure('operations', coverage, totals.operations.invoked, (n) =>
+    pluralize(n, 'operation'),
   );
   return html`<div class="scroll">
     <table>
@@ -132,7 +132,7 @@ function operationsTable({ figures: run, totals, info }: ReportData): Markup {
       </caption>
       <thead>
         <tr>
-          ${headings('outcome', '#operations', '#p50', '#p99')}
+          ${headingCells('outcome', '#operations', '#p50', '#p99')}
         </tr>
       </thead>
       <tbody>
@@ -140,7 +140,7 @@ function operationsTable({ figures: run, totals, info }: ReportData): Markup {
           (row) =>
             html`<tr>
               <th scope="row">${names[row.outcome]}</th>
-              ${numbers(measureText('operations', coverage, row.count, count), msText('latency', coverage, row.p50Ms), msText('latency', coverage, row.p99Ms))}
+              ${numberCells(formatMeasure('operations', coverage, row.count, formatCount), msText('latency', coverage, row.p50Ms), msText('latency', coverage, row.p99Ms))}
             </tr>`,
         )}
       </tbody>
@@ -150,7 +150,7 @@ function operationsTable({ figures: run, totals, info }: ReportData): Markup {
 
 function messagesTable({ figures: run, totals, info }: ReportData): Markup {
   const { coverage, forgotten } = info;
-  const messages = (value: number): string => measureText('messages', coverage, value, count);
+  const messages = (value: number): string => formatMeasure('messages', coverage, value, formatCount);
   return html`<div class="scroll">
     <table>
       <caption>
@@ -159,7 +159,7 @@ function messagesTable({ figures: run, totals, info }: ReportData): Markup {
       </caption>
       <thead>
         <tr>
-          ${headings('type', '#sent', '#delivered', '#not delivered', '#bytes')}
+          ${headingCells('type', '#sent', '#delivered', '#not delivered', '#bytes')}
         </tr>
       </thead>
       <tbody>
@@ -167,7 +167,7 @@ function messagesTable({ figures: run, totals, info }: ReportData): Markup {
           (row) =>
             html`<tr>
               <th scope="row">${row.type}</th>
-              ${numbers(messages(row.sent), messages(row.delivered), measureText('undelivered', coverage, row.sent - row.delivered, count), measureText('messageBytes', coverage, row.bytes, bytes))}
+              ${numberCells(messages(row.sent), messages(row.delivered), formatMeasure('undelivered', coverage, row.sent - row.delivered, formatCount), formatMeasure('messageBytes', coverage, row.bytes, bytes))}
             </tr>`,
         )}
       </tbody>
@@ -175,10 +175,15 @@ function messagesTable({ figures: run, totals, info }: ReportData): Markup {
   </div>`;
 }
 
-export function latency({ buckets, elections: held, faults: injected, info }: ReportData): Markup {
+export function renderLatencySection({
+  buckets,
+  elections: held,
+  faults: injected,
+  info,
+}: ReportData): Markup {
   const { coverage, durationNs: endNs } = info;
   const isTimed = coverage.times !== 'none';
-  const chart = isTimed ? latencyChart({ buckets, elections: held, faults: injected, endNs }) : null;
+  const chart = isTimed ? renderLatencyChart({ buckets, elections: held, faults: injected, endNs }) : null;
   const none = isTimed
     ? emptyText('clients', coverage, 'No client operation was acknowledged.')
     : 'Unknown: the source has no timestamps.';
@@ -190,7 +195,7 @@ export function latency({ buckets, elections: held, faults: injected, info }: Re
           <figcaption>
             Top: latency of acknowledged operations on a log scale (p50 in blue, p99 in violet). Bottom:
             acknowledged operations per second (green). Shaded areas are
-            faults.${wordsOf(info.protocol).isLed && ' Vertical lines mark new leaders.'}
+            faults.${getVocabulary(info.protocol).isLed && ' Vertical lines mark new leaders.'}
           </figcaption>
         </figure>`;
   return html`<section aria-labelledby="latency">
@@ -199,9 +204,9 @@ export function latency({ buckets, elections: held, faults: injected, info }: Re
   </section>`;
 }
 
-export function faults({ faults: rows, exits, info }: ReportData): Markup {
+export function renderFaultsSection({ faults: rows, exits, info }: ReportData): Markup {
   if (exits.length > 0) return processExits(exits, info);
-  return table({
+  return renderTableSection({
     id: 'faults',
     title: 'Faults',
     none: emptyText('faults', info.coverage, 'No faults were injected.'),
@@ -210,9 +215,9 @@ export function faults({ faults: rows, exits, info }: ReportData): Markup {
       (row) =>
         html`<tr>
           <th scope="row">${faultTitle(row)}</th>
-          ${numbers(formatTimestamp(row.fromNs), row.toNs === null ? 'the end' : formatTimestamp(row.toNs))}
-          <td>${parameterLines(row.parameters).join(', ') || '–'}</td>
-          <td>${linkTo(info, row.fromNs, `fault:${row.id}`)}</td>
+          ${numberCells(formatTimestamp(row.fromNs), row.toNs === null ? 'the end' : formatTimestamp(row.toNs))}
+          <td>${faultParameterLines(row.parameters).join(', ') || '–'}</td>
+          <td>${renderRunLink(info, row.fromNs, `fault:${row.id}`)}</td>
         </tr>`,
     ),
   });
@@ -220,7 +225,7 @@ export function faults({ faults: rows, exits, info }: ReportData): Markup {
 
 /** Lists process exits in place of the faults, for a trace that does not record faults. */
 function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
-  return table({
+  return renderTableSection({
     id: 'faults',
     title: 'Faults',
     none: '',
@@ -231,14 +236,17 @@ function processExits(exits: readonly EventDetail[], info: TraceInfo): Markup {
       ({ id, text, event }) =>
         html`<tr>
           <th scope="row">${text}</th>
-          ${numbers(formatTimestamp(event.atNs))}
-          <td>${linkTo(info, event.atNs, `event:${id}`)}</td>
+          ${numberCells(formatTimestamp(event.atNs))}
+          <td>${renderRunLink(info, event.atNs, `event:${id}`)}</td>
         </tr>`,
     ),
   });
 }
 
-export function settings({ options, scenario, coverage }: TraceInfo, { redacted }: ReportChoice): Markup {
+export function renderSettingsSection(
+  { options, scenario, coverage }: TraceInfo,
+  { redacted }: ReportOptions,
+): Markup {
   const script =
     scenario === null
       ? coverage.setup !== 'none' &&

@@ -2,18 +2,18 @@ import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import type { WindowReport } from '../../../src-main/api/index.ts';
 import { queryTrace } from '../../../src-main/api/index.ts';
-import { fileStem } from '../../bridge/hand-out.ts';
+import { toFileStem } from '../../bridge/hand-out.ts';
 import { makePalette } from '../../drawing/palette.ts';
-import { tokensOf } from '../../drawing/tokens.ts';
+import { readThemeTokens } from '../../drawing/tokens.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
-import { paintMoment } from './moment-picture.ts';
-import type { AskRun, ReportSection } from './report-data.ts';
-import { gatherReport, REPORT_SECTIONS } from './report-data.ts';
-import { reportPage } from './report-page.ts';
+import { renderTimelineImage } from './moment-picture.ts';
+import type { RunQueryFunction, ReportSection } from './report-data.ts';
+import { gatherReportData, REPORT_SECTIONS } from './report-data.ts';
+import { renderReportPage } from './report-page.ts';
 
 /** The options of the report dialog, and the progress of generating the report. */
 export const useReportStore = defineStore('report', () => {
@@ -40,18 +40,18 @@ export const useReportStore = defineStore('report', () => {
     error.value = null;
     progress.value = 0;
     try {
-      const ask: AskRun = (query, params) => queryTrace(bridge, runId, query, params);
-      const tokens = tokensOf('light');
+      const ask: RunQueryFunction = (query, params) => queryTrace(bridge, runId, query, params);
+      const tokens = readThemeTokens('light');
       const palette = makePalette(tokens, run.words, run.coverage);
       const choice = { sections: new Set(sections.value), redacted: redacted.value };
-      const data = await gatherReport(
+      const data = await gatherReportData(
         {
           ask,
-          paint: (moment, info) => paintMoment(ask, palette, moment, info),
+          paint: (moment, info) => renderTimelineImage(ask, palette, moment, info),
           check: () =>
             checks.whole().then(
               (check) => ({ check }),
-              (cause: unknown) => ({ error: sentenceOf(cause) }),
+              (cause: unknown) => ({ error: getErrorMessage(cause) }),
             ),
           madeAt: new Date().toISOString(),
           onProgress: (done, of) => (progress.value = done / of),
@@ -59,15 +59,15 @@ export const useReportStore = defineStore('report', () => {
         choice,
       );
       const { saved } = await bridge.saveReport({
-        name: `${fileStem(data.info.title)}-report`,
+        name: `${toFileStem(data.info.title)}-report`,
         format: format.value,
-        html: reportPage(data, choice, tokens),
+        html: renderReportPage(data, choice, tokens),
       });
       if (!saved) return;
       open.value = false;
       announcer.announce(`Saved the report on “${data.info.title}”.`);
     } catch (cause) {
-      error.value = sentenceOf(cause);
+      error.value = getErrorMessage(cause);
     } finally {
       progress.value = null;
     }

@@ -2,12 +2,12 @@
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { formatLink } from '../../../src-main/api/links.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportSection } from './report-data.ts';
 
-export interface TablePart {
+export interface TableSection {
   id: ReportSection;
   title: string;
   none: string;
@@ -17,7 +17,7 @@ export interface TablePart {
 }
 
 /** Renders a section with one table, or with the text `none` if there are no rows. */
-export function table(part: TablePart): Markup {
+export function renderTableSection(part: TableSection): Markup {
   const content =
     part.rows.length === 0
       ? html`<p class="muted">${part.none}</p>`
@@ -31,7 +31,7 @@ export function table(part: TablePart): Markup {
             }
             <thead>
               <tr>
-                ${headings(...part.headings)}
+                ${headingCells(...part.headings)}
               </tr>
             </thead>
             <tbody>
@@ -46,7 +46,7 @@ export function table(part: TablePart): Markup {
 }
 
 /** Renders column headings. A leading `#` marks a numeric column, and an empty name gives an empty cell. */
-export function headings(...names: string[]): Markup[] {
+export function headingCells(...names: string[]): Markup[] {
   return names.map((name) => {
     if (name === '') return html`<td></td>`;
     return name.startsWith('#')
@@ -55,14 +55,14 @@ export function headings(...names: string[]): Markup[] {
   });
 }
 
-export function numbers(...values: (string | number)[]): Markup[] {
+export function numberCells(...values: (string | number)[]): Markup[] {
   return values.map(
-    (value) => html`<td class="number">${typeof value === 'number' ? count(value) : value}</td>`,
+    (value) => html`<td class="number">${typeof value === 'number' ? formatCount(value) : value}</td>`,
   );
 }
 
 /** Renders a link that opens this point of the run in Quorum Lab. */
-export function linkTo({ runId }: TraceInfo, atNs: number, select?: string): Markup {
+export function renderRunLink({ runId }: TraceInfo, atNs: number, select?: string): Markup {
   const link = formatLink({
     runId,
     view: 'timeline',

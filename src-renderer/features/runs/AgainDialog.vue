@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { PROTOCOL_IDS, READ_PROTOCOLS } from '../../../src-main/api/index.ts';
+import { PROTOCOL_IDS, PROTOCOL_INFO } from '../../../src-main/api/index.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useRunsStore } from '../../stores/runs.ts';
-import { counted } from '../../wording/figures.ts';
-import { useAgainStore } from './again-store.ts';
+import { pluralize } from '../../wording/figures.ts';
+import { useRerunStore } from './again-store.ts';
 
 /** The dialog for choosing what to change when a run is repeated. */
-const again = useAgainStore();
+const again = useRerunStore();
 const runs = useRunsStore();
 const draft = computed(() => again.draft);
 const first = computed(() => runs.byId.get(draft.value?.runId ?? ''));
@@ -43,11 +43,11 @@ const status = computed(() => {
         <span class="text-t2">Protocol</span>
         <select v-model="draft.protocol" class="field" aria-describedby="again-protocol">
           <option v-for="id in PROTOCOL_IDS" :key="id" :value="id">
-            {{ READ_PROTOCOLS[id].name }}{{ id === first?.protocol ? ' (unchanged)' : '' }}
+            {{ PROTOCOL_INFO[id].name }}{{ id === first?.protocol ? ' (unchanged)' : '' }}
           </option>
         </select>
         <span id="again-protocol" class="min-h-9 text-small text-t2">{{
-          READ_PROTOCOLS[draft.protocol].about
+          PROTOCOL_INFO[draft.protocol].about
         }}</span>
       </label>
       <div class="grid grid-cols-2 gap-3">
@@ -81,7 +81,7 @@ const status = computed(() => {
         </p>
         <template v-else-if="again.plan">
           <p>
-            {{ counted(again.plan.nodes, 'node') }}, seed <span class="mono">{{ again.plan.seed }}</span
+            {{ pluralize(again.plan.nodes, 'node') }}, seed <span class="mono">{{ again.plan.seed }}</span
             >{{ again.plan.simulated ? ', simulated to the end immediately' : '' }}.
           </p>
           <p v-for="note in again.plan.notes" :key="note" class="text-t2 wrap-anywhere">{{ note }}</p>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { shallowRef, watch } from 'vue';
-import { handOut } from '../../bridge/hand-out.ts';
+import { downloadFile } from '../../bridge/hand-out.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import DoneByHand from './DoneByHand.vue';
 import { useLibraryStore } from './library-store.ts';
 
@@ -31,7 +31,7 @@ watch(
     try {
       scenario.value = await bridge.call('scenarioOfRun', { runId: run.runId });
     } catch (cause) {
-      error.value = sentenceOf(cause);
+      error.value = getErrorMessage(cause);
     }
   },
 );
@@ -54,7 +54,7 @@ async function runAgain(): Promise<void> {
 }
 function save(): void {
   const { value } = scenario;
-  if (value) handOut(value.name, new Blob([value.text], { type: 'application/yaml' }));
+  if (value) downloadFile(value.name, new Blob([value.text], { type: 'application/yaml' }));
 }
 </script>
 

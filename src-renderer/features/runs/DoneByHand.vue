@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { describeCommand, formatTimestamp } from '../../../src-main/api/index.ts';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
@@ -12,7 +12,7 @@ const cursor = useCursorStore();
 const selection = useSelectionStore();
 const COMMANDS_MAX = 2_000;
 
-const { answer, error } = useAsked(
+const { answer, error } = useTraceQuery(
   'events',
   () => ({
     fromNs: 0,

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import { nobodyLeads, PROTOCOL_IDS, READ_PROTOCOLS } from '../../../src-main/api/index.ts';
+import { isLeaderlessProtocol, PROTOCOL_IDS, PROTOCOL_INFO } from '../../../src-main/api/index.ts';
 import type { NewRun, ProtocolId } from '../../../src-main/api/index.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import TimerFields from '../timers/TimerFields.vue';
-import { changedTimers, timersOf, timersProblem, type TimerFigures } from '../timers/timers.ts';
+import { changedTimers, readTimerValues, validateTimers, type TimerValues } from '../timers/timers.ts';
 import { useLibraryStore } from './library-store.ts';
 
 const runs = useRunsStore();
@@ -23,7 +23,7 @@ const limits = computed(
 );
 const chosen = computed(() => runs.profiles.find((candidate) => candidate.name === profile.value));
 /** The timers in the form. They start with the values of the selected profile. */
-const timers = ref<TimerFigures>(timersOf({}));
+const timers = ref<TimerValues>(readTimerValues({}));
 const problem = computed(() => {
   const { nodesMin, nodesMax, clientsMax } = limits.value;
   const count = nodes.value;
@@ -33,7 +33,7 @@ const problem = computed(() => {
   if (!Number.isInteger(clients.value) || clients.value < 0 || clients.value > clientsMax) {
     return { field: 'clients', text: `The number of clients must be between 0 and ${clientsMax}.` };
   }
-  const text = timersProblem(timers.value, !nobodyLeads(protocol.value));
+  const text = validateTimers(timers.value, !isLeaderlessProtocol(protocol.value));
   return text === null ? null : { field: 'timers', text };
 });
 const error = computed(() => (library.error?.task === 'start' ? library.error.text : null));
@@ -49,7 +49,7 @@ watch(
 watch(
   () => chosen.value?.name,
   () => {
-    timers.value = timersOf(chosen.value ?? {});
+    timers.value = readTimerValues(chosen.value ?? {});
   },
   { immediate: true },
 );
@@ -58,7 +58,7 @@ function start(): void {
   if (problem.value) return;
   const form: NewRun = {
     ...{ nodes: nodes.value, protocol: protocol.value, profile: profile.value },
-    ...changedTimers(timersOf(chosen.value ?? {}), timers.value),
+    ...changedTimers(readTimerValues(chosen.value ?? {}), timers.value),
   };
   if (title.value.trim()) form.title = title.value.trim();
   if (clients.value > 0) form.clients = clients.value;
@@ -103,10 +103,10 @@ function start(): void {
     <label class="grid gap-1">
       <span class="text-t2">Protocol</span>
       <select v-model="protocol" class="field" aria-describedby="new-cluster-protocol">
-        <option v-for="id in PROTOCOL_IDS" :key="id" :value="id">{{ READ_PROTOCOLS[id].name }}</option>
+        <option v-for="id in PROTOCOL_IDS" :key="id" :value="id">{{ PROTOCOL_INFO[id].name }}</option>
       </select>
       <span id="new-cluster-protocol" class="min-h-9 text-small text-t2">{{
-        READ_PROTOCOLS[protocol].about
+        PROTOCOL_INFO[protocol].about
       }}</span>
     </label>
     <label class="grid gap-1">
@@ -121,7 +121,7 @@ function start(): void {
       v-model="timers"
       legend="Timers, in milliseconds"
       :class="chosen ? '' : 'invisible'"
-      :is-led="!nobodyLeads(protocol)"
+      :is-led="!isLeaderlessProtocol(protocol)"
       :problem="problem?.field === 'timers' ? 'new-cluster-problem' : undefined"
     />
     <label class="grid gap-1">

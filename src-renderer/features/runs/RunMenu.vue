@@ -9,7 +9,7 @@ import {
 } from 'reka-ui';
 import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useExchangeStore } from '../exchange/exchange-store.ts';
-import { useAgainStore } from './again-store.ts';
+import { useRerunStore } from './again-store.ts';
 
 /** The menu of actions for a run. Its slots add more items. */
 const props = defineProps<{
@@ -24,7 +24,7 @@ const props = defineProps<{
   renaming: boolean;
 }>();
 const emit = defineEmits<{ rename: [] }>();
-const again = useAgainStore();
+const again = useRerunStore();
 const exchange = useExchangeStore();
 
 function keepFocus(event: Event): void {

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { useAgainStore } from './again-store.ts';
+import { useRerunStore } from './again-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
 /**
@@ -10,7 +10,7 @@ import { useNoticesStore } from './notices-store.ts';
  * ended.
  */
 const notices = useNoticesStore();
-const again = useAgainStore();
+const again = useRerunStore();
 const runs = useRunsStore();
 const view = useViewStore();
 const ended = computed(() => runs.byId.get(again.offered?.second ?? '')?.title);

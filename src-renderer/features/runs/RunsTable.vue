@@ -1,20 +1,20 @@
 <script setup lang="ts">
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, nextTick, ref } from 'vue';
-import { formatDuration, nobodyLeads, protocolName } from '../../../src-main/api/index.ts';
+import { formatDuration, isLeaderlessProtocol, protocolName } from '../../../src-main/api/index.ts';
 import type { RunSummary } from '../../../src-main/api/index.ts';
-import { useWindowRoom } from '../../components/window-room.ts';
-import { useDisplayedStore } from '../../stores/displayed.ts';
+import { useEffectiveWindowWidth } from '../../components/window-room.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { bytes, count, wallClock } from '../../wording/figures.ts';
-import { verificationWords } from '../../wording/verification.ts';
+import { bytes, formatCount, formatDateTime } from '../../wording/figures.ts';
+import { describeVerification } from '../../wording/verification.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import RunOutcome from '../ending/RunOutcome.vue';
 import ForkOrigin from '../fork/ForkOrigin.vue';
 import DeleteRunDialog from './DeleteRunDialog.vue';
 import { useLibraryStore } from './library-store.ts';
-import { namesakes } from './namesakes.ts';
+import { numberDuplicateTitles } from './namesakes.ts';
 import RunMenu from './RunMenu.vue';
 
 /** The search text. Every word must appear in a run's name, protocol, profile or status. */
@@ -23,7 +23,7 @@ const runs = useRunsStore();
 const run = useRunStore();
 const library = useLibraryStore();
 const compare = useCompareStore();
-const displayed = useDisplayedStore();
+const displayed = useDisplayedStateStore();
 const found = computed(() => {
   const words = props.wanted.toLowerCase().split(/\s+/);
   return runs.runs.filter((summary) => {
@@ -49,12 +49,12 @@ const rows = computed(() => {
       : summary,
   );
 });
-const numbers = computed(() => namesakes(runs.runs));
+const numbers = computed(() => numberDuplicateTitles(runs.runs));
 const deleting = ref<RunSummary | null>(null);
 const renaming = ref<string | null>(null);
 const draft = ref('');
 /** The window width decides which of the less important columns are shown. */
-const room = useWindowRoom();
+const room = useEffectiveWindowWidth();
 const narrow = computed(() => room.value < 1000);
 const medium = computed(() => room.value >= 1100);
 const wide = computed(() => room.value >= 1360);
@@ -194,20 +194,20 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               <span
                 v-if="summary.verification?.state && summary.verification.state !== 'sound'"
                 class="block tabular-nums"
-                :class="verificationWords(summary.verification).tone"
-                :title="verificationWords(summary.verification).title"
-                >{{ verificationWords(summary.verification).text }}</span
+                :class="describeVerification(summary.verification).tone"
+                :title="describeVerification(summary.verification).title"
+                >{{ describeVerification(summary.verification).text }}</span
               >
             </td>
-            <td class="mono whitespace-nowrap text-t2">{{ wallClock(summary.startedAt) }}</td>
+            <td class="mono whitespace-nowrap text-t2">{{ formatDateTime(summary.startedAt) }}</td>
             <td v-if="!narrow" class="mono text-right whitespace-nowrap">
               {{ formatDuration(summary.durationNs) }}
             </td>
             <td v-if="medium" class="mono text-right">{{ summary.nodes }}</td>
             <td v-if="wide" class="whitespace-nowrap text-t2">{{ summary.profile }}</td>
-            <td v-if="medium" class="mono text-right">{{ count(summary.events) }}</td>
+            <td v-if="medium" class="mono text-right">{{ formatCount(summary.events) }}</td>
             <td v-if="medium" class="mono text-right">
-              {{ nobodyLeads(summary.protocol) ? '–' : count(summary.elections) }}
+              {{ isLeaderlessProtocol(summary.protocol) ? '–' : formatCount(summary.elections) }}
             </td>
             <td v-if="wide" class="mono text-right whitespace-nowrap">{{ bytes(summary.fileBytes) }}</td>
           </template>

@@ -2,7 +2,7 @@
 import { computed, ref, useTemplateRef } from 'vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { counted } from '../../wording/figures.ts';
+import { pluralize } from '../../wording/figures.ts';
 import { useLibraryStore } from './library-store.ts';
 
 const ORDER = [
@@ -91,7 +91,7 @@ function onChosen(): void {
         <details class="min-w-0 flex-1">
           <summary class="cursor-pointer py-1">{{ scenario.title }}</summary>
           <p class="mt-1 text-t2">{{ scenario.description }}</p>
-          <p class="mono mt-1 text-t3">{{ counted(scenario.nodes, 'node') }} · {{ scenario.profile }}</p>
+          <p class="mono mt-1 text-t3">{{ pluralize(scenario.nodes, 'node') }} · {{ scenario.profile }}</p>
         </details>
         <button
           type="button"

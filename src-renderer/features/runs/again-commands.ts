@@ -1,12 +1,12 @@
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { useAgainStore } from './again-store.ts';
+import { useRerunStore } from './again-store.ts';
 
 /** Returns the command that repeats the open run with different settings. */
-export function againCommands(): CommandDefinition[] {
+export function rerunCommands(): CommandDefinition[] {
   const run = useRunStore();
-  const again = useAgainStore();
+  const again = useRerunStore();
   const connection = useConnectionStore();
   return [
     {

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { PROTOCOL_IDS } from '../../../src-main/api/index.ts';
-import type { AgainAsked, AgainPlan, ProtocolId, RunId } from '../../../src-main/api/index.ts';
+import type { RerunRequest, RerunPlan, ProtocolId, RunId } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -9,13 +9,13 @@ import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
-import { usePlaceStore } from '../places/place-store.ts';
+import { useLocationStore } from '../places/place-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
 /** The fields of the "Run again" dialog. An empty field keeps the value of the original run. */
-export interface AgainDraft {
+export interface RerunDraft {
   readonly runId: RunId;
   readonly title: string;
   /** True if the original run is still live, in which case it is stopped first. */
@@ -35,24 +35,24 @@ interface Pair {
 const NEWEST_NS = 1e9;
 
 /** Repeats a run with another protocol, profile or seed, and then compares the two runs. */
-export const useAgainStore = defineStore('again', () => {
+export const useRerunStore = defineStore('again', () => {
   const bridge = useBridge();
   const runs = useRunsStore();
   const run = useRunStore();
   const view = useViewStore();
   const cursor = useCursorStore();
   const compare = useCompareStore();
-  const place = usePlaceStore();
+  const place = useLocationStore();
   const settings = useSettingsStore();
   const announcer = useAnnouncer();
   const notices = useNoticesStore();
-  const draft = ref<AgainDraft | null>(null);
+  const draft = ref<RerunDraft | null>(null);
   /** The lab's plan for the new run. Null while it is loading, or if the run cannot be repeated. */
-  const plan = shallowRef<AgainPlan | null>(null);
+  const plan = shallowRef<RerunPlan | null>(null);
   /** Why the run cannot be repeated, or why it failed to start. */
   const problem = ref<string | null>(null);
   /** The draft whose run is being started or simulated. */
-  const starting = shallowRef<AgainDraft | null>(null);
+  const starting = shallowRef<RerunDraft | null>(null);
   const busy = computed(() => draft.value !== null && starting.value === draft.value);
   const awaited = shallowRef<Pair | null>(null);
   /**
@@ -60,7 +60,7 @@ export const useAgainStore = defineStore('again', () => {
    * instead of opened.
    */
   const offered = shallowRef<Pair | null>(null);
-  let asking = 0;
+  let planGeneration = 0;
 
   /** Opens the dialog for a run, with a different protocol preselected. */
   function begin(runId: RunId): void {
@@ -79,25 +79,25 @@ export const useAgainStore = defineStore('again', () => {
     };
   }
 
-  const asked = computed<AgainAsked | null>(() => {
+  const asked = computed<RerunRequest | null>(() => {
     if (!draft.value) return null;
     const { runId, protocol, profile, seed } = draft.value;
     return { runId, protocol, ...(profile === '' ? {} : { profile }), ...(seed === '' ? {} : { seed }) };
   });
 
-  async function ask(): Promise<void> {
-    const number = ++asking;
+  async function loadPlan(): Promise<void> {
+    const number = ++planGeneration;
     plan.value = null;
     problem.value = null;
     if (!asked.value) return;
     try {
       const answer = await bridge.call('planAgain', asked.value);
-      if (number === asking) plan.value = answer;
+      if (number === planGeneration) plan.value = answer;
     } catch (cause) {
-      if (number === asking) problem.value = sentenceOf(cause);
+      if (number === planGeneration) problem.value = getErrorMessage(cause);
     }
   }
-  watch(() => JSON.stringify(asked.value), ask);
+  watch(() => JSON.stringify(asked.value), loadPlan);
 
   async function start(): Promise<void> {
     const [started, wanted] = [draft.value, asked.value];
@@ -124,7 +124,7 @@ export const useAgainStore = defineStore('again', () => {
       await (live ? place.go({ runId: second, view: 'cluster' }) : show(pair));
     } catch (cause) {
       if (!isOpen()) return;
-      problem.value = sentenceOf(cause);
+      problem.value = getErrorMessage(cause);
       announcer.announce(problem.value);
     } finally {
       if (starting.value === started) starting.value = null;

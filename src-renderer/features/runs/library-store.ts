@@ -1,8 +1,8 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
-import { formatNamed, queryTrace, WORKSHOP_CHARS_MAX } from '../../../src-main/api/index.ts';
+import { readDeclaredFormat, queryTrace, WORKSHOP_CHARS_MAX } from '../../../src-main/api/index.ts';
 import type { NewRun, RunId, StartedRun, WindowFile } from '../../../src-main/api/index.ts';
-import type { RunPlace } from '../../../src-main/api/links.ts';
+import type { RunLocation } from '../../../src-main/api/links.ts';
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
@@ -10,10 +10,10 @@ import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { sentenceOf } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/figures.ts';
 import { useCourseStore } from '../exercises/course-store.ts';
 import { useExperimentsStore } from '../experiments/experiments-store.ts';
-import { usePlaceStore } from '../places/place-store.ts';
+import { useLocationStore } from '../places/place-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
 /** File extensions that identify a file as something other than a server log. */
@@ -31,7 +31,7 @@ export const useLibraryStore = defineStore('library', () => {
   const experiments = useExperimentsStore();
   const course = useCourseStore();
   const announcer = useAnnouncer();
-  const place = usePlaceStore();
+  const place = useLocationStore();
   const settings = useSettingsStore();
   const notices = useNoticesStore();
   const busy = ref<LibraryTask | null>(null);
@@ -50,7 +50,7 @@ export const useLibraryStore = defineStore('library', () => {
     try {
       return await work();
     } catch (cause) {
-      error.value = { task, text: sentenceOf(cause) };
+      error.value = { task, text: getErrorMessage(cause) };
       announcer.announce(error.value.text);
       return undefined;
     } finally {
@@ -130,7 +130,7 @@ export const useLibraryStore = defineStore('library', () => {
         await attempt('scenario', () => Promise.reject(read));
         return;
       }
-      switch (formatNamed(read)) {
+      switch (readDeclaredFormat(read)) {
         case 'quorum-lab/scenario':
           view.show('home');
           await startOwnScenario(file.name, read, stopAtFinding);
@@ -163,7 +163,7 @@ export const useLibraryStore = defineStore('library', () => {
     });
     if (found === undefined) return undefined;
     const { runId, bookmarks } = found;
-    let there: RunPlace = {};
+    let there: RunLocation = {};
     for (const { atNs, fromNs, toNs } of bookmarks.toReversed())
       if (fromNs !== null && toNs !== null) there = { atNs, fromNs, toNs };
     await place.go({ runId, view: 'timeline', ...there }, choices);

@@ -8,15 +8,15 @@ import { useRunStore } from '../../stores/run.ts';
 export const useNoticesStore = defineStore('run-notices', () => {
   const run = useRunStore();
   const announcer = useAnnouncer();
-  const told = shallowRef<{ readonly runId: RunId; readonly text: string } | null>(null);
-  const text = computed(() => (told.value?.runId === run.runId ? (told.value?.text ?? null) : null));
+  const notice = shallowRef<{ readonly runId: RunId; readonly text: string } | null>(null);
+  const text = computed(() => (notice.value?.runId === run.runId ? (notice.value?.text ?? null) : null));
 
   function tell(runId: RunId, what: string): void {
-    told.value = { runId, text: what };
+    notice.value = { runId, text: what };
     announcer.announce(what);
   }
   function dismiss(): void {
-    told.value = null;
+    notice.value = null;
   }
   return { text, tell, dismiss };
 });

@@ -12,13 +12,13 @@ import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { wallClock } from '../../wording/figures.ts';
+import { formatDateTime } from '../../wording/figures.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useFindingOnTimeline } from '../checks/finding-on-timeline.ts';
 import { useHelpStore } from '../help/help-store.ts';
 import { useLibraryStore } from '../runs/library-store.ts';
 
-export interface FoundThing {
+export interface PaletteItem {
   readonly id: string;
   readonly title: string;
   readonly kind: string;
@@ -35,19 +35,19 @@ const HELP_MAX = 8;
 const SETTINGS = ['Theme: dark or light', 'Density: projector', 'Motion: reduced', 'Largest recording'];
 
 /** Returns the items that match the query, best match first. Unavailable items come last. */
-export function useFoundThings(typed: () => string): ComputedRef<FoundThing[]> {
+export function usePaletteItems(typed: () => string): ComputedRef<PaletteItem[]> {
   const help = useHelpStore();
   const view = useViewStore();
-  const named = useNamedThings();
+  const named = useNamedItems();
   return computed(() => {
     const wanted = typed();
-    const commands = commandsNow();
+    const commands = currentCommandItems();
     // With an empty query, list only the commands.
-    const things = wanted.trim() === '' ? commands : [...commands, ...named.value];
-    const fitting = rankMatches(wanted, things, ({ title, kind }) => `${title} ${kind}`);
+    const items = wanted.trim() === '' ? commands : [...commands, ...named.value];
+    const fitting = rankMatches(wanted, items, ({ title, kind }) => `${title} ${kind}`);
     const pages = help
       .find(wanted, HELP_MAX)
-      .map(({ id, title, pageTitle, page, section, around }): FoundThing => ({
+      .map(({ id, title, pageTitle, page, section, around }): PaletteItem => ({
         id: `help:${id}`,
         title: section === undefined ? pageTitle : `${title}, in ${pageTitle}`,
         kind: 'Help',
@@ -60,11 +60,11 @@ export function useFoundThings(typed: () => string): ComputedRef<FoundThing[]> {
   });
 }
 
-function commandsNow(): FoundThing[] {
+function currentCommandItems(): PaletteItem[] {
   return [...listedCommands.value]
     .sort((a, b) => COMMAND_GROUPS.indexOf(a.group) - COMMAND_GROUPS.indexOf(b.group))
     .filter(({ id }) => id !== 'window.palette')
-    .flatMap(({ id, title, group, keys }): FoundThing[] => {
+    .flatMap(({ id, title, group, keys }): PaletteItem[] => {
       const state = commandState(id);
       if (state === false) return [];
       const command = { id: `command:${id}`, title, kind: group, keys, choose: () => runCommand(id) };
@@ -72,7 +72,7 @@ function commandsNow(): FoundThing[] {
     });
 }
 
-function useNamedThings(): ComputedRef<FoundThing[]> {
+function useNamedItems(): ComputedRef<PaletteItem[]> {
   const runs = useRunsStore();
   const run = useRunStore();
   const library = useLibraryStore();
@@ -85,13 +85,13 @@ function useNamedThings(): ComputedRef<FoundThing[]> {
   const openRuns = computed(() =>
     runs.runs
       .filter(({ status, runId }) => status !== 'refused' && runId !== run.runId)
-      .map(({ runId, title, startedAt }): FoundThing => {
-        const more = `started ${wallClock(startedAt)}`;
+      .map(({ runId, title, startedAt }): PaletteItem => {
+        const more = `started ${formatDateTime(startedAt)}`;
         return { id: `run:${runId}`, title, kind: 'Run', more, choose: () => library.open(runId) };
       }),
   );
   const scenarios = computed(() =>
-    runs.scenarios.map(({ name, title, description }): FoundThing => {
+    runs.scenarios.map(({ name, title, description }): PaletteItem => {
       const scenario = {
         id: `scenario:${name}`,
         title: `Run “${title}”`,
@@ -105,7 +105,7 @@ function useNamedThings(): ComputedRef<FoundThing[]> {
     }),
   );
   const nodes = computed(() =>
-    cluster.nodes.map(({ id }): FoundThing => ({
+    cluster.nodes.map(({ id }): PaletteItem => ({
       id: `node:${id}`,
       title: id,
       kind: 'Node',
@@ -116,14 +116,14 @@ function useNamedThings(): ComputedRef<FoundThing[]> {
     })),
   );
   const findings = computed(() =>
-    checks.findings.map((finding, at): FoundThing => ({
+    checks.findings.map((finding, at): PaletteItem => ({
       id: `finding:${at}`,
       title: finding.text,
       kind: 'Finding',
       choose: () => showFinding(finding),
     })),
   );
-  const settings = SETTINGS.map((title): FoundThing => ({
+  const settings = SETTINGS.map((title): PaletteItem => ({
     id: `setting:${title}`,
     title,
     kind: 'Settings',

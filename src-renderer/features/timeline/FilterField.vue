@@ -3,7 +3,7 @@ import { X } from '@lucide/vue';
 import { computed, nextTick, onUnmounted, ref, useId, useTemplateRef } from 'vue';
 import { defineCommands } from '../../commands/registry.ts';
 import { completionsAt } from '../../stores/filter-line.ts';
-import type { Completion } from '../../stores/filter-line.ts';
+import type { FilterCompletion } from '../../stores/filter-line.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 
@@ -25,7 +25,7 @@ const errorId = useId();
 const offered = computed(() => (open.value ? completionsAt(store.line, caret.value, store.known) : []));
 
 /** The filter error. It is hidden while completions are offered, because the word may be unfinished. */
-const complaint = computed(() => (offered.value.length === 0 ? store.error : null));
+const visibleError = computed(() => (offered.value.length === 0 ? store.error : null));
 
 function readCaret(): void {
   caret.value = input.value?.selectionStart ?? store.line.length;
@@ -35,7 +35,7 @@ function onInput(): void {
   open.value = true;
   at.value = -1;
 }
-async function take(completion: Completion): Promise<void> {
+async function take(completion: FilterCompletion): Promise<void> {
   store.line = completion.line;
   at.value = -1;
   await nextTick();
@@ -115,7 +115,7 @@ onUnmounted(dispose);
         :aria-controls="listId"
         :aria-activedescendant="at >= 0 ? `${listId}-${at}` : undefined"
         :aria-invalid="store.error !== null"
-        :aria-describedby="complaint ? errorId : undefined"
+        :aria-describedby="visibleError ? errorId : undefined"
         autocomplete="off"
         spellcheck="false"
         @input="onInput"
@@ -136,8 +136,8 @@ onUnmounted(dispose);
       >
         <X class="size-3.5" aria-hidden="true" />
       </button>
-      <div v-if="offered.length > 0 || complaint" class="menu absolute top-8 left-0 w-full min-w-72">
-        <p v-if="complaint" :id="errorId" class="px-2 py-1 text-fault" role="alert">{{ complaint }}</p>
+      <div v-if="offered.length > 0 || visibleError" class="menu absolute top-8 left-0 w-full min-w-72">
+        <p v-if="visibleError" :id="errorId" class="px-2 py-1 text-fault" role="alert">{{ visibleError }}</p>
         <ul :id="listId" role="listbox" aria-label="Suggestions">
           <li
             v-for="(completion, position) in offered"

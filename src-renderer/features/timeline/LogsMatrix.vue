@@ -9,14 +9,14 @@ import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { count as grouped } from '../../wording/figures.ts';
+import { formatCount as grouped } from '../../wording/figures.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import { useLogsAtCursor } from './logs-at-cursor.ts';
 import LogsPager from './LogsPager.vue';
-import { cellBeside, entryAt, matrixRows } from './matrix-rows.ts';
+import { findAdjacentCell, followableTerm, buildMatrixRows } from './matrix-rows.ts';
 import type { MatrixCell } from './matrix-rows.ts';
 import { GUTTER_PX } from './picture/layout.ts';
-import { onWantedEntry } from './selected-entry.ts';
+import { watchSelectedEntry } from './selected-entry.ts';
 import { chosenValue } from './slot-words.ts';
 import SlotLegend from './SlotLegend.vue';
 import SlotsTable from './SlotsTable.vue';
@@ -48,8 +48,8 @@ const count = computed(() =>
   Math.min(Math.max(Math.floor((size.value.widthPx - GUTTER_PX - 12) / cellPx.value), 1), 200),
 );
 const { answer, error, indexes, lastIndex, atEnds, reveal, turn, toEnds } = useLogsAtCursor(count);
-onWantedEntry(reveal);
-const rows = computed(() => (answer.value ? matrixRows(answer.value, indexes.value, run.words) : []));
+watchSelectedEntry(reveal);
+const rows = computed(() => (answer.value ? buildMatrixRows(answer.value, indexes.value, run.words) : []));
 /** True for Paxos, where each slot is accepted, chosen and learned independently. */
 const isSlots = computed(() => hasBallots(run.protocol));
 const values = computed(() => {
@@ -78,11 +78,11 @@ function replacedIn(cell: MatrixCell): string {
 
 /** Follows the cell's entry through the cluster. */
 function follow(cell: MatrixCell): void {
-  const term = entryAt(cell);
+  const term = followableTerm(cell);
   if (term !== null) void following.follow({ kind: 'entry', index: cell.index, term });
 }
 function isFollowed(cell: MatrixCell): boolean {
-  const term = entryAt(cell);
+  const term = followableTerm(cell);
   return term !== null && following.isFollowed({ kind: 'entry', index: cell.index, term });
 }
 
@@ -90,12 +90,12 @@ function isFollowed(cell: MatrixCell): boolean {
 const focused = ref('');
 const stop = computed(() => {
   const cells = rows.value.flatMap(({ node, cells: ofNode }) =>
-    ofNode.filter((cell) => entryAt(cell) !== null).map(({ index }) => `${node} ${index}`),
+    ofNode.filter((cell) => followableTerm(cell) !== null).map(({ index }) => `${node} ${index}`),
   );
   return cells.includes(focused.value) ? focused.value : cells.at(-1);
 });
 function moveFocus(event: KeyboardEvent, node: string, index: number): void {
-  const next = cellBeside(event.key, rows.value, node, index);
+  const next = findAdjacentCell(event.key, rows.value, node, index);
   if (next === undefined) return;
   event.preventDefault();
   event.stopPropagation();
@@ -208,7 +208,7 @@ onUnmounted(dispose);
               {{ textOf(cell) }}
               <span v-if="cell.term === null && cell.title" class="sr-only">{{ cell.title }}</span>
               <button
-                v-if="entryAt(cell) !== null && !cursor.playing"
+                v-if="followableTerm(cell) !== null && !cursor.playing"
                 type="button"
                 class="absolute inset-0 cursor-pointer"
                 :tabindex="stop === `${row.node} ${cell.index}` ? 0 : -1"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { SLOT_FORMS } from '../../wording/forms.ts';
+import { SLOT_SYMBOLS } from '../../wording/forms.ts';
 
 /** The legend of the slot grid, with the same markers as the grid. */
 </script>
@@ -11,7 +11,7 @@ import { SLOT_FORMS } from '../../wording/forms.ts';
   >
     <li class="whitespace-nowrap"><span class="mono" aria-hidden="true">≥</span> promised</li>
     <li
-      v-for="{ word, means, mark } in SLOT_FORMS"
+      v-for="{ word, means, mark } in SLOT_SYMBOLS"
       :key="word"
       class="flex items-center gap-1 whitespace-nowrap"
       :title="means"

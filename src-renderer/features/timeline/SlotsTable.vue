@@ -2,10 +2,10 @@
 import { computed } from 'vue';
 import type { LogIndex, LogWindow } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import type { MatrixRow } from './matrix-rows.ts';
-import { slotsInWords } from './slot-words.ts';
+import { describeSlots } from './slot-words.ts';
 
 /** The table version of the slot grid, with one row per slot and one column per node. */
 const props = defineProps<{
@@ -16,7 +16,7 @@ const props = defineProps<{
 
 const run = useRunStore();
 const following = useFollowingStore();
-const slots = computed(() => slotsInWords(props.window, props.rows, props.indexes, run.words));
+const slots = computed(() => describeSlots(props.window, props.rows, props.indexes, run.words));
 </script>
 
 <template>
@@ -38,12 +38,12 @@ const slots = computed(() => slotsInWords(props.window, props.rows, props.indexe
             v-if="slot.term !== null"
             type="button"
             class="mono cursor-pointer underline-offset-2 hover:underline"
-            :aria-label="`Follow slot ${count(slot.index)}`"
+            :aria-label="`Follow slot ${formatCount(slot.index)}`"
             @click="following.follow({ kind: 'entry', index: slot.index, term: slot.term })"
           >
-            {{ count(slot.index) }}
+            {{ formatCount(slot.index) }}
           </button>
-          <span v-else class="mono">{{ count(slot.index) }}</span>
+          <span v-else class="mono">{{ formatCount(slot.index) }}</span>
         </th>
         <td class="mono whitespace-nowrap">{{ slot.value }}</td>
         <td v-for="{ node, text } in slot.nodes" :key="node">{{ text }}</td>

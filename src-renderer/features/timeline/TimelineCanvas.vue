@@ -3,29 +3,29 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import { useDrawingScale, useSurface, useSurfaceSize } from '../../components/surface.ts';
 import { makePalette } from '../../drawing/palette.ts';
-import { scaleFor, writeMoment } from '../../drawing/ruler.ts';
+import { createTimeScale, formatTimeAtZoom } from '../../drawing/ruler.ts';
 import { stackSpans } from '../../drawing/spans.ts';
-import { spanOf } from '../../drawing/viewport.ts';
+import { viewportSpan } from '../../drawing/viewport.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
-import { isWatched, logFrame } from './frame-log.ts';
+import { isFrameLogEnabled, logFrame } from './frame-log.ts';
 import HiddenRows from './HiddenRows.vue';
-import { drawMarked, selectedHit } from './marked.ts';
-import { isRight } from './picture/buffer.ts';
-import { logicalClocks } from './picture/causal.ts';
-import { drawGutter, gutterWords } from './picture/draw-gutter.ts';
-import { drawCursor, drawEventMark, drawStretch } from './picture/draw-overlay.ts';
-import type { WrittenName } from './picture/draw-spans.ts';
+import { drawHighlight, findSelectedHit } from './marked.ts';
+import { matchesView } from './picture/buffer.ts';
+import { computeLogicalClocks } from './picture/causal.ts';
+import { drawGutter, buildGutterLabels } from './picture/draw-gutter.ts';
+import { drawCursor, drawEventMark, drawRangeSelection } from './picture/draw-overlay.ts';
+import type { PlacedLabel } from './picture/draw-spans.ts';
 import { hitTest } from './picture/hit.ts';
 import { layoutTimeline } from './picture/layout.ts';
 import type { TimelineData } from './picture/look.ts';
-import { paintTimeline, placePicture } from './picture/paint.ts';
-import { gesturesOn } from './pointer-actions.ts';
+import { paintTimeline, layOutPicture } from './picture/paint.ts';
+import { createPlotGestures } from './pointer-actions.ts';
 import { usePlotPointer } from './pointer.ts';
 import { useTimelineScope } from './scope.ts';
-import { slowly } from './slowly.ts';
-import { mannerOf } from './left-out.ts';
+import { throttledRef } from './slowly.ts';
+import { describeMessageDrawing } from './left-out.ts';
 import { tooltipText } from './tooltip.ts';
 
 /**
@@ -36,7 +36,7 @@ const props = defineProps<{ data: TimelineData | null }>();
 const emit = defineEmits<{ plotWidth: [px: number] }>();
 
 /** The minimum time between updates of the accessible description. */
-const SAID_MS = 150;
+const DESCRIPTION_MS = 150;
 
 const scope = useTimelineScope();
 const { run, cursor, selection, timeline, moment, following } = scope;
@@ -81,7 +81,7 @@ const cursorNs = computed(() => (cursor.atEdge ? edgeNs.value : cursor.atNs));
 const clocks = computed(() => {
   const { data } = props;
   if (timeline.arrangement !== 'causal' || !data) return null;
-  return logicalClocks({ nodes: run.nodes, ...data, window: data.loaded.window });
+  return computeLogicalClocks({ nodes: run.nodes, ...data, window: data.loaded.window });
 });
 /**
  * The zero point of a relative or causal ruler. It is constant in other modes, so that moving the cursor does
@@ -91,14 +91,14 @@ const zeroNs = computed(() =>
   clocks.value || timeline.rulerMode === 'relative' ? (timeline.originNs ?? cursorNs.value) : 0,
 );
 const timeScale = computed(() =>
-  scaleFor(timeline.rulerMode, {
+  createTimeScale(timeline.rulerMode, {
     view: timeline.view,
     originNs: zeroNs.value,
     startedAt: run.startedAt,
   }),
 );
 const picture = computed(() =>
-  placePicture({
+  layOutPicture({
     layout: layout.value,
     view: timeline.view,
     data: props.data,
@@ -110,7 +110,7 @@ const picture = computed(() =>
   }),
 );
 
-const names = shallowRef<readonly WrittenName[]>([]);
+const names = shallowRef<readonly PlacedLabel[]>([]);
 /** The picture plus the label positions found while painting it, for hit testing. */
 const scene = computed(() => ({ ...picture.value, names: names.value }));
 
@@ -119,7 +119,7 @@ const scene = computed(() => ({ ...picture.value, names: names.value }));
  * changes.
  */
 const rowWords = computed(() => ({
-  ...gutterWords(moment.nodes, moment.clients, run.words),
+  ...buildGutterLabels(moment.nodes, moment.clients, run.words),
   ...(run.coverage.clients === 'none' ? { clients: 'unknown' } : {}),
   ruler: clocks.value ? 'causal steps' : timeScale.value.name,
 }));
@@ -144,14 +144,14 @@ useSurface(
       palette.value,
     );
     names.value = written;
-    if (!isWatched()) return;
+    if (!isFrameLogEnabled()) return;
     const { view, data } = picture.value;
     logFrame({
       ...view,
       ...painted,
       atMs,
       drawMs: performance.now() - atMs,
-      isRight: data !== null && isRight(data.loaded, view, layout.value.plotPx, run.endNs),
+      isRight: data !== null && matchesView(data.loaded, view, layout.value.plotPx, run.endNs),
     });
   },
 );
@@ -163,7 +163,7 @@ const { hover, selectedRange, dragging } = usePlotPointer(
     gutterPx: () => layout.value.gutterPx,
     rulerPx: () => layout.value.electionsPx,
   },
-  gesturesOn(scope, () => scene.value),
+  createPlotGestures(scope, () => scene.value),
 );
 
 const hovered = computed(() =>
@@ -190,16 +190,16 @@ const tipPlace = computed(() => {
       : { top: `${y + 14}px` }),
   };
 });
-const selected = computed(() => selectedHit(picture.value, selection.item));
-const nsPerPx = computed(() => spanOf(timeline.view) / layout.value.plotPx);
+const selected = computed(() => findSelectedHit(picture.value, selection.item));
+const nsPerPx = computed(() => viewportSpan(timeline.view) / layout.value.plotPx);
 const cursorText = computed(() =>
   timeline.rulerMode === 'relative' && timeline.originNs === null
-    ? writeMoment(
-        scaleFor('absolute', { view: timeline.view, originNs: 0, startedAt: null }),
+    ? formatTimeAtZoom(
+        createTimeScale('absolute', { view: timeline.view, originNs: 0, startedAt: null }),
         cursorNs.value,
         nsPerPx.value,
       )
-    : writeMoment(timeScale.value, cursorNs.value, nsPerPx.value),
+    : formatTimeAtZoom(timeScale.value, cursorNs.value, nsPerPx.value),
 );
 
 useSurface(
@@ -223,8 +223,8 @@ useSurface(
     context.beginPath();
     context.rect(-1, 0, plan.plotPx + 1, plan.heightPx);
     context.clip();
-    if (hovered.value) drawMarked(context, picture.value, hovered.value, false, palette.value);
-    if (selected.value) drawMarked(context, picture.value, selected.value, true, palette.value);
+    if (hovered.value) drawHighlight(context, picture.value, hovered.value, false, palette.value);
+    if (selected.value) drawHighlight(context, picture.value, selected.value, true, palette.value);
     const atNs = cursorNs.value;
     const lane =
       selection.item?.kind === 'event' &&
@@ -234,7 +234,7 @@ useSurface(
     if (selectedRange.value) {
       const { fromX, toX } = selectedRange.value;
       const length = formatDuration(Math.abs(axis.timeAt(toX) - axis.timeAt(fromX)));
-      drawStretch(context, plan, fromX, toX, length, palette.value);
+      drawRangeSelection(context, plan, fromX, toX, length, palette.value);
     }
     context.restore();
   },
@@ -243,13 +243,15 @@ useSurface(
 const viewed = (): Viewport => timeline.view;
 
 /** The accessible name of the drawing. */
-const summary = slowly(() => {
-  const write = (atNs: number): string => writeMoment(timeScale.value, atNs, nsPerPx.value);
+const summary = throttledRef(() => {
+  const write = (atNs: number): string => formatTimeAtZoom(timeScale.value, atNs, nsPerPx.value);
   const { fromNs, toNs } = timeline.view;
   const how = clocks.value ? ' in causal order' : '';
   return `Timeline${how} from ${write(fromNs)} to ${write(toNs)}, ${run.nodes.length} lanes. Press T for a table view.`;
-}, SAID_MS);
-const manner = computed(() => (props.data ? mannerOf(props.data, run.words) : undefined));
+}, DESCRIPTION_MS);
+const messageDescription = computed(() =>
+  props.data ? describeMessageDrawing(props.data, run.words) : undefined,
+);
 </script>
 
 <template>
@@ -260,7 +262,7 @@ const manner = computed(() => (props.data ? mannerOf(props.data, run.words) : un
         role="img"
         tabindex="0"
         :aria-label="summary"
-        :aria-description="manner"
+        :aria-description="messageDescription"
         :data-followed="following.followed?.messages.size"
         class="relative touch-none select-none focus-visible:-outline-offset-2"
         :class="

@@ -11,7 +11,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
-import type { ProtocolWords } from '../../../src-main/api/index.ts';
+import type { ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { keyLabel } from '../../commands/keys.ts';
 import { commandKey, commandState, runCommand } from '../../commands/registry.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -28,7 +28,7 @@ interface Item {
   id: string;
   words: string;
 }
-const groupsOf = ({ term, entry, contest }: ProtocolWords): readonly (readonly Item[])[] => [
+const groupsOf = ({ term, entry, contest }: ProtocolVocabulary): readonly (readonly Item[])[] => [
   [
     { id: 'playback.next-election', words: `Next ${contest}` },
     { id: 'playback.next-fault', words: 'Next fault' },

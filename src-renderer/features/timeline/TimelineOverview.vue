@@ -5,7 +5,7 @@ import type { DensityBucket, ElectionRow, FaultRow } from '../../../src-main/api
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useDrawingScale, useSurface, useSurfaceSize } from '../../components/surface.ts';
 import { makePalette } from '../../drawing/palette.ts';
-import { clampViewport, spanOf, xToTime } from '../../drawing/viewport.ts';
+import { clampViewport, viewportSpan, xToTime } from '../../drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -13,7 +13,7 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
 import { drawOverview } from './picture/draw-overview.ts';
 import { GUTTER_PX } from './picture/layout.ts';
-import { slowly } from './slowly.ts';
+import { throttledRef } from './slowly.ts';
 
 /**
  * A strip that shows the whole run and highlights the visible range. Drag the range, or click elsewhere to
@@ -46,18 +46,18 @@ const whole = computed(() => ({ fromNs: 0, toNs: Math.max(shownEndNs.value, 1) }
 const cursorNs = computed(() => (cursor.atEdge ? shownEndNs.value : cursor.atNs));
 
 const REFRESH_MS = 1_000;
-const SAID_MS = 300;
+const SLIDER_VALUE_MS = 300;
 const BUCKET_PX = 4;
 let timer: ReturnType<typeof setTimeout> | undefined;
-let underWay = false;
+let isLoading = false;
 let lastMs = -Infinity;
 
 async function load(): Promise<void> {
   timer = undefined;
   const runId = run.runId;
   const endNs = Math.ceil(run.endNs);
-  if (underWay || !runId || endNs <= 0 || size.value.widthPx < 50 || visibility.value === 'hidden') return;
-  underWay = true;
+  if (isLoading || !runId || endNs <= 0 || size.value.widthPx < 50 || visibility.value === 'hidden') return;
+  isLoading = true;
   lastMs = performance.now();
   try {
     const buckets = Math.min(Math.max(Math.floor(plotPx.value / BUCKET_PX), 1), 2_000);
@@ -69,7 +69,7 @@ async function load(): Promise<void> {
   } catch {
     // Keep the previous data. The main Timeline queries the same reader and reports the error.
   } finally {
-    underWay = false;
+    isLoading = false;
   }
 }
 function refresh(): void {
@@ -94,7 +94,7 @@ onScopeDispose(() => clearTimeout(timer));
  */
 const places = computed(() => {
   const { fromNs, toNs } = timeline.view;
-  const perQuarterNs = spanOf(whole.value) / (plotPx.value * 4);
+  const perQuarterNs = viewportSpan(whole.value) / (plotPx.value * 4);
   return [fromNs, toNs, cursorNs.value].map((ns) => Math.round(ns / perQuarterNs)).join(' ');
 });
 
@@ -128,7 +128,7 @@ function timeAt(event: PointerEvent): number {
   return xToTime(whole.value, plotPx.value, Math.min(Math.max(x, 0), plotPx.value));
 }
 function moveTo(centerNs: number): void {
-  const span = spanOf(timeline.view);
+  const span = viewportSpan(timeline.view);
   timeline.look(clampViewport({ fromNs: centerNs - span / 2, toNs: centerNs + span / 2 }, run.endNs));
 }
 useEventListener(canvas, 'pointerdown', (event) => {
@@ -156,14 +156,14 @@ function onKeydown(event: KeyboardEvent): void {
   timeline.pan(share);
 }
 /** The accessible value of the slider. */
-const said = slowly(() => {
+const sliderValue = throttledRef(() => {
   const { fromNs, toNs } = timeline.view;
   const percent = Math.round((100 * (fromNs + toNs)) / 2 / Math.max(run.endNs, 1));
   return {
     percent: Math.min(Math.max(percent, 0), 100),
     text: `${formatTimestamp(fromNs)} to ${formatTimestamp(toNs)}`,
   };
-}, SAID_MS);
+}, SLIDER_VALUE_MS);
 </script>
 
 <template>
@@ -174,8 +174,8 @@ const said = slowly(() => {
       aria-label="Visible time range"
       aria-valuemin="0"
       aria-valuemax="100"
-      :aria-valuenow="said.percent"
-      :aria-valuetext="said.text"
+      :aria-valuenow="sliderValue.percent"
+      :aria-valuetext="sliderValue.text"
       class="h-full focus-visible:-outline-offset-2"
       @keydown="onKeydown"
     >

@@ -4,18 +4,18 @@ import { computed, nextTick, ref, watch } from 'vue';
 import type { BallotRow, EventFilter, EventKind, OperationRow } from '../../../src-main/api/index.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../../../src-main/api/index.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { ballotSentence } from '../../wording/ballots.ts';
-import { messageOf } from '../../wording/events.ts';
-import { count, counted } from '../../wording/figures.ts';
-import { operationWords } from '../following/followed-story.ts';
+import { describeBallotHistory } from '../../wording/ballots.ts';
+import { getMessageIdOfEvent } from '../../wording/events.ts';
+import { formatCount, pluralize } from '../../wording/figures.ts';
+import { formatOperation } from '../following/followed-story.ts';
 import { EVENT_GROUPS } from './event-groups.ts';
-import { describeFate, endOf } from './picture/arrows.ts';
+import { describeFate, messageEndNs } from './picture/arrows.ts';
 
 /** The table view of the Timeline: the events, messages, operations or ballots in the visible time range. */
 const run = useRunStore();
@@ -55,7 +55,7 @@ const edgeTick = computed(() => (run.endNs <= span.value.toNs ? Math.floor(run.e
 /** The time from which a text search continues. Null to search from the start of the range. */
 const goOnNs = ref<number | null>(null);
 watch([span, filter], () => (goOnNs.value = null));
-const events = useAsked(
+const events = useTraceQuery(
   'events',
   () =>
     what.value === 'events'
@@ -72,7 +72,7 @@ const events = useAsked(
 watch(events.answer, (given) => {
   if (given?.goOnNs !== undefined && given.events.length === 0) goOnNs.value = given.goOnNs;
 });
-const messages = useAsked(
+const messages = useTraceQuery(
   'messages',
   () =>
     what.value === 'messages'
@@ -80,13 +80,13 @@ const messages = useAsked(
       : null,
   () => edgeTick.value,
 );
-const operations = useAsked(
+const operations = useTraceQuery(
   'operations',
   () => (what.value === 'operations' ? { ...span.value, limit: ROWS_MAX } : null),
   () => edgeTick.value,
 );
 
-const ballots = useAsked(
+const ballots = useTraceQuery(
   'ballots',
   () => (what.value === 'ballots' ? { ...span.value, limit: ROWS_MAX } : null),
   () => edgeTick.value,
@@ -108,7 +108,7 @@ const rows = computed<Row[]>(() => {
       where: detail.event.source,
       kind: run.words.kinds[detail.event.kind] ?? detail.event.kind,
       words: detail.text,
-      message: messageOf(detail),
+      message: getMessageIdOfEvent(detail),
     }));
   }
   if (what.value === 'ballots') {
@@ -117,7 +117,7 @@ const rows = computed<Row[]>(() => {
       atNs: row.begunNs,
       where: row.proposer,
       kind: run.words.number(row.ballot),
-      words: ballotSentence(row, run.words),
+      words: describeBallotHistory(row, run.words),
       message: null,
     }));
   }
@@ -134,9 +134,10 @@ const rows = computed<Row[]>(() => {
   return [...(messages.answer.value?.rows ?? [])]
     .sort((a, b) => a.sentNs - b.sentNs)
     .map((row) => {
-      const endNs = endOf(row);
+      const endNs = messageEndNs(row);
       const took = endNs === null ? '' : ` after ${formatDuration(endNs - row.sentNs)}`;
-      const entries = row.entries > 0 ? `, ${counted(row.entries, run.words.entry, run.words.entries)}` : '';
+      const entries =
+        row.entries > 0 ? `, ${pluralize(row.entries, run.words.entry, run.words.entries)}` : '';
       const granted = row.granted === null ? '' : row.granted ? ', granted' : ', rejected';
       return {
         key: row.id,
@@ -152,7 +153,7 @@ const rows = computed<Row[]>(() => {
 function ballotPasses(row: BallotRow): boolean {
   const { nodes, terms, text } = timelineFilter.filter;
   if ((nodes && !nodes.includes(row.proposer)) || (terms && !terms.includes(row.ballot))) return false;
-  return !text || ballotSentence(row, run.words).toLowerCase().includes(text.toLowerCase());
+  return !text || describeBallotHistory(row, run.words).toLowerCase().includes(text.toLowerCase());
 }
 /** Applies the node and text filters. Operations have no message type, term or fate. */
 function operationPasses(row: OperationRow): boolean {
@@ -164,8 +165,8 @@ function operationPasses(row: OperationRow): boolean {
 }
 function operationSentence(row: OperationRow): string {
   const took = row.completedNs === null ? '' : ` after ${formatDuration(row.completedNs - row.invokedNs)}`;
-  const at = row.index === null ? '' : `, ${run.words.entry} ${count(row.index)}`;
-  return `${row.id}: ${operationWords(row)}, ${row.outcome}${took}${at}${row.error ? `: ${row.error}` : ''}`;
+  const at = row.index === null ? '' : `, ${run.words.entry} ${formatCount(row.index)}`;
+  return `${row.id}: ${formatOperation(row)}, ${row.outcome}${took}${at}${row.error ? `: ${row.error}` : ''}`;
 }
 /** How far an unfinished search has got. */
 const searchedNs = computed(() => {
@@ -190,14 +191,14 @@ const shownText = computed(() => {
     (what.value === 'operations' && operations.answer.value?.operations.length) ||
     (what.value === 'ballots' && ballots.answer.value?.ballots.length) ||
     0;
-  const shown = count(rows.value.length);
+  const shown = formatCount(rows.value.length);
   const all = what.value === 'messages' ? messages.answer.value?.all : undefined;
   const passing =
-    (all === undefined ? '' : ` matching (${count(all)} in total)`) +
+    (all === undefined ? '' : ` matching (${formatCount(all)} in total)`) +
     (what.value === 'events' && goOnNs.value !== null ? ` from ${formatTimestamp(goOnNs.value)}` : '') +
     (searchedNs.value === undefined ? '' : ` up to ${formatTimestamp(searchedNs.value)}`);
   return received < total.value
-    ? `${shown} of ${count(total.value)}${passing}; zoom in to see all`
+    ? `${shown} of ${formatCount(total.value)}${passing}; zoom in to see all`
     : `${shown} ${what.value}${passing}`;
 });
 

@@ -20,14 +20,14 @@ declare global {
 }
 
 /** Returns true if a test driver is collecting frames. */
-export function isWatched(): boolean {
+export function isFrameLogEnabled(): boolean {
   return window.timelineFrames !== undefined;
 }
 
 /** The name of the performance mark that is set after each paint, which also appears in browser profiles. */
-export const DRAWN = 'timeline drawn';
+export const FRAME_DRAWN_MARK = 'timeline drawn';
 
 export function logFrame(frame: DrawnFrame): void {
   window.timelineFrames?.push(frame);
-  performance.mark(DRAWN);
+  performance.mark(FRAME_DRAWN_MARK);
 }

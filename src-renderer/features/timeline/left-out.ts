@@ -1,10 +1,10 @@
-import type { ProtocolWords } from '../../../src-main/api/index.ts';
+import type { ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
-import { count } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/figures.ts';
 import type { TimelineData } from './picture/look.ts';
 
-type Words = Pick<ProtocolWords, 'values' | 'contest'>;
+type Words = Pick<ProtocolVocabulary, 'values' | 'contest'>;
 type Crowded = TimelineData['crowded'][number];
 
 function crowdedWords(of: Crowded, { values, contest }: Words): string {
@@ -13,7 +13,7 @@ function crowdedWords(of: Crowded, { values, contest }: Words): string {
 }
 
 /** Describes how the messages are drawn, for screen readers. */
-export function mannerOf(
+export function describeMessageDrawing(
   { messages, crowded }: Pick<TimelineData, 'messages' | 'crowded'>,
   { values, contest }: Words,
 ): string {
@@ -23,7 +23,7 @@ export function mannerOf(
 }
 
 /** Describes which messages in the view are not drawn as arrows. Returns null if all of them are. */
-export function leftOut(
+export function describeOmittedMessages(
   { crowded, passing, loaded }: Pick<TimelineData, 'crowded' | 'passing' | 'loaded'>,
   view: Viewport,
   arrangement: 'time' | 'causal',
@@ -33,7 +33,9 @@ export function leftOut(
     const { searched, drawn, total } = passing;
     if (Math.max(view.fromNs, 0) < searched.fromNs || Math.min(view.toNs, loaded.edgeNs) > searched.toNs)
       return `searched from ${formatTimestamp(searched.fromNs)} to ${formatTimestamp(searched.toNs)}; zoom in for the rest`;
-    return drawn < total ? `${count(drawn)} of ${count(total)} arrows drawn; zoom in to see all` : null;
+    return drawn < total
+      ? `${formatCount(drawn)} of ${formatCount(total)} arrows drawn; zoom in to see all`
+      : null;
   }
   if (crowded.length === 0) return null;
   const words = crowded.map((of) => crowdedWords(of, protocol)).join(' and ');

@@ -1,14 +1,14 @@
 /** Chooses the range of log indexes that the log matrix shows. */
-import { RAFT_WORDS } from '../../../src-main/api/index.ts';
-import type { LogIndex, LogWindow, ProtocolWords } from '../../../src-main/api/index.ts';
-import { count } from '../../wording/figures.ts';
+import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
+import type { LogIndex, LogWindow, ProtocolVocabulary } from '../../../src-main/api/index.ts';
+import { formatCount } from '../../wording/figures.ts';
 
 /**
  * Returns the first index of a range of `count` columns that shows the ends of the logs, with some room after
  * them. The range moves a quarter of its width at a time, so that the cells stay still while entries are
  * appended.
  */
-export function firstShown(lastIndex: LogIndex, count: number): LogIndex {
+export function firstIndexAtTail(lastIndex: LogIndex, count: number): LogIndex {
   const step = Math.max(1, Math.floor(count / 4));
   const room = Math.max(2, Math.floor(count / 4));
   const wanted = lastIndex + room - count + 1;
@@ -16,17 +16,22 @@ export function firstShown(lastIndex: LogIndex, count: number): LogIndex {
 }
 
 /**
- * Like `firstShown` if `index` is visible in that range. Otherwise returns a range that has `index` near its
+ * Like `firstIndexAtTail` if `index` is visible in that range. Otherwise returns a range that has `index` near its
  * start.
  */
-export function firstAround(index: LogIndex | null, lastIndex: LogIndex, count: number): LogIndex {
-  const first = firstShown(lastIndex, count);
+export function firstIndexAround(index: LogIndex | null, lastIndex: LogIndex, count: number): LogIndex {
+  const first = firstIndexAtTail(lastIndex, count);
   if (index === null || (index >= first && index < first + count)) return first;
   return Math.max(1, index - Math.floor(count / 4));
 }
 
 /** Returns the first index after moving by `pages` pages, clamped to the log. */
-export function pageFrom(first: LogIndex, count: number, pages: number, lastIndex: LogIndex): LogIndex {
+export function firstIndexAfterPaging(
+  first: LogIndex,
+  count: number,
+  pages: number,
+  lastIndex: LogIndex,
+): LogIndex {
   const move = Math.max(1, count - 2) * pages;
   return Math.min(Math.max(1, first + move), Math.max(1, lastIndex));
 }
@@ -43,13 +48,13 @@ export interface SnapshotBlock {
 export function snapshotBlock(
   { node, compacted, snapshot }: Pick<LogWindow['nodes'][number], 'node' | 'compacted' | 'snapshot'>,
   indexes: readonly LogIndex[],
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): SnapshotBlock | undefined {
   const columns = indexes.filter((index) => index <= compacted).length;
   if (columns === 0) return undefined;
-  const entries = compacted === 1 ? `${words.entry} 1` : `${words.entries} 1 to ${count(compacted)}`;
-  const of = snapshot === null ? 'a snapshot' : `its snapshot at ${words.entry} ${count(snapshot)}`;
-  const span = compacted === 1 ? '1' : `1–${count(compacted)}`;
+  const entries = compacted === 1 ? `${words.entry} 1` : `${words.entries} 1 to ${formatCount(compacted)}`;
+  const of = snapshot === null ? 'a snapshot' : `its snapshot at ${words.entry} ${formatCount(snapshot)}`;
+  const span = compacted === 1 ? '1' : `1–${formatCount(compacted)}`;
   return {
     columns,
     text: columns < 3 ? '…' : columns < 5 ? span : `${span} in a snapshot`,

@@ -1,11 +1,11 @@
 import { computed, ref, watch } from 'vue';
 import type { ComputedRef, Ref, ShallowRef } from 'vue';
 import type { LogIndex, LogWindow } from '../../../src-main/api/index.ts';
-import { useAskedAtCursor } from '../../stores/asked-at-cursor.ts';
+import { useQueryAtCursor } from '../../stores/asked-at-cursor.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { firstAround, firstShown, pageFrom } from './log-window.ts';
+import { firstIndexAround, firstIndexAtTail, firstIndexAfterPaging } from './log-window.ts';
 
 /** The minimum time between reloads in a live run or during playback. Faster changes would be unreadable. */
 const RUNNING_MS = 400;
@@ -34,8 +34,8 @@ export function useLogsAtCursor(count: ComputedRef<number>): LogsAtCursor {
   const pinned = ref<LogIndex | null>(null);
   /** The entry to keep in view until the user pages away. */
   const wanted = ref<LogIndex | null>(null);
-  const first = computed(() => pinned.value ?? firstAround(wanted.value, lastIndex.value, count.value));
-  const { answer, error } = useAskedAtCursor(
+  const first = computed(() => pinned.value ?? firstIndexAround(wanted.value, lastIndex.value, count.value));
+  const { answer, error } = useQueryAtCursor(
     'logs',
     () =>
       clusterState.nodes.length === 0
@@ -53,12 +53,12 @@ export function useLogsAtCursor(count: ComputedRef<number>): LogsAtCursor {
     if (index !== null) pinned.value = null;
   }
   function turn(pages: number): void {
-    pinned.value = pageFrom(first.value, count.value, pages, lastIndex.value);
+    pinned.value = firstIndexAfterPaging(first.value, count.value, pages, lastIndex.value);
   }
   function toEnds(): void {
     pinned.value = null;
     wanted.value = null;
   }
-  const atEnds = computed(() => first.value === firstShown(lastIndex.value, count.value));
+  const atEnds = computed(() => first.value === firstIndexAtTail(lastIndex.value, count.value));
   return { answer, error, indexes, lastIndex, atEnds, reveal, turn, toEnds };
 }

@@ -3,15 +3,18 @@ import type { Palette } from '../../drawing/palette.ts';
 import { electionEndNs, findElection, findFault } from '../../drawing/spans.ts';
 import type { SelectedItem } from '../../stores/selection.ts';
 import { placeOperations } from './picture/clients.ts';
-import { drawArrowMark, drawBoxMark, spanBox } from './picture/draw-overlay.ts';
+import { drawArrowHighlight, drawBoxHighlight, spanBox } from './picture/draw-overlay.ts';
 import { ballotBox } from './picture/ballots.ts';
-import type { Hit } from './picture/hit.ts';
+import type { TimelineHit } from './picture/hit.ts';
 import { drawMark } from './picture/lane-marks.ts';
 import { FAULT_ROWS_MAX, SPAN_ROW_PX } from './picture/layout.ts';
 import type { TimelinePicture } from './picture/paint.ts';
 
 /** Finds the selected item in the picture. Returns undefined if it is not drawn. */
-export function selectedHit(picture: TimelinePicture, item: SelectedItem | null): Hit | undefined {
+export function findSelectedHit(
+  picture: TimelinePicture,
+  item: SelectedItem | null,
+): TimelineHit | undefined {
   const { data } = picture;
   if (!item || !data) return undefined;
   if (item.kind === 'message') {
@@ -41,40 +44,40 @@ export function selectedHit(picture: TimelinePicture, item: SelectedItem | null)
   return undefined;
 }
 
-export function drawMarked(
+export function drawHighlight(
   context: CanvasRenderingContext2D,
   picture: TimelinePicture,
-  hit: Hit,
+  hit: TimelineHit,
   selected: boolean,
   palette: Palette,
 ): void {
   const { layout, axis } = picture;
   if (hit.kind === 'message') {
-    drawArrowMark(context, hit.arrow, selected, palette);
+    drawArrowHighlight(context, hit.arrow, selected, palette);
   } else if (hit.kind === 'mark') {
     const { mark, x, y } = hit.placed;
     drawMark(context, mark.kind, x, y, selected ? 8 : 7, palette);
   } else if (hit.kind === 'election') {
     const { startedNs } = hit.election;
     const box = spanBox(axis, startedNs, electionEndNs(hit.election), layout.electionsPx);
-    drawBoxMark(context, box, selected, palette);
+    drawBoxHighlight(context, box, selected, palette);
   } else if (hit.kind === 'interruption') {
     const { fromNs, toNs } = hit.stretch;
-    drawBoxMark(context, spanBox(axis, fromNs, toNs ?? fromNs, layout.electionsPx), selected, palette);
+    drawBoxHighlight(context, spanBox(axis, fromNs, toNs ?? fromNs, layout.electionsPx), selected, palette);
   } else if (hit.kind === 'contest') {
     const { fromNs, toNs } = hit.contest;
-    drawBoxMark(context, spanBox(axis, fromNs, toNs ?? Infinity, layout.electionsPx), selected, palette);
+    drawBoxHighlight(context, spanBox(axis, fromNs, toNs ?? Infinity, layout.electionsPx), selected, palette);
   } else if (hit.kind === 'ballot') {
     const placed = picture.ballots.single.find(({ row }) => row.ballot === hit.ballot.ballot);
-    if (placed) drawBoxMark(context, ballotBox(placed), selected, palette);
+    if (placed) drawBoxHighlight(context, ballotBox(placed), selected, palette);
   } else if (hit.kind === 'fault') {
     const row = picture.faults.find(({ item }) => item === hit.fault)?.row ?? 0;
     const y = layout.faultsPx + Math.min(row, FAULT_ROWS_MAX - 1, layout.faultRows - 1) * SPAN_ROW_PX;
     const box = spanBox(axis, hit.fault.fromNs, hit.fault.toNs ?? Infinity, y);
-    drawBoxMark(context, box, selected, palette);
+    drawBoxHighlight(context, box, selected, palette);
   } else if (hit.kind === 'operation') {
     const placed = placeOperations(picture.data?.operations ?? [], layout, axis);
     const box = placed.find(({ row }) => row.id === hit.operation.id);
-    if (box) drawBoxMark(context, box, selected, palette);
+    if (box) drawBoxHighlight(context, box, selected, palette);
   }
 }

@@ -1,12 +1,12 @@
 /**
  * Converts the logs of all nodes to the rows of the log matrix, with one row per node and one cell per index.
  */
-import { formatTimestamp, RAFT_WORDS } from '../../../src-main/api/index.ts';
+import { formatTimestamp, RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type {
   LogIndex,
   LogWindow,
   NodeId,
-  ProtocolWords,
+  ProtocolVocabulary,
   RemovedEntry,
   Term,
 } from '../../../src-main/api/index.ts';
@@ -48,10 +48,10 @@ export interface MatrixRow {
   readonly cells: readonly MatrixCell[];
 }
 
-export function matrixRows(
+export function buildMatrixRows(
   window: LogWindow,
   indexes: readonly LogIndex[],
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
 ): MatrixRow[] {
   return window.nodes.map((node) => ({
     node: node.node,
@@ -71,7 +71,7 @@ function cellOf(
   index: LogIndex,
   at: number,
   window: LogWindow,
-  words: ProtocolWords,
+  words: ProtocolVocabulary,
 ): MatrixCell {
   const term = node.cells[at] ?? null;
   const chosen = window.chosen?.[at] ?? null;
@@ -96,7 +96,7 @@ function titleOf(
   node: ShownNode,
   cell: Omit<MatrixCell, 'title'>,
   command: string | null,
-  words: ProtocolWords,
+  words: ProtocolVocabulary,
 ): string {
   const { index, term, ballot, committed, unknownHere, outbid, removed } = cell;
   const before =
@@ -126,7 +126,7 @@ function titleOf(
  * Returns the nearest non-empty cell in the direction of an arrow key, skipping holes in Paxos logs. Returns
  * null if there is none, and undefined for any other key.
  */
-export function cellBeside(
+export function findAdjacentCell(
   key: string,
   rows: readonly Pick<MatrixRow, 'node' | 'cells'>[],
   node: NodeId,
@@ -140,14 +140,14 @@ export function cellBeside(
     const row = rows[at];
     const cell = row?.cells.find((one) => one.index === to);
     if (row === undefined || (cell === undefined && down === 0)) return null;
-    if (cell !== undefined && entryAt(cell) !== null) return { node: row.node, index: to };
+    if (cell !== undefined && followableTerm(cell) !== null) return { node: row.node, index: to };
   }
 }
 
 /**
  * Returns the term of the entry that a cell lets the user follow: its current entry, or else the removed one.
  */
-export function entryAt({ term, removed }: Pick<MatrixCell, 'term' | 'removed'>): Term | null {
+export function followableTerm({ term, removed }: Pick<MatrixCell, 'term' | 'removed'>): Term | null {
   return term ?? removed?.term ?? null;
 }
 

@@ -1,8 +1,8 @@
 /** Maps pointer gestures on the plot to changes of the viewport, the cursor and the selection. */
 import { electionEndNs } from '../../drawing/spans.ts';
-import { spanOf } from '../../drawing/viewport.ts';
-import { endOf } from './picture/arrows.ts';
-import type { Hit } from './picture/hit.ts';
+import { viewportSpan } from '../../drawing/viewport.ts';
+import { messageEndNs } from './picture/arrows.ts';
+import type { TimelineHit } from './picture/hit.ts';
 import { hitTest } from './picture/hit.ts';
 import type { TimelinePicture } from './picture/paint.ts';
 import type { PlotGestures } from './pointer.ts';
@@ -11,36 +11,36 @@ import type { TimelineScope } from './scope.ts';
 const ZOOM_IN = 0.25;
 
 /** Creates the gesture handlers. `picture` returns what is currently on screen. */
-export function gesturesOn(scope: TimelineScope, picture: () => TimelinePicture): PlotGestures {
+export function createPlotGestures(scope: TimelineScope, picture: () => TimelinePicture): PlotGestures {
   const { run, cursor, selection, timeline } = scope;
 
   /** Sets the viewport to the range between two x positions. */
-  function lookBetween(fromX: number, toX: number): void {
+  function showBetween(fromX: number, toX: number): void {
     const { axis } = picture();
     timeline.look({ fromNs: axis.timeAt(fromX), toNs: axis.timeAt(toX) });
   }
   function zoomAround(x: number, factor: number): void {
     const { widthPx } = picture().axis;
-    lookBetween(x - x * factor, x + (widthPx - x) * factor);
+    showBetween(x - x * factor, x + (widthPx - x) * factor);
   }
   function panBy(deltaX: number): void {
     const { widthPx } = picture().axis;
-    lookBetween(deltaX, widthPx + deltaX);
+    showBetween(deltaX, widthPx + deltaX);
   }
 
   return {
     click(x, y) {
       const hit = hitTest(picture(), x, y);
       cursor.pause();
-      cursor.seek(hit ? momentOf(hit, x, picture()) : picture().axis.timeAt(x));
+      cursor.seek(hit ? cursorTimeForHit(hit, x, picture()) : picture().axis.timeAt(x));
       if (hit?.kind === 'clients') void chooseOperation(hit.atNs);
       else if (hit) choose(hit);
       else selection.clear();
     },
     doubleClick(x, y) {
       const hit = hitTest(picture(), x, y);
-      const stretch = hit && stretchOf(hit, run.endNs);
-      if (stretch) timeline.show(stretch.fromNs, stretch.toNs, stretch.margin);
+      const range = hit && timeRangeOf(hit, run.endNs);
+      if (range) timeline.show(range.fromNs, range.toNs, range.margin);
       else zoomAround(x, ZOOM_IN);
     },
     drag: (deltaX) => panBy(-deltaX),
@@ -59,7 +59,7 @@ export function gesturesOn(scope: TimelineScope, picture: () => TimelinePicture)
    */
   async function chooseOperation(atNs: number): Promise<void> {
     const fromNs = Math.floor(Math.max(atNs, 0));
-    const reach = Math.ceil(spanOf(timeline.view) / 50);
+    const reach = Math.ceil(viewportSpan(timeline.view) / 50);
     const answer = await run
       .query('operations', { fromNs, toNs: fromNs + reach, limit: 200 })
       .catch(() => null);
@@ -69,7 +69,7 @@ export function gesturesOn(scope: TimelineScope, picture: () => TimelinePicture)
     else selection.clear();
   }
 
-  function choose(hit: Hit): void {
+  function choose(hit: TimelineHit): void {
     if (hit.kind === 'message') selection.select('message', hit.message.id);
     else if (hit.kind === 'election') selection.select('election', String(hit.election.number));
     else if (hit.kind === 'ballot') selection.select('ballot', String(hit.ballot.ballot));
@@ -86,7 +86,7 @@ export function gesturesOn(scope: TimelineScope, picture: () => TimelinePicture)
 }
 
 /** Returns the time to move the cursor to when an item is clicked at `x`. */
-function momentOf(hit: Hit, x: number, { axis }: TimelinePicture): number {
+function cursorTimeForHit(hit: TimelineHit, x: number, { axis }: TimelinePicture): number {
   // A label may extend beyond its item. A click there goes to the start of the item.
   const momentIn = (fromNs: number, toNs: number | null): number => {
     const atNs = axis.timeAt(x);
@@ -96,7 +96,7 @@ function momentOf(hit: Hit, x: number, { axis }: TimelinePicture): number {
     case 'message': {
       // A click near the arrowhead goes to the arrival time, and one near the tail goes to the send time.
       const { arrow, message } = hit;
-      const endNs = endOf(message);
+      const endNs = messageEndNs(message);
       return endNs !== null && Math.abs(x - arrow.x2) <= Math.abs(x - arrow.x1) ? endNs : message.sentNs;
     }
     case 'refused':
@@ -123,12 +123,15 @@ function momentOf(hit: Hit, x: number, { axis }: TimelinePicture): number {
 }
 
 /** Returns the time range of an item and the margin to show around it, or undefined if it has no duration. */
-function stretchOf(hit: Hit, endNs: number): { fromNs: number; toNs: number; margin: number } | undefined {
+function timeRangeOf(
+  hit: TimelineHit,
+  endNs: number,
+): { fromNs: number; toNs: number; margin: number } | undefined {
   switch (hit.kind) {
     case 'message':
       return {
         fromNs: hit.message.sentNs,
-        toNs: endOf(hit.message) ?? hit.message.sentNs + 1_000,
+        toNs: messageEndNs(hit.message) ?? hit.message.sentNs + 1_000,
         margin: 1,
       };
     case 'election':

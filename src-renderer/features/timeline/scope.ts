@@ -8,13 +8,13 @@ import type {
   Coverage,
   NodeId,
   NodeState,
-  ProtocolWords,
-  QueryAnswer,
+  ProtocolVocabulary,
+  QueryResult,
   QueryName,
   QueryParams,
   TimelineFilter,
 } from '../../../src-main/api/index.ts';
-import type { Arrangement } from '../../drawing/axis.ts';
+import type { TimelineOrder } from '../../drawing/axis.ts';
 import type { RulerMode } from '../../drawing/ruler.ts';
 import type { Viewport } from '../../drawing/viewport.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
@@ -25,16 +25,16 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import type { FollowMode, ViewedCursor, ViewedRun } from '../../stores/viewpoint.ts';
-import type { Followed } from '../following/followed-story.ts';
+import type { FollowedItem } from '../following/followed-story.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 
 export interface ScopedRun extends ViewedRun {
   readonly nodes: readonly NodeId[];
   /** The start of the run in ISO 8601 format, or null until the run has loaded. */
   readonly startedAt: string | null;
-  readonly words: ProtocolWords;
+  readonly words: ProtocolVocabulary;
   readonly coverage: Coverage;
-  query<Q extends QueryName>(name: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>>;
+  query<Q extends QueryName>(name: Q, params: QueryParams<Q>): Promise<QueryResult<Q>>;
 }
 
 export interface ScopedCursor extends ViewedCursor {
@@ -48,12 +48,12 @@ export interface ScopedSelection {
   clear(): void;
 }
 
-/** A reactive `Viewpoint` (`reactive(createViewpoint(…))`), together with the display options. */
+/** A reactive `ViewportController` (`reactive(createViewpoint(…))`), together with the display options. */
 export interface ScopedTimeline {
   view: Viewport;
   readonly follow: FollowMode;
   readonly heartbeats: boolean;
-  readonly arrangement: Arrangement;
+  readonly arrangement: TimelineOrder;
   readonly rulerMode: RulerMode;
   readonly originNs: number | null;
   viewAt(edgeNs: number): Viewport;
@@ -73,7 +73,7 @@ export interface TimelineScope {
   readonly timeline: ScopedTimeline;
   /** The node states and the number of active clients at the cursor. */
   readonly moment: { readonly nodes: readonly NodeState[]; readonly clients: number };
-  readonly following: { readonly followed: Followed | null };
+  readonly following: { readonly followed: FollowedItem | null };
   readonly filter: { readonly filter: TimelineFilter; readonly active: boolean };
 }
 

@@ -1,34 +1,34 @@
 import { watch } from 'vue';
 import type { LogIndex, TraceEvent } from '../../../src-main/api/index.ts';
-import { useAsked } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/asked.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { entriesOf } from '../../wording/messages.ts';
+import { getCarriedEntries } from '../../wording/messages.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 
 /**
- * Calls `wants` with the log index of the item that the user has just selected or started to follow. Calls it
+ * Calls `onChange` with the log index of the item that the user has just selected or started to follow. Calls it
  * with null if the selection has no log entry, or when playback starts.
  */
-export function onWantedEntry(wants: (index: LogIndex | null) => void): void {
+export function watchSelectedEntry(onChange: (index: LogIndex | null) => void): void {
   const selection = useSelectionStore();
   const following = useFollowingStore();
   const cursor = useCursorStore();
   const idOf = (kind: string): { id: string } | null =>
     selection.item?.kind === kind ? { id: selection.item.id } : null;
-  const { answer: event, asking: asksEvent } = useAsked('event', () => idOf('event'));
-  const { answer: message, asking: asksMessage } = useAsked('message', () => idOf('message'));
+  const { answer: event, asking: asksEvent } = useTraceQuery('event', () => idOf('event'));
+  const { answer: message, asking: asksMessage } = useTraceQuery('message', () => idOf('message'));
 
   /** Returns the log index of the selection, or undefined while it is loading. */
   function selected(): LogIndex | null | undefined {
     if (asksEvent.value || asksMessage.value) return undefined;
     if (event.value) return entryOfEvent(event.value.event);
-    return message.value ? (entriesOf(message.value)[0]?.first ?? null) : null;
+    return message.value ? (getCarriedEntries(message.value)[0]?.first ?? null) : null;
   }
   watch(
     () => [selection.item?.id, selected()] as const,
     ([id, index]) => {
-      if (id !== undefined && index !== undefined) wants(index);
+      if (id !== undefined && index !== undefined) onChange(index);
     },
     { immediate: true },
   );
@@ -38,13 +38,13 @@ export function onWantedEntry(wants: (index: LogIndex | null) => void): void {
       // A retried write may have produced several entries. Prefer the committed one.
       const fates = following.followed?.fates ?? [];
       const fate = fates.find(({ isCommitted }) => isCommitted) ?? fates.at(-1);
-      if (fate) wants(fate.index);
+      if (fate) onChange(fate.index);
     },
     { immediate: true },
   );
   watch(
     () => cursor.playing,
-    (isPlaying) => isPlaying && wants(null),
+    (isPlaying) => isPlaying && onChange(null),
   );
 }
 

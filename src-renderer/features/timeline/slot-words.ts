@@ -1,6 +1,6 @@
 /** Describes Paxos slots as text: the chosen values, and what each node knows about them. */
-import type { LogIndex, LogWindow, NodeId, ProtocolWords, Term } from '../../../src-main/api/index.ts';
-import { withoutFilling } from '../../wording/values.ts';
+import type { LogIndex, LogWindow, NodeId, ProtocolVocabulary, Term } from '../../../src-main/api/index.ts';
+import { stripPadding } from '../../wording/values.ts';
 import type { MatrixCell, MatrixRow } from './matrix-rows.ts';
 
 export interface ChosenValue {
@@ -16,10 +16,10 @@ export function chosenValue({ chosen, commands }: LogWindow, at: number): Chosen
   if (!chosen?.[at] || whole === undefined || whole === null) return undefined;
   const [call = '', , ...rest] = whole.split(' ');
   const value = call === 'put' || call === 'cas' ? rest.at(-1) : undefined;
-  return { short: value === undefined ? call : withoutFilling(value), whole };
+  return { short: value === undefined ? call : stripPadding(value), whole };
 }
 
-export interface SlotInWords {
+export interface SlotDescription {
   readonly index: LogIndex;
   /** The value chosen in this slot. */
   readonly value: string;
@@ -31,15 +31,15 @@ export interface SlotInWords {
 }
 
 /** Returns a text version of the slot grid, with one row per slot, newest first. */
-export function slotsInWords(
+export function describeSlots(
   window: LogWindow,
   rows: readonly MatrixRow[],
   indexes: readonly LogIndex[],
-  words: ProtocolWords,
-): SlotInWords[] {
+  words: ProtocolVocabulary,
+): SlotDescription[] {
   const cells = rows.map(({ cells: ofNode }) => new Map(ofNode.map((cell) => [cell.index, cell])));
   return indexes
-    .flatMap((index, at): SlotInWords[] => {
+    .flatMap((index, at): SlotDescription[] => {
       if (index > window.lastIndex) return [];
       const chosen = window.chosen?.[at] ?? null;
       const held = cells.flatMap((ofNode) => ofNode.get(index)?.term ?? []);
@@ -50,7 +50,7 @@ export function slotsInWords(
           term: chosen !== null && chosen > 0 ? chosen : (held[0] ?? null),
           nodes: rows.map(({ node, promise }, of) => ({
             node,
-            text: cellInWords(cells[of]?.get(index), promise, words),
+            text: describeCell(cells[of]?.get(index), promise, words),
           })),
         },
       ];
@@ -58,7 +58,11 @@ export function slotsInWords(
     .reverse();
 }
 
-function cellInWords(cell: MatrixCell | undefined, promise: Term | undefined, words: ProtocolWords): string {
+function describeCell(
+  cell: MatrixCell | undefined,
+  promise: Term | undefined,
+  words: ProtocolVocabulary,
+): string {
   if (cell === undefined) return 'in a snapshot';
   const { ballot, committed, unknownHere, outbid } = cell;
   const parts = [

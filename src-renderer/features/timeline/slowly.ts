@@ -6,7 +6,7 @@ import type { ShallowRef } from 'vue';
  * meant for text about values that change every frame. It keeps one timer running, because resetting a timer
  * in every frame would cost more than updating the text.
  */
-export function slowly<T>(newest: () => T, everyMs: number): Readonly<ShallowRef<T>> {
+export function throttledRef<T>(newest: () => T, everyMs: number): Readonly<ShallowRef<T>> {
   const shown = shallowRef(newest());
   let timer: ReturnType<typeof setTimeout> | undefined;
   watch(newest, () => {

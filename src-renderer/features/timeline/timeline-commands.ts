@@ -1,6 +1,6 @@
 import type { BallotRow } from '../../../src-main/api/index.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
-import { RULER_MODES, RULER_WORDS } from '../../drawing/ruler.ts';
+import { RULER_MODES, RULER_MODE_LABELS } from '../../drawing/ruler.ts';
 import { electionEndNs, findElection, findFault } from '../../drawing/spans.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -101,7 +101,12 @@ export function timelineCommands(toggleLogs: () => void): CommandDefinition[] {
       timeline.rulerMode = RULER_MODES[next] ?? 'absolute';
     }),
     ...RULER_MODES.map((mode) =>
-      command(`ruler-${mode}`, `set ruler to ${RULER_WORDS[mode]}`, [], () => (timeline.rulerMode = mode)),
+      command(
+        `ruler-${mode}`,
+        `set ruler to ${RULER_MODE_LABELS[mode]}`,
+        [],
+        () => (timeline.rulerMode = mode),
+      ),
     ),
     command('zero', 'pin or unpin the ruler’s zero at the cursor', ['Shift+Z'], () => {
       timeline.originNs = timeline.originNs === null ? cursor.atNs : null;

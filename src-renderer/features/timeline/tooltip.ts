@@ -4,20 +4,20 @@ import {
   formatMillisecondsValue,
   formatTimestamp,
   FULL_COVERAGE,
-  grouped,
-  RAFT_WORDS,
+  formatInteger,
+  RAFT_VOCABULARY,
 } from '../../../src-main/api/index.ts';
-import type { Coverage, OperationBucket, ProtocolWords } from '../../../src-main/api/index.ts';
+import type { Coverage, OperationBucket, ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { electionTitle, interruptionTitle } from '../../drawing/spans.ts';
-import { electionSum, interruptionSum } from '../../wording/election-times.ts';
-import { ballotOutcome, ballotSentence, contestTitles } from '../../wording/ballots.ts';
-import { faultTitle, parameterLines } from '../../wording/faults.ts';
-import { counted } from '../../wording/figures.ts';
+import { formatElectionBreakdown, formatInterruption } from '../../wording/election-times.ts';
+import { describeBallotOutcome, describeBallotHistory, slotContestTitles } from '../../wording/ballots.ts';
+import { faultTitle, faultParameterLines } from '../../wording/faults.ts';
+import { pluralize } from '../../wording/figures.ts';
 import { ruleName } from '../../wording/verdicts.ts';
-import type { Hit } from './picture/hit.ts';
+import type { TimelineHit } from './picture/hit.ts';
 import { describeFate } from './picture/arrows.ts';
-import { MARK_WORDS } from './picture/lane-marks.ts';
-import { sentenceOf } from './picture/segments.ts';
+import { LANE_MARK_LABELS } from './picture/lane-marks.ts';
+import { describeSegment } from './picture/segments.ts';
 
 export interface TooltipText {
   readonly title: string;
@@ -26,17 +26,18 @@ export interface TooltipText {
 
 /** Returns the tooltip for an item, or null if it has none. `write` formats timestamps as the ruler does. */
 export function tooltipText(
-  hit: Hit,
+  hit: TimelineHit,
   buckets: readonly OperationBucket[],
   write: (atNs: number, decimals: number) => string = formatTimestamp,
-  words: ProtocolWords = RAFT_WORDS,
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
   coverage: Coverage = FULL_COVERAGE,
 ): TooltipText | null {
   switch (hit.kind) {
     case 'message': {
       const { message } = hit;
       const endNs = message.deliveredNs ?? message.arrivedNs;
-      const entries = message.entries > 0 ? ` · ${counted(message.entries, words.entry, words.entries)}` : '';
+      const entries =
+        message.entries > 0 ? ` · ${pluralize(message.entries, words.entry, words.entries)}` : '';
       const granted = message.granted === null ? '' : message.granted ? ' · granted' : ' · rejected';
       const fate = `${describeFate(message.fate)}${message.reason ? `: ${message.reason}` : ''}`;
       return {
@@ -51,30 +52,30 @@ export function tooltipText(
     case 'election':
       return {
         title: electionTitle(hit.election, words),
-        lines: [electionSum(hit.election, words, coverage)],
+        lines: [formatElectionBreakdown(hit.election, words, coverage)],
       };
     case 'interruption':
       return {
         title: interruptionTitle(hit.stretch, words),
-        lines: [interruptionSum(hit.stretch, words, coverage)],
+        lines: [formatInterruption(hit.stretch, words, coverage)],
       };
     case 'contest':
       return {
-        title: contestTitles(hit.contest, words)[0] ?? '',
+        title: slotContestTitles(hit.contest, words)[0] ?? '',
         lines:
           hit.contest.toNs === null ? [] : [`took ${formatDuration(hit.contest.toNs - hit.contest.fromNs)}`],
       };
     case 'ballot': {
       const { ballot, slot } = hit.ballot;
       return {
-        title: `${words.named(ballot)}, slot ${slot}: ${ballotOutcome(hit.ballot, words)}`,
-        lines: [`started ${write(hit.ballot.begunNs, 4)}`, ballotSentence(hit.ballot, words)],
+        title: `${words.named(ballot)}, slot ${slot}: ${describeBallotOutcome(hit.ballot, words)}`,
+        lines: [`started ${write(hit.ballot.begunNs, 4)}`, describeBallotHistory(hit.ballot, words)],
       };
     }
     case 'ballots': {
       const { lane, chosen, outbid } = hit.run;
       return {
-        title: `${lane.node}: ${counted(chosen, 'ballot')} chosen, ${grouped(outbid)} preempted`,
+        title: `${lane.node}: ${pluralize(chosen, 'ballot')} chosen, ${formatInteger(outbid)} preempted`,
         lines: ['double-click to zoom in'],
       };
     }
@@ -84,7 +85,7 @@ export function tooltipText(
         fault.toNs === null ? 'still active' : `lasted ${formatDuration(fault.toNs - fault.fromNs)}`;
       return {
         title: faultTitle(fault),
-        lines: [`from ${write(fault.fromNs, 4)}`, length, ...parameterLines(fault.parameters)],
+        lines: [`from ${write(fault.fromNs, 4)}`, length, ...faultParameterLines(fault.parameters)],
       };
     }
     case 'refused': {
@@ -95,14 +96,14 @@ export function tooltipText(
       const { mark } = hit.placed;
       const more = mark.count > 1 ? [`and ${mark.count - 1} more: zoom in to see them`] : [];
       return {
-        title: `${mark.node}: ${MARK_WORDS[mark.kind]}`,
+        title: `${mark.node}: ${LANE_MARK_LABELS[mark.kind]}`,
         lines: [`at ${write(mark.atNs, 4)}`, mark.text, ...more],
       };
     }
     case 'segment': {
       const { fromNs, toNs } = hit.segment;
       const length = toNs === null ? 'to the end of the recording' : `for ${formatDuration(toNs - fromNs)}`;
-      return { title: sentenceOf(hit.segment, words), lines: [`from ${write(fromNs, 4)}`, length] };
+      return { title: describeSegment(hit.segment, words), lines: [`from ${write(fromNs, 4)}`, length] };
     }
     case 'finding':
       return {
@@ -130,10 +131,10 @@ export function tooltipText(
             ];
       const trouble =
         bucket.failed + bucket.unknown > 0
-          ? [`${grouped(bucket.failed)} failed · ${grouped(bucket.unknown)} unknown`]
+          ? [`${formatInteger(bucket.failed)} failed · ${formatInteger(bucket.unknown)} unknown`]
           : [];
       return {
-        title: `${grouped(bucket.acknowledged)} acknowledged in ${width}`,
+        title: `${formatInteger(bucket.acknowledged)} acknowledged in ${width}`,
         lines: [...latency, ...trouble],
       };
     }

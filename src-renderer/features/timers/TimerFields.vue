@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { TIMEOUT_MS, type TimerFigures } from './timers.ts';
+import { TIMEOUT_LIMITS_MS, type TimerValues } from './timers.ts';
 
 /** The form fields for the timers of a new cluster. */
-const timers = defineModel<TimerFigures>({ required: true });
+const timers = defineModel<TimerValues>({ required: true });
 const props = defineProps<{
   legend: string;
   /** True for leader-based protocols, which have an election timeout. */
@@ -14,8 +14,8 @@ const props = defineProps<{
 const fields = computed(() => [
   ...(props.isLed
     ? ([
-        { timer: 'min', label: 'Election timeout, from', leastMs: TIMEOUT_MS.min },
-        { timer: 'max', label: 'to', leastMs: TIMEOUT_MS.min },
+        { timer: 'min', label: 'Election timeout, from', leastMs: TIMEOUT_LIMITS_MS.min },
+        { timer: 'max', label: 'to', leastMs: TIMEOUT_LIMITS_MS.min },
       ] as const)
     : []),
   { timer: 'heartbeat', label: 'Heartbeat', leastMs: 1 } as const,
@@ -33,7 +33,7 @@ const fields = computed(() => [
           class="field mono w-full min-w-0"
           type="number"
           :min="leastMs"
-          :max="TIMEOUT_MS.max"
+          :max="TIMEOUT_LIMITS_MS.max"
           :aria-describedby="problem"
         />
       </label>

@@ -1,17 +1,17 @@
 /** Reads and validates the timer values of a form, and converts them to run options. */
 import type { Timers } from '../../../src-main/api/index.ts';
 
-export interface TimerFigures {
+export interface TimerValues {
   /** The bounds of the random election timeout, in milliseconds. */
   min: number;
   max: number;
   heartbeat: number;
 }
 
-export const TIMEOUT_MS = { min: 10, max: 600_000 } as const;
+export const TIMEOUT_LIMITS_MS = { min: 10, max: 600_000 } as const;
 
 /** Reads the timers from a run's options. A missing value defaults to that of the Raft paper. */
-export function timersOf({ electionTimeoutMs, heartbeatMs }: Partial<Timers>): TimerFigures {
+export function readTimerValues({ electionTimeoutMs, heartbeatMs }: Partial<Timers>): TimerValues {
   return {
     min: electionTimeoutMs?.min ?? 150,
     max: electionTimeoutMs?.max ?? 300,
@@ -23,10 +23,10 @@ export function timersOf({ electionTimeoutMs, heartbeatMs }: Partial<Timers>): T
  * Returns a validation error, or null if the timers are valid.
  * @param isLed False for basic Paxos, whose form does not show the election timeout.
  */
-export function timersProblem({ min, max, heartbeat }: TimerFigures, isLed: boolean): string | null {
-  const isTimeout = (ms: number): boolean => ms >= TIMEOUT_MS.min && ms <= TIMEOUT_MS.max;
+export function validateTimers({ min, max, heartbeat }: TimerValues, isLed: boolean): string | null {
+  const isTimeout = (ms: number): boolean => ms >= TIMEOUT_LIMITS_MS.min && ms <= TIMEOUT_LIMITS_MS.max;
   if (!isTimeout(min) || !isTimeout(max) || max < min)
-    return `The election timeout must be between ${TIMEOUT_MS.min} and ${TIMEOUT_MS.max} ms, with the lower bound first.`;
+    return `The election timeout must be between ${TIMEOUT_LIMITS_MS.min} and ${TIMEOUT_LIMITS_MS.max} ms, with the lower bound first.`;
   if (heartbeat >= 1 && heartbeat < min) return null;
   return isLed
     ? 'The heartbeat interval must be at least 1 ms and shorter than the election timeout.'
@@ -35,8 +35,8 @@ export function timersProblem({ min, max, heartbeat }: TimerFigures, isLed: bool
 
 /** Returns the options that set the timers, or an empty object if they are unchanged. */
 export function changedTimers(
-  before: TimerFigures,
-  { min, max, heartbeat }: TimerFigures,
+  before: TimerValues,
+  { min, max, heartbeat }: TimerValues,
 ): { options?: Timers } {
   const isSame = min === before.min && max === before.max && heartbeat === before.heartbeat;
   return isSame ? {} : { options: { electionTimeoutMs: { min, max }, heartbeatMs: heartbeat } };

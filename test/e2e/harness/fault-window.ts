@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright';
 import { expect } from 'vitest';
 import type { Command, CommandResult } from '../../../src-main/trace/model/commands.ts';
 import type { FaultType } from '../../../src-main/trace/model/faults/fault.ts';
-import type { QueryAnswer, QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
+import type { QueryResult, QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
 import type { ClusterState } from '../../../src-main/trace/model/state.ts';
 import type { LabWindow } from './launch.ts';
 
@@ -153,8 +153,8 @@ export class FaultWindow {
     await this.leader();
   }
 
-  async query<Q extends QueryName>(query: Q, params: QueryParams<Q>): Promise<QueryAnswer<Q>> {
-    return (await this.#call('query', { query, params })) as QueryAnswer<Q>;
+  async query<Q extends QueryName>(query: Q, params: QueryParams<Q>): Promise<QueryResult<Q>> {
+    return (await this.#call('query', { query, params })) as QueryResult<Q>;
   }
 
   /** What a window says that nobody operates: for what has no part in the behaviour under test. */

@@ -8,7 +8,7 @@ import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { eventId, type EventId, type TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { initialState, reduce } from '../../../src-main/trace/model/reducer.ts';
-import { faultAt, MS, plainSchedule, watch, writer } from '../../unit/simulation/plain-schedule.ts';
+import { createFaultAction, MS, plainSchedule, watch, writer } from '../../unit/simulation/plain-schedule.ts';
 import { sampleHeader } from '../../unit/trace/sample-run.ts';
 
 export interface Hole {
@@ -39,7 +39,7 @@ export async function paxosTrace(): Promise<PaxosTrace> {
   const file = path.join(mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-trace-')), 'paxos.qlab');
   const plain = plainSchedule({
     clients: ['c1', 'c2', 'c3', 'c4'].map((id) => writer(id, 60, 15)),
-    actions: [faultAt(1_500 * MS, { type: 'kill', node: '@0' }, 1_000 * MS)],
+    actions: [createFaultAction(1_500 * MS, { type: 'kill', node: '@0' }, 1_000 * MS)],
     environment: { links: { delayNs: { min: 1 * MS, max: 3 * MS }, loss: 0.08, duplicate: 0, straggle: 0 } },
     untilMs: 4_000,
   });

@@ -1,12 +1,12 @@
 /** The Electron that the end-to-end tests drive: the official binary if it is available, otherwise the one from the npm registry. */
 import path from 'node:path';
-import { binaryObstacle, thisMachine } from '../../../src-main/desktop/launcher/can-start.ts';
+import { checkElectronBinary, thisMachine } from '../../../src-main/desktop/launcher/can-start.ts';
 import {
   downloadElectron,
   findElectron,
   type ElectronBinary,
 } from '../../../src-main/desktop/launcher/electron-binary.ts';
-import { reasonOf } from '../../../src-main/runtime/reason.ts';
+import { getErrorMessage } from '../../../src-main/runtime/reason.ts';
 import { missingTools, type Missing } from '../../runner/missing.ts';
 import { PACKAGED_ELECTRON_VERSION, providePackagedElectron } from './packaged-electron.ts';
 import { provideSqliteBinding, type Purpose } from './sqlite.ts';
@@ -27,7 +27,7 @@ const root = path.resolve(import.meta.dirname, '../../..');
 const LIBRARIES = ['libgtk-3-0', 'libnss3', 'libasound2', 'libgbm1', 'libxss1'];
 
 async function ifItRuns(electron: Electron): Promise<TestRuntime> {
-  const obstacle = await binaryObstacle(thisMachine, electron.executable);
+  const obstacle = await checkElectronBinary(thisMachine, electron.executable);
   if (obstacle === undefined) return { available: true, ...electron };
   return {
     available: false,
@@ -63,6 +63,10 @@ export async function provisionRuntime(
     const executable = await providePackagedElectron(binding, say);
     return await ifItRuns({ executable, origin, environment: { QUORUM_LAB_SQLITE_BINDING: binding } });
   } catch (error) {
-    return { available: false, reason: `${origin} could not be set up: ${reasonOf(error)}`, packages: [] };
+    return {
+      available: false,
+      reason: `${origin} could not be set up: ${getErrorMessage(error)}`,
+      packages: [],
+    };
   }
 }

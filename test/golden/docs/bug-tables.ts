@@ -2,7 +2,7 @@
 import { PROTOCOLS, type ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import { BUG_NOTES } from '../../../src-main/node/bug-notes.ts';
 import { PLANTED_BUGS, type PlantedBug } from '../../../src-main/node/planted-bugs.ts';
-import { protocolsOf } from '../../../src-main/scenarios/beginning.ts';
+import { applicableProtocols } from '../../../src-main/scenarios/beginning.ts';
 import { bugScenarios, shippedScenario } from '../../../src-main/scenarios/scenario.ts';
 import { simulatedBugsOf } from '../../../src-main/simulation/schedule/bias.ts';
 import { protocolName } from '../../../src-main/trace/model/protocols.ts';
@@ -23,7 +23,7 @@ function overview(): string {
   const rows = PLANTED_BUGS.toSorted().map((bug) => {
     // Some have steps of their own for a protocol.
     const scenarios = shipped.filter((scenario) => scenario.bug === bug);
-    const played = protocols.filter((id) => scenarios.some((one) => protocolsOf(one).includes(id)));
+    const played = protocols.filter((id) => scenarios.some((one) => applicableProtocols(one).includes(id)));
     const drawn = protocols.filter((id) => simulatedBugsOf(id).some((one) => one === bug));
     const where = scenarios.every(({ engines }) => engines.length === 1) ? ', on real disks' : '';
     return [

@@ -1,13 +1,18 @@
 /** The rules of the checks, and what histories from elsewhere may be. */
-import { HISTORY_FORMAT_WORDS } from '../../../src-main/checks/histories/read-history.ts';
+import { HISTORY_FORMAT_DESCRIPTIONS } from '../../../src-main/checks/histories/read-history.ts';
 import {
   MODEL_NAMES,
-  MODEL_WORDS,
-  modelOf,
+  MODEL_DESCRIPTIONS,
+  findModel,
 } from '../../../src-main/checks/model/linearizability/models/index.ts';
-import { RULE_BOOK, RULE_IDS, ruleIn, rulesOf } from '../../../src-main/checks/model/rule-book.ts';
-import { RULE_NEEDS } from '../../../src-main/checks/model/rule-needs.ts';
-import { aspectList } from '../../../src-main/trace/model/coverage.ts';
+import {
+  RULE_BOOK,
+  RULE_IDS,
+  describeRule,
+  rulesForProtocol,
+} from '../../../src-main/checks/model/rule-book.ts';
+import { REQUIRED_EVIDENCE } from '../../../src-main/checks/model/rule-needs.ts';
+import { formatAspectList } from '../../../src-main/trace/model/coverage.ts';
 import { RULE_EVIDENCE } from '../../../src-main/checks/model/rule-evidence.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
@@ -17,14 +22,14 @@ const PROTOCOLS = { raft: 'Raft', paxos: 'Paxos', 'basic-paxos': 'basic Paxos' }
 function rules(): string {
   const rows = RULE_IDS.map((id) => {
     const { name, says, source } = RULE_BOOK[id];
-    const kept = Object.entries(PROTOCOLS).filter(([protocol]) => rulesOf(protocol).includes(id));
+    const kept = Object.entries(PROTOCOLS).filter(([protocol]) => rulesForProtocol(protocol).includes(id));
     const by =
       kept.length === Object.keys(PROTOCOLS).length ? 'all' : kept.map(([, title]) => title).join(', ');
     return [
       `**${name}** ${code(id)}`,
       `${says} (${source})`,
       by,
-      aspectList(RULE_NEEDS[id], 'and'),
+      formatAspectList(REQUIRED_EVIDENCE[id], 'and'),
       RULE_EVIDENCE[id],
     ];
   });
@@ -33,8 +38,8 @@ function rules(): string {
 
 /** Where the words are others than those of Raft. */
 function rulesInPaxos(): string {
-  const rows = rulesOf('paxos').flatMap((id) => {
-    const { name, says, source } = ruleIn(id, 'paxos');
+  const rows = rulesForProtocol('paxos').flatMap((id) => {
+    const { name, says, source } = describeRule(id, 'paxos');
     return says === RULE_BOOK[id].says ? [] : [[name, says, source]];
   });
   return table(['rule', 'says of Paxos', 'source'], rows);
@@ -43,8 +48,8 @@ function rulesInPaxos(): string {
 function models(): string {
   const rows = MODEL_NAMES.map((name) => [
     code(name),
-    MODEL_WORDS[name] ?? missing(name),
-    modelOf(name, 0) === undefined ? '' : 'yes',
+    MODEL_DESCRIPTIONS[name] ?? missing(name),
+    findModel(name, 0) === undefined ? '' : 'yes',
   ]);
   return table(['model', 'what it is', '`--initial`'], rows);
 }
@@ -60,6 +65,6 @@ export const checkTables: Readonly<Record<string, TableMaker>> = {
   'history-formats': () =>
     table(
       ['format', 'what it is'],
-      Object.entries(HISTORY_FORMAT_WORDS).map(([name, says]) => [code(name), says]),
+      Object.entries(HISTORY_FORMAT_DESCRIPTIONS).map(([name, says]) => [code(name), says]),
     ),
 };

@@ -1,5 +1,5 @@
 /** What a trace can leave as. */
-import { FORMAT_WORDS, WAYS } from '../../../src-renderer/wording/exchange.ts';
+import { EXPORT_FORMAT_DESCRIPTIONS, EXPORT_METHODS } from '../../../src-renderer/wording/exchange.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
@@ -7,11 +7,11 @@ export const exchangeTables: Readonly<Record<string, TableMaker>> = {
   'ways-out': () =>
     table(
       ['what you send', 'what it holds, and what it needs'],
-      WAYS.map(({ title, needs }) => [title, needs]),
+      EXPORT_METHODS.map(({ title, needs }) => [title, needs]),
     ),
   'formats-out': () =>
     table(
       ['`--format`', 'what it is', 'for'],
-      FORMAT_WORDS.map(({ format, title, purpose }) => [code(format), title, purpose]),
+      EXPORT_FORMAT_DESCRIPTIONS.map(({ format, title, purpose }) => [code(format), title, purpose]),
     ),
 };

@@ -1,7 +1,7 @@
 /** The fields of experiment and claim files, with their defaults. */
-import { FIGURE_WORDS } from '../../../src-main/experiments/claims/json-schema.ts';
+import { CLAIM_METRIC_DOCS } from '../../../src-main/experiments/claims/json-schema.ts';
 import { experimentFields } from '../../../src-main/experiments/trials/experiment-fields.ts';
-import { EXPERIMENT_WORDS } from '../../../src-main/experiments/trials/json-schema.ts';
+import { EXPERIMENT_FIELD_DOCS } from '../../../src-main/experiments/trials/json-schema.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
@@ -16,7 +16,7 @@ const LEAST = {
 
 function fields(): string {
   const read: Readonly<Record<string, unknown>> = experimentFields.parse(LEAST);
-  const rows = Object.entries(EXPERIMENT_WORDS).map(([name, says]) => [
+  const rows = Object.entries(EXPERIMENT_FIELD_DOCS).map(([name, says]) => [
     code(name),
     Object.hasOwn(LEAST, name) ? '' : defaultText(read[name]),
     says,
@@ -34,6 +34,6 @@ export const experimentTables: Readonly<Record<string, TableMaker>> = {
   'claim-figures': () =>
     table(
       ['of a figure', 'meaning'],
-      Object.entries(FIGURE_WORDS).map(([name, says]) => [code(name), says]),
+      Object.entries(CLAIM_METRIC_DOCS).map(([name, says]) => [code(name), says]),
     ),
 };

@@ -1,10 +1,10 @@
 /** Every fault with its parameters, as the schema of faults and the window know them. */
 import { z } from 'zod';
-import { DEATH_POINT_NOTES } from '../../../src-main/trace/model/faults/death-points.ts';
+import { FAILPOINT_DESCRIPTIONS } from '../../../src-main/trace/model/faults/death-points.ts';
 import type { FaultType } from '../../../src-main/trace/model/faults/fault.ts';
-import { FAULT_NOTES } from '../../../src-main/trace/model/faults/fault-notes.ts';
+import { FAULT_DOCS } from '../../../src-main/trace/model/faults/fault-notes.ts';
 import { distributionSchema, faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
-import { faultEntry, fullTitle } from '../../../src-renderer/features/faults/catalogue.ts';
+import { findFaultEntry, fullFaultTitle } from '../../../src-renderer/features/faults/catalogue.ts';
 import { code, figure, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
@@ -41,11 +41,11 @@ function valuesOf(form: Form): string {
 }
 
 function sectionOf(type: FaultType, schema: z.ZodType): string {
-  const entry = faultEntry(type);
-  const inWindow = entry === undefined ? [] : [`In the window: _${fullTitle(entry)}_ (${entry.key}).`];
+  const entry = findFaultEntry(type);
+  const inWindow = entry === undefined ? [] : [`In the window: _${fullFaultTitle(entry)}_ (${entry.key}).`];
   const parameters = parametersOf(schema);
   const told = parameters === '' ? [] : [`Parameters: ${parameters}.`];
-  const { does, promised } = FAULT_NOTES[type];
+  const { does, promised } = FAULT_DOCS[type];
   return [`**Effect.** ${does}`, [...told, ...inWindow].join(' '), `**Guarantee.** ${promised}`].join('\n\n');
 }
 
@@ -67,7 +67,7 @@ export const faultTables: Readonly<Record<string, TableMaker>> = {
   'death-points': () =>
     table(
       ['point', 'how things stand there'],
-      Object.entries(DEATH_POINT_NOTES).map(([point, text]) => [code(point), text]),
+      Object.entries(FAILPOINT_DESCRIPTIONS).map(([point, text]) => [code(point), text]),
     ),
   distributions,
 };

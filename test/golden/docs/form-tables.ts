@@ -1,10 +1,10 @@
 /** What the forms mean in which the window draws. */
 import {
-  BALLOT_FORMS,
-  laneForms,
-  ROLE_FORMS,
-  SLOT_FORMS,
-  TIMELINE_FORMS,
+  BALLOT_SYMBOLS,
+  laneSymbols,
+  ROLE_SYMBOLS,
+  SLOT_SYMBOLS,
+  TIMELINE_SYMBOLS,
 } from '../../../src-renderer/wording/forms.ts';
 import { table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
@@ -20,9 +20,9 @@ export const formTables: Readonly<Record<string, TableMaker>> = {
   'forms-roles': () =>
     table(
       ['role', 'in Cluster', 'in the Timeline'],
-      Object.values(ROLE_FORMS).map(({ role, cluster, lane }) => [role, cluster, lane]),
+      Object.values(ROLE_SYMBOLS).map(({ role, cluster, lane }) => [role, cluster, lane]),
     ),
-  'forms-lanes': () => meanings([...TIMELINE_FORMS, ...laneForms({ commitRises: '' })]),
-  'forms-slots': () => meanings(SLOT_FORMS),
-  'forms-ballots': () => meanings(BALLOT_FORMS),
+  'forms-lanes': () => meanings([...TIMELINE_SYMBOLS, ...laneSymbols({ commitRises: '' })]),
+  'forms-slots': () => meanings(SLOT_SYMBOLS),
+  'forms-ballots': () => meanings(BALLOT_SYMBOLS),
 };

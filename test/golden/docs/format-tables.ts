@@ -1,10 +1,10 @@
 /** The trace format: the tables and columns that a trace has, the fields that its events have, and the queries of `resources/sql`. */
-import { EVENT_FORMS } from '../../../src-main/trace/exchange/event-forms.ts';
-import type { Forms } from '../../../src-main/trace/exchange/form.ts';
-import { EVENT_WORDS } from '../../../src-main/trace/model/event-words.ts';
+import { EVENT_FIELD_SCHEMAS } from '../../../src-main/trace/exchange/event-forms.ts';
+import type { FieldSchemas } from '../../../src-main/trace/exchange/form.ts';
+import { EVENT_DOCS } from '../../../src-main/trace/model/event-words.ts';
 import type { EventKind } from '../../../src-main/trace/model/events.ts';
-import { expectedObjects } from '../../../src-main/trace/schema.ts';
-import { TABLE_WORDS } from '../../../src-main/trace/schema-words.ts';
+import { expectedSchemaObjects } from '../../../src-main/trace/schema.ts';
+import { TABLE_DOCS } from '../../../src-main/trace/schema-words.ts';
 import { code, table } from './markdown.ts';
 import { queriesIn, sqlIn } from './sql.ts';
 import type { TableMaker } from './tables.ts';
@@ -29,11 +29,11 @@ function columnsOf(statement: string): string[] {
 
 function tables(isDensity: boolean): TableMaker {
   return () =>
-    [...expectedObjects()]
+    [...expectedSchemaObjects()]
       .filter(([, statement]) => statement.startsWith('CREATE TABLE'))
       .filter(([, statement]) => /^ {4}slot_ns /m.test(statement) === isDensity)
       .map(([name, statement]) => {
-        const words = TABLE_WORDS[name];
+        const words = TABLE_DOCS[name];
         if (words === undefined) throw new Error(`No word is said of the table ${name}.`);
         const columns = columnsOf(statement).filter((column) => !isDensity || !column.startsWith('slot'));
         const told = columns.map((column): [name: string, says: string] => {
@@ -57,16 +57,16 @@ function describedColumns(told: readonly (readonly [name: string, says: string])
 }
 
 /** With the words that it may be, where its form names them. */
-function fieldText(name: string, forms: Forms): string {
+function fieldText(name: string, forms: FieldSchemas): string {
   const form = forms[name];
-  const words = /^must be one of (.+)$/.exec(form?.flaw(undefined) ?? '')?.[1];
+  const words = /^must be one of (.+)$/.exec(form?.validate(undefined) ?? '')?.[1];
   return `\`${name}\`${form?.optional === true ? '?' : ''}${words === undefined ? '' : ` (${words})`}`;
 }
 
 function events(): string {
-  const rows = (Object.keys(EVENT_WORDS) as EventKind[]).map((kind) => {
-    const { by, says } = EVENT_WORDS[kind];
-    const forms: Forms = EVENT_FORMS[kind];
+  const rows = (Object.keys(EVENT_DOCS) as EventKind[]).map((kind) => {
+    const { by, says } = EVENT_DOCS[kind];
+    const forms: FieldSchemas = EVENT_FIELD_SCHEMAS[kind];
     const fields = Object.keys(forms).map((name) => fieldText(name, forms));
     return [code(kind), by, fields.join(', '), says];
   });

@@ -2,21 +2,24 @@
 import { parse } from 'yaml';
 import type { z } from 'zod';
 import { CONDITIONS } from '../../../src-main/scenarios/language/condition.ts';
-import { expectationForm, isOfTheWhole } from '../../../src-main/scenarios/language/expectation.ts';
-import { EXPECTATION_WORDS } from '../../../src-main/scenarios/language/expectation-words.ts';
 import {
-  CLUSTER_WORDS,
-  FILE_WORDS,
-  NEMESIS_WORDS,
-  WORKLOAD_WORDS,
+  expectationSchema,
+  isWholeRunExpectation,
+} from '../../../src-main/scenarios/language/expectation.ts';
+import { EXPECTATION_DOCS } from '../../../src-main/scenarios/language/expectation-words.ts';
+import {
+  CLUSTER_FIELD_DOCS,
+  SCENARIO_FIELD_DOCS,
+  NEMESIS_FIELD_DOCS,
+  WORKLOAD_FIELD_DOCS,
 } from '../../../src-main/scenarios/language/file-words.ts';
-import { nemesisForm } from '../../../src-main/scenarios/language/nemesis.ts';
-import { faultIn, stepSchema } from '../../../src-main/scenarios/language/step.ts';
+import { nemesisSchema } from '../../../src-main/scenarios/language/nemesis.ts';
+import { getStepFault, stepSchema } from '../../../src-main/scenarios/language/step.ts';
 import {
   FAULT_EXAMPLES,
-  QUALIFIER_WORDS,
-  STEP_WORDS,
-  type Explained,
+  QUALIFIER_DOCS,
+  STEP_DOCS,
+  type FieldDoc,
 } from '../../../src-main/scenarios/language/step-words.ts';
 import { scenarioSchema } from '../../../src-main/scenarios/scenario.ts';
 import { code, table } from './markdown.ts';
@@ -35,7 +38,7 @@ const BESIDE: Readonly<Record<string, string>> = {
 };
 
 function qualifiers(): string {
-  const rows = Object.entries(QUALIFIER_WORDS).map(([name, { examples, says }]) => {
+  const rows = Object.entries(QUALIFIER_DOCS).map(([name, { examples, says }]) => {
     for (const example of examples) read(stepSchema, example, `, ${BESIDE[name] ?? 'kill: leader'}`);
     return [examples.map(code).join(', '), says];
   });
@@ -43,7 +46,7 @@ function qualifiers(): string {
 }
 
 function steps(): string {
-  const told = Object.values(STEP_WORDS).filter((words): words is Explained => words !== null);
+  const told = Object.values(STEP_DOCS).filter((words): words is FieldDoc => words !== null);
   const rows = told.map(({ examples, says }) => {
     for (const example of examples) read(stepSchema, example);
     return [examples.map(code).join(', '), says];
@@ -55,7 +58,7 @@ function steps(): string {
 function faults(): string {
   const columns: [links: string[], nodes: string[]] = [[], []];
   for (const examples of Object.values(FAULT_EXAMPLES)) {
-    const drafts = examples.map((example) => faultIn(read(stepSchema, example))?.draft.kind);
+    const drafts = examples.map((example) => getStepFault(read(stepSchema, example))?.draft.kind);
     const isOfNode = drafts.some((kind) => kind === 'node' || kind === 'whole');
     columns[isOfNode ? 1 : 0].push(...examples.map((example) => code(example)));
   }
@@ -79,9 +82,9 @@ function conditions(): string {
 }
 
 function expectations(): string {
-  const rows = Object.values(EXPECTATION_WORDS).map(({ examples, says }) => {
+  const rows = Object.values(EXPECTATION_DOCS).map(({ examples, says }) => {
     const marked = examples.map((example) => {
-      const isOfAll = isOfTheWhole(read(expectationForm, example));
+      const isOfAll = isWholeRunExpectation(read(expectationSchema, example));
       return `${isOfAll ? '● ' : ''}${code(example)}`;
     });
     return [marked.join(', '), says];
@@ -115,16 +118,16 @@ function scenarioFields(): string {
   const cluster = { nodes: 3, profile: 'raft-paper' };
   const read = scenarioSchema.parse({ ...head, cluster, steps });
   return table(FIELD_HEADING, [
-    ...fieldRows(CLUSTER_WORDS, { ...read.cluster, nodes: undefined, profile: undefined }, 'cluster.'),
-    ...fieldRows(WORKLOAD_WORDS, read.workload, 'workload.'),
-    ...fieldRows(FILE_WORDS, { ...read, title: undefined, steps: undefined }),
+    ...fieldRows(CLUSTER_FIELD_DOCS, { ...read.cluster, nodes: undefined, profile: undefined }, 'cluster.'),
+    ...fieldRows(WORKLOAD_FIELD_DOCS, read.workload, 'workload.'),
+    ...fieldRows(SCENARIO_FIELD_DOCS, { ...read, title: undefined, steps: undefined }),
   ]);
 }
 
 function nemesis(): string {
   return table(
     FIELD_HEADING,
-    fieldRows(NEMESIS_WORDS, { ...nemesisForm.parse({ for: '1s' }), for: undefined }),
+    fieldRows(NEMESIS_FIELD_DOCS, { ...nemesisSchema.parse({ for: '1s' }), for: undefined }),
   );
 }
 

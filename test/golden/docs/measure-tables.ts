@@ -1,12 +1,17 @@
 /** Every measure of an experiment, and the SQL that reads it from a trace. */
-import { MEANINGS } from '../../../src-main/experiments/measures/meanings.ts';
+import { MEASURE_DEFINITIONS } from '../../../src-main/experiments/measures/meanings.ts';
 import { MEASURES } from '../../../src-main/experiments/measures/measures.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS } from '../../../src-main/experiments/measures/sql.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
 function overview(): string {
-  const rows = [...MEASURES.values()].map(({ id, title, unit }) => [code(id), title, unit, MEANINGS[id]]);
+  const rows = [...MEASURES.values()].map(({ id, title, unit }) => [
+    code(id),
+    title,
+    unit,
+    MEASURE_DEFINITIONS[id],
+  ]);
   return table(['measure', 'title', 'unit', 'what it counts'], rows);
 }
 

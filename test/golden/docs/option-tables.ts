@@ -1,12 +1,16 @@
 /** The options of the protocols, and what the profiles make of them. */
-import type { OptionForm } from '../../../src-main/consensus/option-form.ts';
+import type { OptionSchema } from '../../../src-main/consensus/option-form.ts';
 import { OPTION_NOTES } from '../../../src-main/consensus/option-notes.ts';
-import { PROTOCOLS, type EveryOption, type ProtocolId } from '../../../src-main/consensus/protocols.ts';
+import {
+  PROTOCOLS,
+  type AllProtocolOptions,
+  type ProtocolId,
+} from '../../../src-main/consensus/protocols.ts';
 import { listProfiles, type Profile } from '../../../src-main/scenarios/profile.ts';
 import { code, figure, listed, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
-type OptionName = keyof EveryOption;
+type OptionName = keyof AllProtocolOptions;
 
 /** A profile says them, and the protocol has no default of its own. */
 const TIMERS: ReadonlySet<string> = new Set(['electionTimeoutMs', 'heartbeatMs']);
@@ -15,14 +19,14 @@ function namesOf(protocol: ProtocolId): OptionName[] {
   return Object.keys(PROTOCOLS[protocol].options.forms) as OptionName[];
 }
 
-function formOf(protocol: ProtocolId, name: OptionName): OptionForm {
-  const forms: Partial<Record<string, OptionForm>> = PROTOCOLS[protocol].options.forms;
+function formOf(protocol: ProtocolId, name: OptionName): OptionSchema {
+  const forms: Partial<Record<string, OptionSchema>> = PROTOCOLS[protocol].options.forms;
   const form = forms[name];
   if (form === undefined) throw new Error(`${protocol} has no option ${name}.`);
   return form;
 }
 
-function valuesOf(form: OptionForm): string {
+function valuesOf(form: OptionSchema): string {
   switch (form.kind) {
     case 'on-off':
       return '`true`, `false`';
@@ -50,7 +54,7 @@ function valueText(value: unknown): string {
 function defaultOf(protocol: ProtocolId, name: OptionName): string {
   if (TIMERS.has(name)) return 'set by the profile';
   if (name === 'quorums') return 'majorities';
-  return valueText((PROTOCOLS[protocol].options.defaults as Partial<EveryOption>)[name]);
+  return valueText((PROTOCOLS[protocol].options.defaults as Partial<AllProtocolOptions>)[name]);
 }
 
 function raftOptions(): string {

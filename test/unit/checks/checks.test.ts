@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createChecks } from '../../../src-main/checks/model/checks.ts';
-import { RULE_IDS, ruleIn, rulesOf } from '../../../src-main/checks/model/rule-book.ts';
+import { RULE_IDS, describeRule, rulesForProtocol } from '../../../src-main/checks/model/rule-book.ts';
 import { EVENT_KINDS } from '../../../src-main/trace/model/events.ts';
 import { History } from './history.ts';
 import { wordsOfRaft } from '../trace/words-of-raft.ts';
@@ -98,11 +98,13 @@ describe('the rule book', () => {
   it.each(['raft', 'paxos'] as const)('names the rules that runs of %s are held to', (protocol) => {
     const checks = createChecks({ facts: { protocol, clientSessions: true }, rules: RULE_IDS });
     const judged = new Set<string>(checks.reports.map(({ rule }) => rule));
-    expect(rulesOf(protocol)).toEqual(RULE_IDS.filter((id) => judged.has(id)));
+    expect(rulesForProtocol(protocol)).toEqual(RULE_IDS.filter((id) => judged.has(id)));
   });
 
   it('has no word of Raft for a run of Paxos', () => {
-    const texts = rulesOf('paxos').flatMap((id) => Object.values(ruleIn(id, 'paxos')) as string[]);
+    const texts = rulesForProtocol('paxos').flatMap(
+      (id) => Object.values(describeRule(id, 'paxos')) as string[],
+    );
     expect(texts.flatMap(wordsOfRaft)).toEqual([]);
   });
 });
@@ -113,8 +115,8 @@ describe('the page on checks', () => {
   it.each(['raft', 'paxos', 'basic-paxos'] as const)(
     'has each rule that %s keeps, in its words, with its source',
     (protocol) => {
-      for (const id of rulesOf(protocol)) {
-        const { name, says, source } = ruleIn(id, protocol);
+      for (const id of rulesForProtocol(protocol)) {
+        const { name, says, source } = describeRule(id, protocol);
         const rows = page.split('\n').filter((line) => line.startsWith('| ') && line.includes(name));
         expect(
           rows.some((row) => row.includes(says) && row.includes(source)),

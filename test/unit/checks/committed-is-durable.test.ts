@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_CONFIGURATION, votersOnly } from '../../../src-main/consensus/configuration.ts';
+import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
 import { History } from './history.ts';
 
 /** n1 leads n2 and n3, and has an entry on its own disk. */
@@ -133,7 +133,7 @@ describe('Committed is durable', () => {
   it('does not count a leader that has no vote any more', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
     run
-      .create('n1', votersOnly(['n2', 'n3']))
+      .create('n1', createVoterConfiguration(['n2', 'n3']))
       .sync('n1')
       .copy('n1', 'n2')
       .sync('n2')

@@ -3,7 +3,7 @@ import { RunChecks } from '../../../src-main/checks/live/run-checks.ts';
 import { supportedReading } from '../../../src-main/experiments/measures/evidence.ts';
 import { FULL_COVERAGE, type Coverage } from '../../../src-main/trace/model/coverage.ts';
 import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
-import { countOutcomes, outcomeOf } from '../../../src-main/trace/model/rule-outcome.ts';
+import { countOutcomes, getRuleOutcome } from '../../../src-main/trace/model/rule-outcome.ts';
 
 const LOGS = formatCoverage('server-logs', true);
 
@@ -29,7 +29,7 @@ function liveChecks(coverage: Coverage): RunChecks {
 }
 
 const outcomes = ({ standings }: RunChecks): Record<string, string> =>
-  Object.fromEntries(standings.map((standing) => [standing.rule, outcomeOf(standing)]));
+  Object.fromEntries(standings.map((standing) => [standing.rule, getRuleOutcome(standing)]));
 
 describe('live checks', () => {
   it('with full coverage keep the verdict of a rule that compared nothing, and do not count it as holding', () => {

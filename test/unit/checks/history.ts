@@ -1,6 +1,6 @@
 /** Writes down a run by hand, as its nodes and clients would record it, and lets the checks judge it. */
 import { chainHash } from '../../../src-main/consensus/chain-hash.ts';
-import { votersOnly } from '../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
 import type { Configuration } from '../../../src-main/consensus/replica.ts';
 import { createChecks } from '../../../src-main/checks/model/checks.ts';
 import type { Checks, RuleReport, Verdict } from '../../../src-main/checks/model/checks.ts';
@@ -53,7 +53,7 @@ export class History {
   constructor(...voters: string[]) {
     this.record('lab', { kind: 'run-started', nodes: voters });
     const storage = Object.fromEntries(voters.map((id) => [id, `${id}-disk`]));
-    for (const id of voters) this.join(id, votersOnly(voters, storage));
+    for (const id of voters) this.join(id, createVoterConfiguration(voters, storage));
   }
 
   get nowNs(): number {

@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { firstDifference, LogRuns, NO_ENTRY, UNKNOWN_TERM } from '../../../src-main/checks/model/log-runs.ts';
+import {
+  findFirstTermMismatch,
+  LogRuns,
+  NO_ENTRY,
+  UNKNOWN_TERM,
+} from '../../../src-main/checks/model/log-runs.ts';
 
 type Change =
   | { readonly kind: 'append'; readonly count: number; readonly term: number; readonly back: number }
@@ -97,7 +102,7 @@ describe('a log as runs of terms', () => {
           const terms = [plainLeft.termAt(index), plainRight.termAt(index)];
           if (terms[0] !== terms[1] && !terms.includes(UNKNOWN_TERM)) expected = index;
         }
-        expect(firstDifference(left, right, 1, 1_000)).toBe(expected);
+        expect(findFirstTermMismatch(left, right, 1, 1_000)).toBe(expected);
       }),
     );
   });

@@ -2,14 +2,14 @@
 import { createChecks } from '../../../src-main/checks/model/checks.ts';
 import type { Finding } from '../../../src-main/checks/model/finding.ts';
 import type { RuleId } from '../../../src-main/checks/model/rule-book.ts';
-import { votersOnly } from '../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
 import type { ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import type { Quorums } from '../../../src-main/consensus/paxos/options.ts';
 import { proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
 import { eventId, type EventPayload, type TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const MS = 1e6;
-const CONFIGURATION = votersOnly(['n1', 'n2', 'n3']);
+const CONFIGURATION = createVoterConfiguration(['n1', 'n2', 'n3']);
 
 /** Every event comes a millisecond after the one before. */
 export class PaxosHistory {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { RAFT_WORDS } from '../../../src-main/trace/model/protocol-words.ts';
-import { StalenessLog, stalenessText } from '../../../src-main/checks/model/staleness.ts';
+import { RAFT_VOCABULARY } from '../../../src-main/trace/model/protocol-words.ts';
+import { StalenessLog, describeStaleness } from '../../../src-main/checks/model/staleness.ts';
 import { History } from './history.ts';
 
 /** x holds a from entry 1 on, b from entry 2 on and c from entry 3 on. */
@@ -58,7 +58,7 @@ describe('Stale reads', () => {
   it('are told in a sentence, however many there were', () => {
     const log = new StalenessLog();
     log.add(3e6, 1);
-    const text = () => log.staleness && stalenessText(log.staleness, RAFT_WORDS);
+    const text = () => log.staleness && describeStaleness(log.staleness, RAFT_VOCABULARY);
     expect(text()).toBe('The only answer was 3.0 ms and 1 entry behind the newest commit.');
     for (let at = 0; at < 200_000; at++) log.add(at * 1e3, at);
     expect(log.staleness).toMatchObject({ answers: 200_001, worstMs: 199.999, worstEntries: 199_999 });

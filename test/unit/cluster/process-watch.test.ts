@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ProcessWatch } from '../../../src-main/cluster/process-watch.ts';
+import { ProcessWatchdog } from '../../../src-main/cluster/process-watch.ts';
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
@@ -8,7 +8,7 @@ afterEach(() => vi.useRealTimers());
 function watched(tellsUsage: boolean, ms: number): { signals: string[]; exceeded: string | undefined } {
   const signals: string[] = [];
   const child = { pid: process.pid, signal: (signal: string) => void signals.push(signal) };
-  const watch = new ProcessWatch(child, tellsUsage);
+  const watch = new ProcessWatchdog(child, tellsUsage);
   watch.begin({ rssBytesMax: Infinity, cpuMsMax: 1_500, wallMsMax: 30_000 });
   // The time that this process really takes for it is next to nothing.
   vi.advanceTimersByTime(ms);

@@ -2,7 +2,7 @@
 import type { ReplicaConfig, Timers } from '../../../src-main/consensus/protocol-record.ts';
 import { RaftLog } from '../../../src-main/consensus/raft/log.ts';
 import type { Effects, Entry, Input, Message, Row, Transition } from '../../../src-main/consensus/replica.ts';
-import type { ReplicaStatus, WatchedReplica } from '../../../src-main/consensus/status.ts';
+import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';
 
 const TERM = 1;
 
@@ -10,7 +10,7 @@ export function createFixedLeader({
   id,
   configuration,
   applied,
-}: ReplicaConfig<Timers, never>): WatchedReplica {
+}: ReplicaConfig<Timers, never>): InspectableReplica {
   const log = new RaftLog();
   const leader = configuration.voters[0] ?? null;
   const role = id === leader ? 'leader' : 'follower';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import { GOLDEN, replay } from '../../golden/replay-lines.ts';
 import { runTranscript } from '../../golden/runner.ts';
@@ -44,7 +44,7 @@ describe('a violation that the simulation found', () => {
   function violation(): readonly string[] {
     for (let seed = 1; seed <= SEEDS; seed++) {
       // As the simulation writes it and somebody reads it later.
-      const schedule = readSchedule(JSON.stringify(drawSchedule(seed, { bug: 'vote-not-durable' })));
+      const schedule = readSchedule(JSON.stringify(generateSchedule(seed, { bug: 'vote-not-durable' })));
       const lines = replay(schedule);
       if (lines.at(-1)?.startsWith('broken: vote-durability.') === true) return lines;
     }
@@ -61,6 +61,6 @@ describe('a violation that the simulation found', () => {
   });
 
   it('is absent where nothing is broken', () => {
-    expect(replay(drawSchedule(1, {})).at(-1)).toBe('nothing is broken');
+    expect(replay(generateSchedule(1, {})).at(-1)).toBe('nothing is broken');
   });
 });

@@ -2,20 +2,20 @@ import path from 'node:path';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { PROTOCOL_RULES } from '../../../src-main/checks/model/protocol-rules.ts';
-import { OWN_RULES } from '../../../src-main/checks/model/rule-book.ts';
-import { LOAD_PROTOCOL } from '../../../src-main/consensus/load-protocol.ts';
+import { PROTOCOL_SPECIFIC_RULES } from '../../../src-main/checks/model/rule-book.ts';
+import { PROTOCOL_LOADERS } from '../../../src-main/consensus/load-protocol.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
-import { SPACES } from '../../../src-main/consensus/spaces.ts';
-import { DISK_FACTS } from '../../../src-main/node/disk/disk-facts.ts';
-import { DEATH_PLACES } from '../../../src-main/node/faults/death-places.ts';
-import { READ_DISKS } from '../../../src-main/node/restore/disks.ts';
-import { joined } from '../../../src-main/simulation/engine/journal.ts';
+import { ROW_SPACES } from '../../../src-main/consensus/spaces.ts';
+import { DISK_FACTS_FACTORIES } from '../../../src-main/node/disk/disk-facts.ts';
+import { CRASH_POINT_MATCHERS } from '../../../src-main/node/faults/death-places.ts';
+import { DISK_READERS } from '../../../src-main/node/restore/disks.ts';
+import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
-import { BIASES } from '../../../src-main/simulation/schedule/bias.ts';
-import { OPTION_DRAWS } from '../../../src-main/simulation/schedule/draw-options.ts';
+import { SCHEDULE_BIASES } from '../../../src-main/simulation/schedule/bias.ts';
+import { OPTION_GENERATORS } from '../../../src-main/simulation/schedule/draw-options.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { READ_PROTOCOLS } from '../../../src-main/trace/model/protocols.ts';
+import { PROTOCOL_INFO } from '../../../src-main/trace/model/protocols.ts';
 import { plainSchedule, writer } from '../simulation/plain-schedule.ts';
 import { createFixedLeader } from './fixed-leader.ts';
 
@@ -29,16 +29,16 @@ const RECORDS: readonly (readonly [file: string, record: object, entry: unknown]
     PROTOCOLS,
     { create: createFixedLeader, options: PROTOCOLS.raft.options, bugs: [] },
   ],
-  ['consensus/load-protocol.ts', LOAD_PROTOCOL, LOAD_PROTOCOL.raft],
-  ['consensus/spaces.ts', SPACES, SPACES.raft],
-  ['trace/model/protocols.ts', READ_PROTOCOLS, { name: 'Fixed leader', messages: {}, groups: [] }],
+  ['consensus/load-protocol.ts', PROTOCOL_LOADERS, PROTOCOL_LOADERS.raft],
+  ['consensus/spaces.ts', ROW_SPACES, ROW_SPACES.raft],
+  ['trace/model/protocols.ts', PROTOCOL_INFO, { name: 'Fixed leader', messages: {}, groups: [] }],
   ['checks/model/protocol-rules.ts', PROTOCOL_RULES, { safety: () => [], evidence: [] }],
-  ['checks/model/rule-book.ts', OWN_RULES, []],
-  ['node/disk/disk-facts.ts', DISK_FACTS, DISK_FACTS.raft],
-  ['node/faults/death-places.ts', DEATH_PLACES, {}],
-  ['node/restore/disks.ts', READ_DISKS, READ_DISKS.raft],
-  ['simulation/schedule/draw-options.ts', OPTION_DRAWS, OPTION_DRAWS.raft],
-  ['simulation/schedule/bias.ts', BIASES, {}],
+  ['checks/model/rule-book.ts', PROTOCOL_SPECIFIC_RULES, []],
+  ['node/disk/disk-facts.ts', DISK_FACTS_FACTORIES, DISK_FACTS_FACTORIES.raft],
+  ['node/faults/death-places.ts', CRASH_POINT_MATCHERS, {}],
+  ['node/restore/disks.ts', DISK_READERS, DISK_READERS.raft],
+  ['simulation/schedule/draw-options.ts', OPTION_GENERATORS, OPTION_GENERATORS.raft],
+  ['simulation/schedule/bias.ts', SCHEDULE_BIASES, {}],
 ];
 
 const MISSED = new RegExp(`Property '"?${ID}"?' is missing`);
@@ -96,7 +96,7 @@ describe('a new protocol', () => {
     const events: TraceEvent[] = [];
     const plain = plainSchedule({ clients: [writer('c1', 20)] });
     const schedule = { ...plain, protocol: ID } as unknown as Schedule;
-    const listener = joined((event) => events.push(event));
+    const listener = toJournalListener((event) => events.push(event));
     const simulation = new Simulation(schedule, listener, (_node, error) => {
       throw error instanceof Error ? error : new Error(String(error));
     });

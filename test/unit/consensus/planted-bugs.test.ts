@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import * as basicPaxos from '../../../src-main/consensus/basic-paxos/planted-bugs.ts';
-import { SOUND as SOUND_BASIC_PAXOS } from '../../../src-main/consensus/basic-paxos/rules.ts';
+import { CORRECT_RULES as SOUND_BASIC_PAXOS } from '../../../src-main/consensus/basic-paxos/rules.ts';
 import * as paxos from '../../../src-main/consensus/paxos/planted-bugs.ts';
-import { SOUND as SOUND_PAXOS } from '../../../src-main/consensus/paxos/rules.ts';
+import { CORRECT_RULES as SOUND_PAXOS } from '../../../src-main/consensus/paxos/rules.ts';
 import * as raft from '../../../src-main/consensus/raft/planted-bugs.ts';
-import { SOUND as SOUND_RAFT } from '../../../src-main/consensus/raft/rules.ts';
+import { CORRECT_RULES as SOUND_RAFT } from '../../../src-main/consensus/raft/rules.ts';
 
 interface Planted {
   readonly bugs: readonly string[];
@@ -18,13 +18,13 @@ const PLANTED: Readonly<Record<string, Planted>> = {
   raft: {
     bugs: raft.RAFT_BUGS,
     sound: SOUND_RAFT,
-    rulesWith: raft.rulesWith as Planted['rulesWith'],
+    rulesWith: raft.rulesWithBug as Planted['rulesWith'],
     broken: {
       'commit-old-term': 'mayCommit',
       'vote-not-durable': 'sendVoteReply',
       'step-down-clears-vote': 'stepDownInTerm',
       'append-truncates-match': 'firstNew',
-      'change-without-own-commit': 'refusalOfChange',
+      'change-without-own-commit': 'checkMembershipChange',
       'config-at-apply': 'adoptsOnAppend',
       'prevote-deadlock': 'answersOldPreVote',
       'no-check-quorum': 'checksQuorum',
@@ -37,18 +37,18 @@ const PLANTED: Readonly<Record<string, Planted>> = {
   paxos: {
     bugs: paxos.PAXOS_BUGS,
     sound: SOUND_PAXOS,
-    rulesWith: paxos.rulesWith as Planted['rulesWith'],
+    rulesWith: paxos.rulesWithBug as Planted['rulesWith'],
     broken: {
-      'accept-below-promise': 'obeys',
+      'accept-below-promise': 'allowsBallot',
       'accept-keeps-promise': 'raisePromise',
       'promise-not-durable': 'sendPromise',
-      'ballot-reused': 'keepOwnBallot',
+      'ballot-reused': 'persistOwnBallot',
       'adopts-any-value': 'safeValue',
       'stale-promise': 'countsPromise',
       'promise-omits-chosen': 'report',
       'compaction-forgets': 'report',
-      'learns-by-index': 'vouchesFor',
-      'gap-applied-over': 'atHole',
+      'learns-by-index': 'isChosenValue',
+      'gap-applied-over': 'fillGap',
       'snapshot-drops-log': 'lastKeptBySnapshot',
       'stale-read': 'readNeedsRound',
       'ack-before-durable': 'sendAccepted',
@@ -58,12 +58,12 @@ const PLANTED: Readonly<Record<string, Planted>> = {
   'basic-paxos': {
     bugs: basicPaxos.BASIC_PAXOS_BUGS,
     sound: SOUND_BASIC_PAXOS,
-    rulesWith: basicPaxos.rulesWith as Planted['rulesWith'],
+    rulesWith: basicPaxos.rulesWithBug as Planted['rulesWith'],
     broken: {
-      'accept-below-promise': 'obeys',
+      'accept-below-promise': 'allowsBallot',
       'accept-keeps-promise': 'raisePromise',
       'promise-not-durable': 'sendPromise',
-      'ballot-reused': 'keepOwnBallot',
+      'ballot-reused': 'persistOwnBallot',
       'adopts-any-value': 'safeValue',
       'stale-promise': 'countsPromise',
       'compaction-forgets': 'knowsChosen',

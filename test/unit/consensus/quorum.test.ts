@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isJoint, isQuorum, majorityOf, membersOf, votersOf } from '../../../src-main/consensus/members.ts';
+import { isJoint, isQuorum, majoritySize, membersOf, votersOf } from '../../../src-main/consensus/members.ts';
 import {
   changeConfiguration,
   EMPTY_CONFIGURATION,
-  flawOfConfiguration,
-  isRefused,
+  validateConfiguration,
+  isChangeRejected,
   leaveJoint,
   readConfiguration,
-  configurationText,
+  serializeConfiguration,
 } from '../../../src-main/consensus/configuration.ts';
-import { countVotes, quorumValue, scarcestVotes } from '../../../src-main/consensus/quorum.ts';
+import { countVotes, quorumValue, tallyVotes } from '../../../src-main/consensus/quorum.ts';
 import type { Configuration, MembershipChange, NodeId } from '../../../src-main/consensus/replica.ts';
 
 const NODES: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
@@ -136,7 +136,7 @@ describe('quorums', () => {
               ? 'pending'
               : 'lost';
           expect(countVotes(configuration, votes)).toBe(expected);
-          const { votes: scarcest, needed } = scarcestVotes(configuration, votes);
+          const { votes: scarcest, needed } = tallyVotes(configuration, votes);
           expect(scarcest >= needed).toBe(expected === 'won');
         },
       ),
@@ -144,7 +144,7 @@ describe('quorums', () => {
   });
 
   it('a majority is more than half', () => {
-    expect([1, 2, 3, 4, 5, 6].map((size) => majorityOf(size))).toEqual([1, 2, 2, 3, 3, 4]);
+    expect([1, 2, 3, 4, 5, 6].map((size) => majoritySize(size))).toEqual([1, 2, 2, 3, 3, 4]);
   });
 });
 
@@ -162,7 +162,7 @@ describe('changing the configuration', () => {
     fc.assert(
       fc.property(anyStep, ({ from, changes, transition }) => {
         const changed = changeConfiguration(from, changes, transition);
-        if (isRefused(changed)) return;
+        if (isChangeRejected(changed)) return;
         expect(quorumsOverlap(from, changed.configuration)).toBe(true);
         if (!isJoint(changed.configuration)) {
           simple += 1;
@@ -170,7 +170,7 @@ describe('changing the configuration', () => {
         }
         joint += 1;
         const left = leaveJoint(changed.configuration);
-        if (isRefused(left)) throw new Error(left.refusal);
+        if (isChangeRejected(left)) throw new Error(left.refusal);
         expect(quorumsOverlap(changed.configuration, left.configuration)).toBe(true);
       }),
       // Most changes are refused: some 70 in a thousand come to a simple configuration.
@@ -183,12 +183,12 @@ describe('changing the configuration', () => {
     fc.assert(
       fc.property(anyStep, ({ from, changes, transition }) => {
         const changed = changeConfiguration(from, changes, transition);
-        if (isRefused(changed)) {
+        if (isChangeRejected(changed)) {
           expect(changed.refusal.length).toBeGreaterThan(0);
           return;
         }
         const { configuration } = changed;
-        expect(flawOfConfiguration(configuration)).toBeUndefined();
+        expect(validateConfiguration(configuration)).toBeUndefined();
         expect(configuration.voters.length).toBeGreaterThan(0);
         expect(overlap(configuration.learners, votersOf(configuration))).toBe(false);
       }),
@@ -200,10 +200,10 @@ describe('changing the configuration', () => {
       fc.property(anyStep, ({ from, changes }) => {
         const ends = (['auto', 'joint', 'joint-explicit'] as const).map((transition) => {
           const changed = changeConfiguration(from, changes, transition);
-          if (isRefused(changed)) return changed;
+          if (isChangeRejected(changed)) return changed;
           return isJoint(changed.configuration) ? leaveJoint(changed.configuration) : changed;
         });
-        const withoutOrder = ends.map((end) => (isRefused(end) ? end.refusal : end.configuration));
+        const withoutOrder = ends.map((end) => (isChangeRejected(end) ? end.refusal : end.configuration));
         expect(withoutOrder[1]).toEqual(withoutOrder[0]);
         expect(withoutOrder[2]).toEqual(withoutOrder[0]);
       }),
@@ -215,16 +215,16 @@ describe('changing the configuration', () => {
       fc.property(anyStep, ({ from, changes }) => {
         const auto = changeConfiguration(from, changes, 'auto');
         const simple = changeConfiguration(from, changes, 'simple');
-        if (isRefused(auto)) {
-          expect(isRefused(simple)).toBe(true);
+        if (isChangeRejected(auto)) {
+          expect(isChangeRejected(simple)).toBe(true);
           return;
         }
         const moved = NODES.filter(
           (node) => from.voters.includes(node) !== auto.configuration.voters.includes(node),
         );
         expect(isJoint(auto.configuration)).toBe(moved.length > 1);
-        expect(isRefused(simple)).toBe(moved.length > 1);
-        if (!isRefused(simple)) expect(simple).toEqual(auto);
+        expect(isChangeRejected(simple)).toBe(moved.length > 1);
+        if (!isChangeRejected(simple)) expect(simple).toEqual(auto);
       }),
     );
   });
@@ -233,9 +233,9 @@ describe('changing the configuration', () => {
     fc.assert(
       fc.property(anyStep, ({ from, changes, transition }) => {
         const changed = changeConfiguration(from, changes, transition);
-        if (isRefused(changed)) return;
+        if (isChangeRejected(changed)) return;
         const left = isJoint(changed.configuration) ? leaveJoint(changed.configuration) : changed;
-        if (isRefused(left)) throw new Error(left.refusal);
+        if (isChangeRejected(left)) throw new Error(left.refusal);
         const members = membersOf(left.configuration);
         for (const node of members) {
           const given = changes.find((each) => each.node === node);
@@ -251,7 +251,7 @@ describe('changing the configuration', () => {
     fc.assert(
       fc.property(anyConfiguration, anyChanges, anyTransition, (configuration, changes, transition) => {
         if (isJoint(configuration))
-          expect(isRefused(changeConfiguration(configuration, changes, transition))).toBe(true);
+          expect(isChangeRejected(changeConfiguration(configuration, changes, transition))).toBe(true);
         else expect(leaveJoint(configuration)).toEqual({ refusal: 'the configuration is not joint' });
       }),
     );
@@ -260,7 +260,7 @@ describe('changing the configuration', () => {
   it('the text of a configuration gives it back', () => {
     fc.assert(
       fc.property(anyConfiguration, (configuration) => {
-        expect(readConfiguration(configurationText(configuration))).toEqual(configuration);
+        expect(readConfiguration(serializeConfiguration(configuration))).toEqual(configuration);
       }),
     );
     expect(readConfiguration(EMPTY_CONFIGURATION)).toBe(EMPTY_CONFIGURATION);

@@ -1,16 +1,16 @@
 /** One replica of Paxos, n1 of several, and everything that it says to the messages of a test. Writes are durable when the test says so. */
 import type { PaxosMessage } from '../../../src-main/consensus/paxos/messages.ts';
 import type { Effects, Entry, Input, Message, Transition } from '../../../src-main/consensus/replica.ts';
-import type { ReplicaStatus, WatchedReplica } from '../../../src-main/consensus/status.ts';
+import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';
 
 type Body<Type extends PaxosMessage['type']> = Extract<PaxosMessage, { type: Type }>['body'];
 
 export class ReplicaAlone {
-  readonly replica: WatchedReplica;
+  readonly replica: InspectableReplica;
   now = 0;
   #lastPersist = 0;
 
-  constructor(replica: WatchedReplica) {
+  constructor(replica: InspectableReplica) {
     this.replica = replica;
   }
 

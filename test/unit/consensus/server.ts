@@ -4,28 +4,28 @@
  * whoever drives it, unless the server is `prompt`.
  */
 import type { ReplicaConfig } from '../../../src-main/consensus/protocol-record.ts';
-import type { ReplicaStatus, WatchedReplica } from '../../../src-main/consensus/status.ts';
+import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';
 import type {
   Configuration,
   Effects,
   Entry,
   Input,
   LogIndex,
-  MachineAnswer,
-  MachineRequest,
+  StateMachineResponse,
+  StateMachineRequest,
   Message,
   Milliseconds,
   NodeId,
-  Persist,
+  PersistRequest,
   ReadId,
   Row,
-  SnapshotMark,
+  SnapshotMetadata,
   StorageId,
 } from '../../../src-main/consensus/replica.ts';
 
 /** A write under way and what waits for it. */
 export interface Write {
-  readonly persist: Persist;
+  readonly persist: PersistRequest;
   readonly then: (() => void)[];
 }
 
@@ -56,7 +56,7 @@ export interface ServerSetup {
   readonly random: () => number;
   readonly storageId?: StorageId;
   /** Makes its replica of what it finds. */
-  readonly create: (found: Found) => WatchedReplica;
+  readonly create: (found: Found) => InspectableReplica;
   readonly rows?: readonly Row[];
 }
 
@@ -69,10 +69,10 @@ export class Server {
   machine: Machine = { applied: 0, commands: [] };
   storageId: StorageId | undefined;
   /** Absent while it is down. */
-  replica: WatchedReplica | undefined;
+  replica: InspectableReplica | undefined;
   writes: Write[] = [];
   /** What the state machine was asked for and has not answered. */
-  jobs: (() => MachineAnswer)[] = [];
+  jobs: (() => StateMachineResponse)[] = [];
   /** Writes and jobs end at once. */
   prompt = false;
 
@@ -91,7 +91,7 @@ export class Server {
   start(): void {
     if (this.replica !== undefined) return;
     const { id, configuration, create, random } = this.#setup;
-    const mark = this.disk.get('snapshot/0')?.value as SnapshotMark | undefined;
+    const mark = this.disk.get('snapshot/0')?.value as SnapshotMetadata | undefined;
     if (mark !== undefined && mark.index > this.machine.applied) this.#restore(mark.index);
     this.replica = create({
       id,
@@ -185,7 +185,7 @@ export class Server {
     for (const { id, atIndex } of due) this.#world.served(this, id, atIndex);
   }
 
-  #ask(request: MachineRequest): void {
+  #ask(request: StateMachineRequest): void {
     const { index } = request;
     switch (request.kind) {
       case 'save-snapshot': {
@@ -220,7 +220,7 @@ export class Server {
     for (const each of old) this.images.delete(each);
   }
 
-  #chunk(index: LogIndex, offset: number, bytesMax: number, peer: NodeId): MachineAnswer {
+  #chunk(index: LogIndex, offset: number, bytesMax: number, peer: NodeId): StateMachineResponse {
     const image = this.images.get(index);
     if (image === undefined) return { kind: 'chunk-gone', index, peer };
     const data = image.slice(offset, offset + bytesMax);
@@ -233,7 +233,7 @@ export class Server {
     this.machine = JSON.parse(new TextDecoder().decode(image)) as Machine;
   }
 
-  #write(persist: Persist): void {
+  #write(persist: PersistRequest): void {
     for (const { space, from, to } of persist.deletes) {
       for (let key = from; key <= to; key++) this.disk.delete(`${space}/${key}`);
     }

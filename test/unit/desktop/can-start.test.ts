@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import {
-  binaryObstacle,
-  displayObstacle,
-  sandboxObstacle,
+  checkElectronBinary,
+  checkDisplay,
+  checkSandbox,
   type Machine,
 } from '../../../src-main/desktop/launcher/can-start.ts';
 
@@ -27,17 +27,17 @@ function machine(given: Given = {}): Machine {
 
 describe('the question whether Electron can start', () => {
   it('finds no display where neither X nor Wayland is named', () => {
-    expect(displayObstacle(machine())?.reason).toContain('no display');
-    expect(displayObstacle(machine({ platform: 'darwin' }))).toBeUndefined();
+    expect(checkDisplay(machine())?.reason).toContain('no display');
+    expect(checkDisplay(machine({ platform: 'darwin' }))).toBeUndefined();
   });
 
   it('finds no display where the one named does not answer', () => {
-    expect(displayObstacle(machine({ environment: { DISPLAY: ':7' } }))?.reason).toContain('DISPLAY=:7');
+    expect(checkDisplay(machine({ environment: { DISPLAY: ':7' } }))?.reason).toContain('DISPLAY=:7');
     expect(
-      displayObstacle(machine({ environment: { DISPLAY: ':7.0' }, files: { '/tmp/.X11-unix/X7': '' } })),
+      checkDisplay(machine({ environment: { DISPLAY: ':7.0' }, files: { '/tmp/.X11-unix/X7': '' } })),
     ).toBeUndefined();
     expect(
-      displayObstacle(
+      checkDisplay(
         machine({ environment: { DISPLAY: ':7' }, files: { '/proc/net/unix': '… @/tmp/.X11-unix/X7\n' } }),
       ),
     ).toBeUndefined();
@@ -46,24 +46,24 @@ describe('the question whether Electron can start', () => {
   it('accepts a Wayland display, and leaves a display on another host to Electron', () => {
     const wayland = { WAYLAND_DISPLAY: 'wayland-0', XDG_RUNTIME_DIR: '/run/user/1000' };
     expect(
-      displayObstacle(machine({ environment: wayland, files: { '/run/user/1000/wayland-0': '' } })),
+      checkDisplay(machine({ environment: wayland, files: { '/run/user/1000/wayland-0': '' } })),
     ).toBeUndefined();
-    expect(displayObstacle(machine({ environment: { DISPLAY: 'far:0' } }))).toBeUndefined();
+    expect(checkDisplay(machine({ environment: { DISPLAY: 'far:0' } }))).toBeUndefined();
   });
 
   it('refuses root on Linux, and names the switch that only a person may add', async () => {
-    const obstacle = await sandboxObstacle(machine({ isRoot: true }), undefined);
+    const obstacle = await checkSandbox(machine({ isRoot: true }), undefined);
     expect(obstacle?.remedy).toContain('--no-sandbox');
-    expect(await sandboxObstacle(machine({ platform: 'win32' }), undefined)).toBeUndefined();
+    expect(await checkSandbox(machine({ platform: 'win32' }), undefined)).toBeUndefined();
   });
 
   it('asks the system whether users may have namespaces', async () => {
     const may = machine({ programs: { unshare: { code: 0, output: '' } } });
     const mayNot = machine({ programs: { unshare: { code: 1, output: 'Operation not permitted' } } });
     const saysNot = machine({ files: { '/proc/sys/user/max_user_namespaces': '0\n' } });
-    expect(await sandboxObstacle(may, undefined)).toBeUndefined();
-    expect((await sandboxObstacle(mayNot, undefined))?.reason).toContain('namespaces');
-    expect((await sandboxObstacle(saysNot, undefined))?.reason).toContain('namespaces');
+    expect(await checkSandbox(may, undefined)).toBeUndefined();
+    expect((await checkSandbox(mayNot, undefined))?.reason).toContain('namespaces');
+    expect((await checkSandbox(saysNot, undefined))?.reason).toContain('namespaces');
   });
 
   it.each([
@@ -74,13 +74,13 @@ describe('the question whether Electron can start', () => {
     const programs = { unshare: { code: 1, output: 'Operation not permitted' } };
     const allowing = { '/proc/sys/kernel/unprivileged_userns_clone': '1\n' };
     const files = { ...allowing, [`/proc/sys/${file}`]: `${value}\n` };
-    const obstacle = await sandboxObstacle(machine({ programs, files }), undefined);
+    const obstacle = await checkSandbox(machine({ programs, files }), undefined);
     expect(obstacle?.remedy).toBe(`allow them ("sudo sysctl ${remedy}"), or say "npm start -- --no-sandbox"`);
   });
 
   it('names no setting where none forbids namespaces, as in a container', async () => {
     const programs = { unshare: { code: 1, output: 'Operation not permitted' } };
-    const obstacle = await sandboxObstacle(machine({ programs }), undefined);
+    const obstacle = await checkSandbox(machine({ programs }), undefined);
     expect(obstacle?.remedy).toBe('say "npm start -- --no-sandbox"');
   });
 
@@ -91,7 +91,7 @@ describe('the question whether Electron can start', () => {
     };
     const remedyWith = async (installed: string): Promise<string | undefined> => {
       const files = { '/var/lib/dpkg/status': `Package: bash\n\nPackage: ${installed}\nVersion: 3\n` };
-      return (await binaryObstacle(machine({ programs, files }), '/e/electron'))?.remedy;
+      return (await checkElectronBinary(machine({ programs, files }), '/e/electron'))?.remedy;
     };
     expect(await remedyWith('libssl3t64')).toContain('apt-get install libasound2t64"');
     expect(await remedyWith('libssl3')).toContain('apt-get install libasound2"');
@@ -100,7 +100,7 @@ describe('the question whether Electron can start', () => {
   it('names the libraries that are missing and the packages that bring them', async () => {
     const output =
       '\tlibnss3.so => not found\n\tlibgtk-3.so.0 => not found\n\tlibc.so.6 => /lib/libc.so.6 (0x1)\n';
-    const obstacle = await binaryObstacle(
+    const obstacle = await checkElectronBinary(
       machine({ programs: { '/e/electron': { code: 127, output: '' }, ldd: { code: 0, output } } }),
       '/e/electron',
     );
@@ -110,8 +110,8 @@ describe('the question whether Electron can start', () => {
 
   it('says so when the binary does not run for another reason', async () => {
     const broken = machine({ programs: { '/e/electron': { code: 126, output: 'Exec format error\n' } } });
-    expect((await binaryObstacle(broken, '/e/electron'))?.reason).toContain('Exec format error');
+    expect((await checkElectronBinary(broken, '/e/electron'))?.reason).toContain('Exec format error');
     const sound = machine({ programs: { '/e/electron': { code: 0, output: '45.4.1' } } });
-    expect(await binaryObstacle(sound, '/e/electron')).toBeUndefined();
+    expect(await checkElectronBinary(sound, '/e/electron')).toBeUndefined();
   });
 });

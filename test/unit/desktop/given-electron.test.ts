@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseGivenElectron } from '../../../src-main/desktop/packaging/given-electron.ts';
+import { parseLocalElectron } from '../../../src-main/desktop/packaging/given-electron.ts';
 
 it.each([
   ['linux', '33.2.1:/my zips', '/my zips', undefined],
@@ -10,11 +10,11 @@ it.each([
 ] as const)(
   'on %s, QUORUM_LAB_ELECTRON=%s names the folder %s',
   (platform, value, zipFolder, sqliteBinding) => {
-    expect(parseGivenElectron(value, platform)).toEqual({ version: '33.2.1', zipFolder, sqliteBinding });
+    expect(parseLocalElectron(value, platform)).toEqual({ version: '33.2.1', zipFolder, sqliteBinding });
   },
 );
 
 it('an empty value is ignored, and a malformed one is an error', () => {
-  expect(parseGivenElectron('')).toBeUndefined();
-  expect(() => parseGivenElectron('33.2.1')).toThrow('VERSION:FOLDER[:SQLITE]');
+  expect(parseLocalElectron('')).toBeUndefined();
+  expect(() => parseLocalElectron('33.2.1')).toThrow('VERSION:FOLDER[:SQLITE]');
 });

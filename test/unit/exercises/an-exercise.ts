@@ -1,6 +1,6 @@
 /** A small exercise for tests, and what the lab does in it. */
 import { parseExercise, type Exercise } from '../../../src-main/exercises/exercise.ts';
-import type { Graded } from '../../../src-main/exercises/model/graded.ts';
+import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
 import { playSimulated } from '../../../src-main/exercises/play.ts';
 
 const TEXT = `format: quorum-lab/exercise
@@ -31,7 +31,7 @@ export function anExercise(objectives: string): Exercise {
 }
 
 /** What comes of these steps after the hand-over. */
-export function played(exercise: Exercise, ...steps: object[]): Promise<Graded> {
+export function played(exercise: Exercise, ...steps: object[]): Promise<AttemptGrade> {
   return playSimulated(exercise, { name: 'test', steps }, 1);
 }
 

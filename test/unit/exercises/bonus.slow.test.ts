@@ -1,8 +1,8 @@
 /** An objective for who is early: the exercise is solved without it, and it is proved all the same. */
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../../src-main/exercises/exercise.ts';
-import { prove } from '../../../src-main/exercises/proof.ts';
-import { offersNow } from '../../../src-main/exercises/tools.ts';
+import { verifyExercise } from '../../../src-main/exercises/proof.ts';
+import { availableOffers } from '../../../src-main/exercises/tools.ts';
 import { anExercise, played } from './an-exercise.ts';
 
 const KILLED = '{ id: killed, text: Kill, moments: [{ did: kill }, { when: leader elected }] }';
@@ -48,13 +48,14 @@ describe('a bonus', () => {
       FURTHER,
       `offers: { red: { label: Red, during: [killed, back], ${put('red')} }, blue: { label: Blue, during: back, ${put('blue')} } }`,
     );
-    const namesAt = (objective?: string) => Object.keys(offersNow({ offers }, { isReady: true, objective }));
+    const namesAt = (objective?: string) =>
+      Object.keys(availableOffers({ offers }, { isReady: true, objective }));
     expect([namesAt('killed'), namesAt('back'), namesAt()]).toEqual([['red'], ['red', 'blue'], []]);
   });
 
   it('is proved by what follows the solution, each act of which has to be needed', async () => {
     const further = FURTHER.replace('[', '[{ transfer: follower }, ');
-    expect(await prove(withBonus(undefined, further, DECOY), [1])).toMatchObject({
+    expect(await verifyExercise(withBonus(undefined, further, DECOY), [1])).toMatchObject({
       solution: { runs: 1, solved: 1 },
       bonus: { runs: 1, met: 1 },
       needless: ['step 1 of what follows it ({"transfer":"follower"})'],
@@ -63,7 +64,7 @@ describe('a bonus', () => {
 
   it('is not sound where nothing meets it', async () => {
     const idle = withBonus(undefined, 'further: [{ after: 1s, say: Nothing }]', DECOY);
-    const { bonus, problems } = await prove(idle, [1]);
+    const { bonus, problems } = await verifyExercise(idle, [1]);
     expect(bonus).toEqual({ runs: 1, met: 0 });
     expect(problems[0]).toMatch(/^The bonus is not met with seed 1\. back: Next: start/);
   }, 60_000);

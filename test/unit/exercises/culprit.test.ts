@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { Culprit } from '../../../src-main/exercises/culprit.ts';
-import { culpritForm } from '../../../src-main/exercises/culprit-form.ts';
+import { CulpritFinder } from '../../../src-main/exercises/culprit.ts';
+import { culpritSchema } from '../../../src-main/exercises/culprit-form.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 /** The place, from 1 on, of the event of n2 that `culprit` selects. */
 function selected(culprit: unknown, payloads: readonly EventPayload[]): number | undefined {
   const bug = {
     bug: 'vote-not-durable',
-    culprit: culpritForm.parse(culprit),
+    culprit: culpritSchema.parse(culprit),
     hint: '',
     explain: '',
   } as const;
-  const search = new Culprit({ bugs: [bug] });
+  const search = new CulpritFinder({ bugs: [bug] });
   for (const [at, payload] of payloads.entries())
     search.take({
       source: 'n2',
@@ -62,6 +62,6 @@ describe('a culprit pattern', () => {
   });
 
   it.each([{ reason: 'text' }, { candidat: 'n1' }, { term: 'one' }])('is refused with %j', (where) => {
-    expect(culpritForm.safeParse({ node: 'n2', event: 'vote', where }).success).toBe(false);
+    expect(culpritSchema.safeParse({ node: 'n2', event: 'vote', where }).success).toBe(false);
   });
 });

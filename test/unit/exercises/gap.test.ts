@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { playOf } from '../../../src-main/exercises/exercise-scenario.ts';
+import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scenario.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
-import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
-import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
 import { anExercise, objective } from './an-exercise.ts';
 
 it('An attempt that solves an exercise is no pass where its recording has a gap', async () => {
   const exercise = anExercise(objective('did: kill', 'when: leader elected'));
-  const scenario = playOf(exercise, 'test', [{ kill: 'leader' }, { wait: 'leader elected' }]);
-  const { options } = beginningOf(scenario);
+  const scenario = buildAttemptScenario(exercise, 'test', [{ kill: 'leader' }, { wait: 'leader elected' }]);
+  const { options } = resolveClusterSetup(scenario);
   const [whole, torn] = [new Grader(exercise), new Grader(exercise)];
   const gap = { kind: 'gap', of: 'n1', ofIncarnation: 1, fromSeq: 7, toSeq: 9 } as const;
-  await new StagedRun({ scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 1 }, (event) => {
+  await new VirtualRun({ scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 1 }, (event) => {
     whole.take(event);
     torn.take(event);
     if (event.kind === 'process-exited')

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Graded } from '../../../src-main/exercises/model/graded.ts';
+import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
 import { anExercise, objective, played } from './an-exercise.ts';
 
-const verdictsOf = ({ objectives }: Graded) => objectives.map(({ verdict }) => verdict);
-const reasonOf = ({ objectives }: Graded) => objectives[0]?.reason;
+const verdictsOf = ({ objectives }: AttemptGrade) => objectives.map(({ verdict }) => verdict);
+const reasonOf = ({ objectives }: AttemptGrade) => objectives[0]?.reason;
 
 describe('an objective', () => {
   const killed = anExercise(objective('did: { kill: leader }', 'when: leader elected'));

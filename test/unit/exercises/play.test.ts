@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { parseExercise, shippedExercise } from '../../../src-main/exercises/exercise.ts';
-import { partsOf, playSimulated } from '../../../src-main/exercises/play.ts';
+import { listScripts, playSimulated } from '../../../src-main/exercises/play.ts';
 import { recordingPlayer } from '../../../src-main/exercises/play-recorded.ts';
 import { FileError } from '../../../src-main/scenarios/text-file.ts';
 import { EXERCISE_TEXT } from './an-exercise.ts';
 
 it('grades a solution that acts at the instant of an election alike, with and without a trace', async () => {
   const exercise = parseExercise('a-test.yaml', EXERCISE_TEXT);
-  const [solution] = partsOf(exercise, 'simulation');
+  const [solution] = listScripts(exercise, 'simulation');
   const recorded = await recordingPlayer('simulation')(exercise, solution, 1);
   expect(recorded).toMatchObject({ solved: true, failure: null });
   expect(recorded).toMatchObject(await playSimulated(exercise, solution, 1));
@@ -15,7 +15,7 @@ it('grades a solution that acts at the instant of an election alike, with and wi
 
 it('refuses to simulate an exercise that needs real processes', async () => {
   const exercise = shippedExercise('machine-that-forgot');
-  const playing = recordingPlayer('simulation')(exercise, partsOf(exercise, 'simulation')[0], 1);
+  const playing = recordingPlayer('simulation')(exercise, listScripts(exercise, 'simulation')[0], 1);
   await expect(playing).rejects.toThrow(FileError);
   await expect(playing).rejects.toThrow('engines: [process]');
 });

@@ -3,7 +3,7 @@ import type { GradedRun } from '../../../src-main/exercises/model/graded.ts';
 import { resultRows, resultsCsv, resultWarnings } from '../../../src-main/exercises/model/result-rows.ts';
 import type { Student } from '../../../src-main/exercises/model/results.ts';
 import { printableCsv } from '../../../src-main/trace/model/csv.ts';
-import { readResults, resultsText } from '../../../src-main/exercises/results-file.ts';
+import { readResults, serializeResults } from '../../../src-main/exercises/results-file.ts';
 
 /** The runs are numbered in the order in which they began. */
 function attempt(run: number, met: number, more: Partial<GradedRun> = {}): GradedRun {
@@ -140,20 +140,20 @@ describe('a file of results', () => {
   const given = student('K7QM', attempt(1, 2), attempt(2, 0));
 
   it('is read as it was written, also as others save it', () => {
-    expect(readResults('a.json', resultsText(given))).toEqual(given);
-    const pretty = JSON.stringify(JSON.parse(resultsText(given)), undefined, 4).replaceAll('\n', '\r\n');
+    expect(readResults('a.json', serializeResults(given))).toEqual(given);
+    const pretty = JSON.stringify(JSON.parse(serializeResults(given)), undefined, 4).replaceAll('\n', '\r\n');
     expect(readResults('a.json', pretty)).toEqual(given);
   });
 
   it('of an earlier lab, which knew of no bonus, is read, too', () => {
-    const earlier = resultsText(given).replaceAll('"bonus":[],', '');
+    const earlier = serializeResults(given).replaceAll('"bonus":[],', '');
     expect(earlier).not.toContain('bonus');
     expect(readResults('a.json', earlier)).toEqual(given);
   });
 
   it('of another version is refused, with the reason', () => {
-    expect(() => readResults('a.json', resultsText(given).replace('"version":1', '"version":2'))).toThrow(
-      /^a\.json:1:\d+: this version of Quorum Lab reads results of version 1/,
-    );
+    expect(() =>
+      readResults('a.json', serializeResults(given).replace('"version":1', '"version":2')),
+    ).toThrow(/^a\.json:1:\d+: this version of Quorum Lab reads results of version 1/);
   });
 });

@@ -1,7 +1,7 @@
 /** What comes about when an exercise is solved is the answer that its explanation gives. */
 import { describe, expect, it } from 'vitest';
 import { shippedExercises } from '../../../src-main/exercises/exercise.ts';
-import { partsOf, playSimulated } from '../../../src-main/exercises/play.ts';
+import { listScripts, playSimulated } from '../../../src-main/exercises/play.ts';
 
 const RIGHT: Readonly<Record<string, string>> = {
   'see-an-election': 'After a second or more of silence',
@@ -27,7 +27,7 @@ const asked = shippedExercises().filter(
 
 describe('the answer to the question of', () => {
   it.each(asked.map((exercise) => [exercise.id, exercise] as const))('%s', async (id, exercise) => {
-    const { questions } = await playSimulated(exercise, partsOf(exercise, 'simulation')[0], 1);
+    const { questions } = await playSimulated(exercise, listScripts(exercise, 'simulation')[0], 1);
     const truth = questions[0]?.truth ?? 0;
     expect(truth).toBeGreaterThan(0);
     expect(exercise.questions[0]?.choices[truth - 1]?.say).toBe(RIGHT[id]);

@@ -1,7 +1,7 @@
 /** Every shipped exercise can be solved, and only by doing what it asks for. `lab exercise check all` does it on more seeds. */
 import { describe, expect, it } from 'vitest';
 import { shippedExercise, shippedExercises } from '../../../src-main/exercises/exercise.ts';
-import { prove } from '../../../src-main/exercises/proof.ts';
+import { verifyExercise } from '../../../src-main/exercises/proof.ts';
 import { sized } from '../../full-size.ts';
 import { played } from './an-exercise.ts';
 
@@ -14,7 +14,7 @@ describe('shipped exercises', () => {
       const seeds = exercise.bugs?.map((_, at) => at) ?? sized([3], [3, 4]);
       // The run in which nobody acts lasts twice `minutes` and takes most of the time, so only the campaign runs all of it.
       const minutes = sized(2, exercise.minutes);
-      const { problems, solution, bonus, decoys } = await prove({ ...exercise, minutes }, seeds);
+      const { problems, solution, bonus, decoys } = await verifyExercise({ ...exercise, minutes }, seeds);
       expect(problems).toEqual([]);
       expect(solution).toMatchObject({ runs: seeds.length, solved: seeds.length });
       const hasBonus = exercise.objectives.some((one) => one.bonus);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { offersNow, reasonAgainst } from '../../../src-main/exercises/tools.ts';
+import { availableOffers, commandRejectionReason } from '../../../src-main/exercises/tools.ts';
 import { anExercise, objective } from './an-exercise.ts';
 
 const early = anExercise(
@@ -10,12 +10,15 @@ const red = { kind: 'put', key: 'colour', value: 'red' };
 it('a button is there while its objective is the next one, and so is typing what it does', () => {
   const before = { isReady: true, isAnswered: true, objective: 'another' };
   const now = { isReady: true, isAnswered: true, objective: 'only' };
-  expect([before, now].map((standing) => Object.keys(offersNow(early, standing)))).toEqual([[], ['red']]);
-  expect(reasonAgainst(early, red, before)).toBe(
+  expect([before, now].map((standing) => Object.keys(availableOffers(early, standing)))).toEqual([
+    [],
+    ['red'],
+  ]);
+  expect(commandRejectionReason(early, red, before)).toBe(
     'That is no part of this exercise. Here you have “Kill”, “Restart”.',
   );
-  expect(reasonAgainst(early, red, now)).toBeUndefined();
+  expect(commandRejectionReason(early, red, now)).toBeUndefined();
   const preparing = { ...now, isReady: false };
-  expect(offersNow(early, preparing)).toEqual({});
-  expect(reasonAgainst(early, red, preparing)).toBe('The cluster is still being prepared.');
+  expect(availableOffers(early, preparing)).toEqual({});
+  expect(commandRejectionReason(early, red, preparing)).toBe('The cluster is still being prepared.');
 });

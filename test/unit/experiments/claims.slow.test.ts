@@ -3,13 +3,17 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { claimFiles, needsProcesses, readClaim } from '../../../src-main/experiments/claims/claim-file.ts';
-import { judgeClaim } from '../../../src-main/experiments/claims/judge-claim.ts';
-import { claimReports, claimsRoot, writeReport } from '../../../src-main/experiments/claims/reports.ts';
+import {
+  readBuiltInClaims,
+  needsProcesses,
+  readClaim,
+} from '../../../src-main/experiments/claims/claim-file.ts';
+import { evaluateClaim } from '../../../src-main/experiments/claims/judge-claim.ts';
+import { listClaimReports, claimsRoot, writeReport } from '../../../src-main/experiments/claims/reports.ts';
 import { folderForClaims, runClaims } from '../../../src-main/experiments/claims/run-claims.ts';
-import type { Reading } from '../../../src-main/experiments/measures/gauge.ts';
-import { runOrder } from '../../../src-main/experiments/results/run.ts';
-import type { PartTrials } from '../../../src-main/experiments/claims/take-figures.ts';
+import type { MeasureReading } from '../../../src-main/experiments/measures/gauge.ts';
+import { runExperimentRequest } from '../../../src-main/experiments/results/run.ts';
+import type { ClaimExperimentTrials } from '../../../src-main/experiments/claims/take-figures.ts';
 import type { TrialResult } from '../../../src-main/experiments/trials/trial.ts';
 import { schemaInFile, schemaText } from '../../golden/schemas.ts';
 
@@ -46,7 +50,9 @@ function claim(said = text) {
 }
 
 /** Trials that show these elections, point by point. */
-function trialsOf(...points: readonly (readonly Reading[])[]): ReadonlyMap<string, PartTrials> {
+function trialsOf(
+  ...points: readonly (readonly MeasureReading[])[]
+): ReadonlyMap<string, ClaimExperimentTrials> {
   const trials = points.map((values, point) =>
     values.map((election, at): TrialResult => {
       const nothing = { failure: null, unmet: [], noise: null, trace: null };
@@ -58,7 +64,7 @@ function trialsOf(...points: readonly (readonly Reading[])[]): ReadonlyMap<strin
 
 describe('the claims that come with the lab', () => {
   it('are those of the source document, and each says what would make it true', () => {
-    const claims = claimFiles();
+    const claims = readBuiltInClaims();
     expect(claims.map(({ claim }) => claim.id).join(' ')).toBe(
       'cockroachdb consul etcd gaps implicit-leader influxdb livelock message-complexity minority quorum raft-recovery slow-follower tikv two-round-trips',
     );
@@ -70,7 +76,7 @@ describe('the claims that come with the lab', () => {
   });
 
   it('say of what cannot be simulated', () => {
-    const ids = claimFiles().flatMap((one) => (needsProcesses(one) ? [one.claim.id] : []));
+    const ids = readBuiltInClaims().flatMap((one) => (needsProcesses(one) ? [one.claim.id] : []));
     expect(ids).toEqual(['consul', 'slow-follower']);
   });
 
@@ -81,7 +87,7 @@ describe('the claims that come with the lab', () => {
 
 describe('a claim', () => {
   it('holds when every figure is as it demands, each point by its own parameters', () => {
-    const { verdict, measured } = judgeClaim(claim(), trialsOf([220, 240, 230], [180, 190, 170]));
+    const { verdict, measured } = evaluateClaim(claim(), trialsOf([220, 240, 230], [180, 190, 170]));
     expect(verdict).toBe('holds');
     expect(measured.map(({ text: what, at, value, wanted, met }) => [what, at, value, wanted, met])).toEqual([
       ['Without a leader', 'servers few', 230, 'at most 300 ms', true],
@@ -93,7 +99,7 @@ describe('a claim', () => {
   });
 
   it('holds only when what it says beside a figure is so', () => {
-    expect(judgeClaim(claim(), trialsOf([220, 240, 400], [180, 190, 170]))).toMatchObject({
+    expect(evaluateClaim(claim(), trialsOf([220, 240, 400], [180, 190, 170]))).toMatchObject({
       verdict: 'holds only when',
       when: 'no vote is split',
     });
@@ -101,19 +107,19 @@ describe('a claim', () => {
 
   it('holds only when that is so which could not be measured', () => {
     const part = claim(text.replace('experiments:', 'onlyWhen: ten do as five\nexperiments:'));
-    expect(judgeClaim(part, trialsOf([220], [190]))).toMatchObject({
+    expect(evaluateClaim(part, trialsOf([220], [190]))).toMatchObject({
       verdict: 'holds only when',
       when: 'ten do as five',
     });
-    expect(judgeClaim(part, trialsOf([400], [190])).verdict).toBe('does not hold');
+    expect(evaluateClaim(part, trialsOf([400], [190])).verdict).toBe('does not hold');
   });
 
   it('does not hold when a figure is not as it demands, or a trial not as its scenario expects', () => {
-    expect(judgeClaim(claim(), trialsOf([220], [210])).verdict).toBe('does not hold');
+    expect(evaluateClaim(claim(), trialsOf([220], [210])).verdict).toBe('does not hold');
     const trials = trialsOf([220], [190]);
     const [first] = trials.get('crash')?.trials[0] ?? [];
     Object.assign(first ?? {}, { unmet: ['writes stop: 3 acknowledged'] });
-    expect(judgeClaim(claim(), trials)).toMatchObject({
+    expect(evaluateClaim(claim(), trials)).toMatchObject({
       verdict: 'does not hold',
       when: 'writes stop: 3 acknowledged',
     });
@@ -124,36 +130,36 @@ describe('a claim', () => {
     const noise = { timerLateMsP50: 0.2, timerLateMsP99: 1, timerLateMsMax: 2, timerLateShare: 0.001 };
     const rest = { syncMsP50: 1, syncShare: 0.01, stolen: 0.02, busy: 0.3 };
     Object.assign(trials.get('crash')?.trials[0]?.[0] ?? {}, { noise: { ...noise, ...rest } });
-    const { measured } = judgeClaim(claim(), trials);
+    const { measured } = evaluateClaim(claim(), trials);
     expect(measured[0]).toMatchObject({ noise: { ...noise, stolen: 0.02 }, warning: null });
     expect(measured[1]?.noise).toBeNull();
   });
 
   it('is unknown when nothing was measured, which is never a pass', () => {
-    expect(judgeClaim(claim(), trialsOf([], [190])).verdict).toBe('unknown');
-    expect(judgeClaim(claim(), new Map()).verdict).toBe('unknown');
+    expect(evaluateClaim(claim(), trialsOf([], [190])).verdict).toBe('unknown');
+    expect(evaluateClaim(claim(), new Map()).verdict).toBe('unknown');
   });
 
   it('is told by trials that were given up as far as they lasted', () => {
     const given = (atLeast: number) => trialsOf([{ atLeast }, 220, { atLeast }], [190]);
-    expect(judgeClaim(claim(), given(10_000))).toMatchObject({
+    expect(evaluateClaim(claim(), given(10_000))).toMatchObject({
       verdict: 'does not hold',
       when: 'Without a leader (servers few): trials were given up before it came, not at most 300 ms',
     });
-    expect(judgeClaim(claim(), given(250)).verdict).toBe('unknown');
+    expect(evaluateClaim(claim(), given(250)).verdict).toBe('unknown');
     const lasting = claim(text.replace('atMost: <servers.soon>', 'atLeast: 100'));
-    expect(judgeClaim(lasting, given(250)).measured[0]).toMatchObject({ value: null, met: true });
+    expect(evaluateClaim(lasting, given(250)).measured[0]).toMatchObject({ value: null, met: true });
   });
 
   it('counts the share within bounds that a parameter sets', () => {
     const byParameter = claim(text.replace('atMost: 250', 'atMost: <servers.soon>'));
-    const { measured } = judgeClaim(byParameter, trialsOf([290, 310], [190, 210, 220, 230]));
+    const { measured } = evaluateClaim(byParameter, trialsOf([290, 310], [190, 210, 220, 230]));
     expect(measured.filter(({ unit }) => unit === '%').map(({ value }) => value)).toEqual([50, 25]);
   });
 
   it('waits for what the lab does not have, and shows the rest', () => {
     const waiting = claim(text.replace('experiments:', 'waitsFor: Paxos\nexperiments:'));
-    const judged = judgeClaim(waiting, trialsOf([220], [190]));
+    const judged = evaluateClaim(waiting, trialsOf([220], [190]));
     expect(judged.verdict).toBe('waits');
     expect(judged.measured).toHaveLength(5);
   });
@@ -195,7 +201,10 @@ describe('a claim', () => {
     expect(report?.traces.length).toBeGreaterThan(0);
     expect(await runClaims({ claims, folder: out, threads: 1 })).toEqual([report]);
     expect(folderForClaims(root, claims)).not.toBe(out);
-    expect(claimReports(folder)[0]).toMatchObject({ verdict: 'unknown', when: 'it was not measured yet' });
+    expect(listClaimReports(folder)[0]).toMatchObject({
+      verdict: 'unknown',
+      when: 'it was not measured yet',
+    });
   });
 
   it('is run for a window as an experiment is, by its id', async () => {
@@ -206,9 +215,9 @@ describe('a claim', () => {
       begun.push(`${id.replace(/\/[^/]+\//, '/<when>/')} by ${engine}`);
       ended.abort();
     };
-    await runOrder({ ...run, order: { claims: ['etcd'] }, begun: begin });
+    await runExperimentRequest({ ...run, order: { claims: ['etcd'] }, begun: begin });
     expect(begun).toEqual(['claims/<when>/etcd.crash by simulation']);
-    await expect(runOrder({ ...run, order: { claims: ['none'] }, begun: begin })).rejects.toThrow(
+    await expect(runExperimentRequest({ ...run, order: { claims: ['none'] }, begun: begin })).rejects.toThrow(
       'There is no claim "none"',
     );
   });
@@ -221,12 +230,12 @@ describe('a claim', () => {
       path.join(kept, 'quorum.failures/traces/point-1-trial-1.qlab'),
     ];
     for (const [at, id] of ['etcd', 'quorum'].entries()) {
-      const found = claimReports(experiments).find((one) => one.id === id);
+      const found = listClaimReports(experiments).find((one) => one.id === id);
       if (found === undefined) throw new Error(`there is no claim ${id}`);
       const { traceTitles: _, ...report } = found;
       writeReport(kept, { ...report, traces: traces.slice(at, at + 1) });
     }
-    const titles = claimReports(experiments).flatMap(({ traceTitles }) => traceTitles);
+    const titles = listClaimReports(experiments).flatMap(({ traceTitles }) => traceTitles);
     expect(titles).toEqual(['majority, follower dead, trial 5', 'protocol raft, servers 3, trial 1']);
   });
 });

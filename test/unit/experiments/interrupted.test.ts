@@ -1,11 +1,11 @@
 /** Scenarios that are ended before they are done: nothing that was not looked at is met. */
 import { expect, it } from 'vitest';
-import type { Performed } from '../../../src-main/scenarios/performing/perform.ts';
+import type { StepsOutcome } from '../../../src-main/scenarios/performing/perform.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
 
-async function run(steps: string, forMs?: number, atEnd = ''): Promise<Performed> {
+async function run(steps: string, forMs?: number, atEnd = ''): Promise<StepsOutcome> {
   const text = `format: quorum-lab/scenario
 version: 1
 title: Ended
@@ -14,7 +14,7 @@ steps:
 ${steps}
   - end: run
 ${atEnd}`;
-  const staged = new StagedRun(
+  const staged = new VirtualRun(
     {
       scenario: parseScenario('ended.yaml', text),
       options: readProfile('raft-paper').options,
@@ -27,7 +27,7 @@ ${atEnd}`;
   return (await staged.perform()).performed;
 }
 
-const met = ({ met: all }: Performed) => all.map((one) => [one.text, one.met, one.judged ?? true]);
+const met = ({ met: all }: StepsOutcome) => all.map((one) => [one.text, one.met, one.judged ?? true]);
 
 it('a scenario that is ended before its steps names what was not judged', async () => {
   const steps = `  - expect: [{ leader: any }]

@@ -1,7 +1,7 @@
 import { afterAll, expect, it } from 'vitest';
-import { readFromTrace } from '../../../src-main/experiments/measures/from-trace.ts';
-import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
-import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { readMeasuresFromTrace } from '../../../src-main/experiments/measures/from-trace.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -19,15 +19,15 @@ title: Killed before the last vote is sent
 cluster: { nodes: 3, profile: etcd }
 steps: [{ kill: leader }, { wait: leader elected }, { after: 100ms, end: run }]`,
   );
-  const { options } = beginningOf(scenario);
-  const header = runHeader({ title: '', ...scenario.cluster, protocol: 'raft', options, seed: 1 });
+  const { options } = resolveClusterSetup(scenario);
+  const header = createRunHeader({ title: '', ...scenario.cluster, protocol: 'raft', options, seed: 1 });
   const traceFile = folder.file('qlab');
   await recordSimulated({ scenario, header, options, folder: folder.file('run'), traceFile });
   const database = openDatabase(traceFile, { readonly: true });
   const late = 'SELECT count(*) FROM message, fault WHERE rank = 0 AND term = 1 AND sent_ns > from_ns';
   expect(database.prepare(late).pluck().get()).toBe(1);
   // Two requests and one reply, for the pre-vote and for the vote.
-  expect(readFromTrace(database, ['messagesPerElection', 'messagesPerLeaderChange'])).toMatchObject({
+  expect(readMeasuresFromTrace(database, ['messagesPerElection', 'messagesPerLeaderChange'])).toMatchObject({
     messagesPerElection: 6,
     messagesPerLeaderChange: 6,
   });

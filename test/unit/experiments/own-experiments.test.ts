@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { answers } from '../../../src-main/experiments/results/answers.ts';
+import { queryHandlers } from '../../../src-main/experiments/results/answers.ts';
 
 const text = `format: quorum-lab/experiment
 version: 1
@@ -17,27 +17,29 @@ beforeEach(() => (root = mkdtempSync(path.join(tmpdir(), 'quorum-lab-own-'))));
 afterEach(() => rmSync(root, { recursive: true }));
 
 async function own(): Promise<object[]> {
-  return (await answers.experiments(root, {})).filter(({ isOwn }) => isOwn);
+  return (await queryHandlers.experiments(root, {})).filter(({ isOwn }) => isOwn);
 }
 
 it('an experiment of one’s own joins those of the lab, and a later file of its name takes its place', async () => {
-  expect(answers.keep(root, { file: 'My study.yml', text })).toMatchObject({ name: 'my-study' });
-  expect(answers.keep(root, { file: 'my-study.yaml', text: text.replace('10', '20') })).toMatchObject({
+  expect(queryHandlers.keep(root, { file: 'My study.yml', text })).toMatchObject({ name: 'my-study' });
+  expect(queryHandlers.keep(root, { file: 'my-study.yaml', text: text.replace('10', '20') })).toMatchObject({
     name: 'my-study',
   });
   expect(await own()).toMatchObject([{ name: 'my-study', title: 'My own study', trials: 20, flaw: null }]);
-  await answers.remove(root, { name: 'my-study' });
+  await queryHandlers.remove(root, { name: 'my-study' });
   expect(await own()).toEqual([]);
 });
 
 it('never takes the name of one of the lab’s, nor a place outside its folder', () => {
-  expect(answers.keep(root, { file: 'election-latency.yaml', text })).toMatchObject({
+  expect(queryHandlers.keep(root, { file: 'election-latency.yaml', text })).toMatchObject({
     name: 'own-election-latency',
   });
-  expect(answers.keep(root, { file: 'claims.yaml', text })).toMatchObject({ name: 'own-claims' });
-  expect(answers.keep(root, { file: '../../Ünder.yaml', text })).toMatchObject({ name: 'under' });
+  expect(queryHandlers.keep(root, { file: 'claims.yaml', text })).toMatchObject({ name: 'own-claims' });
+  expect(queryHandlers.keep(root, { file: '../../Ünder.yaml', text })).toMatchObject({ name: 'under' });
   expect(existsSync(path.join(root, 'under.yaml'))).toBe(true);
-  expect(() => answers.remove(root, { name: 'election-latency' })).toThrow(/no experiment .* of your own/);
+  expect(() => queryHandlers.remove(root, { name: 'election-latency' })).toThrow(
+    /no experiment .* of your own/,
+  );
 });
 
 it('never takes the place of one whose name differs in what an address cannot hold', async () => {
@@ -50,15 +52,15 @@ it('never takes the place of one whose name differs in what an address cannot ho
     `${long}PreVote.yaml`,
     `${long}leases.yaml`,
   ];
-  const names = files.map((file) => (answers.keep(root, { file, text }) as { name: string }).name);
+  const names = files.map((file) => (queryHandlers.keep(root, { file, text }) as { name: string }).name);
   expect(new Set(names).size).toBe(files.length);
   for (const name of names) expect(name).toMatch(/^[a-z0-9-]{1,60}$/);
-  expect(answers.keep(root, { file: '選挙.yml', text })).toMatchObject({ name: names[0] });
+  expect(queryHandlers.keep(root, { file: '選挙.yml', text })).toMatchObject({ name: names[0] });
   expect(await own()).toHaveLength(files.length);
 });
 
 it('is refused with its place where it is wrong, and reads no other file of this machine', () => {
-  const keep = (wrong: string): unknown => answers.keep(root, { file: 'a.yaml', text: wrong });
+  const keep = (wrong: string): unknown => queryHandlers.keep(root, { file: 'a.yaml', text: wrong });
   expect(() => keep(text.replace('trials', 'trails'))).toThrow(/^a\.yaml:5:1: unknown field "trails"/);
   for (const other of ['./mine.yaml', '/etc/hostname'])
     expect(() => keep(text.replace('leader-crash', other))).toThrow(/^a\.yaml:4:11: .* did not come along/);
@@ -77,7 +79,7 @@ it('two ranges of election timeouts make an experiment, which is kept like a fil
     { minMs: 150, maxMs: 300 },
     { minMs: 25, maxMs: 26.5 },
   ];
-  expect(answers.compareTimeouts(root, { ranges })).toMatchObject({
+  expect(queryHandlers.compareTimeouts(root, { ranges })).toMatchObject({
     ...{ name: 'timeouts-150-300-and-25-26-5', title: 'Election timeouts of 150-300 and 25-26.5 ms' },
     ...{ trials: 200, points: { simulation: 2 }, isOwn: true, flaw: null },
   });

@@ -5,17 +5,17 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { describeOutcome } from '../../../src-main/cli/experiment-words.ts';
 import type { ResultsOutcome } from '../../../src-main/experiments/model/results.ts';
-import { answers } from '../../../src-main/experiments/results/answers.ts';
+import { queryHandlers } from '../../../src-main/experiments/results/answers.ts';
 import { folderOfResults } from '../../../src-main/experiments/results/folders.ts';
-import { runOrder } from '../../../src-main/experiments/results/run.ts';
+import { runExperimentRequest } from '../../../src-main/experiments/results/run.ts';
 import { parseExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
 import { runSimulatedTrial } from '../../../src-main/experiments/trials/simulated-trial.ts';
-import { summarise } from '../../../src-main/experiments/trials/summary.ts';
+import { summarizeExperiment } from '../../../src-main/experiments/trials/summary.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { boxOf } from '../../../src-renderer/components/charts/boxes.ts';
-import { curveOfValues } from '../../../src-renderer/components/charts/curves.ts';
+import { computeBoxPlot } from '../../../src-renderer/components/charts/boxes.ts';
+import { cdfFromValues } from '../../../src-renderer/components/charts/curves.ts';
 import {
   boxesSql,
   distributionsSql,
@@ -78,7 +78,7 @@ async function completeOutcome(reference?: number): Promise<ResultsOutcome> {
     });
     results.finish([8, 8]);
     results.close();
-    return await answers.outcome(root, { id, ...(reference === undefined ? {} : { reference }) });
+    return await queryHandlers.outcome(root, { id, ...(reference === undefined ? {} : { reference }) });
   } finally {
     rmSync(path.join(root, 'complete'), { recursive: true });
   }
@@ -86,7 +86,7 @@ async function completeOutcome(reference?: number): Promise<ResultsOutcome> {
 
 describe('results of experiments', () => {
   it('are listed with how far they have come, and what cannot be read with its reason', async () => {
-    const results = await answers.results(root, {});
+    const results = await queryHandlers.results(root, {});
     expect(results).toHaveLength(1);
     expect(results[0]).toMatchObject({
       ...{ id: ID, title: 'Crashes', engine: 'simulation', state: 'interrupted', done: 16, wanted: 24 },
@@ -96,7 +96,7 @@ describe('results of experiments', () => {
   it('have the figures that the command line prints', async () => {
     const outcome = await completeOutcome();
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
-    const points = summarise(experiment, results);
+    const points = summarizeExperiment(experiment, results);
     results.close();
     expect(outcome.points.map(({ figures }) => figures)).toEqual(points.map(({ figures }) => figures));
     expect(outcome.points.map(({ labels }) => labels)).toEqual([{ nodes: 3 }, { nodes: 5 }]);
@@ -104,8 +104,8 @@ describe('results of experiments', () => {
   });
 
   it('lead from a trial to its trace, which is recorded then if nobody kept it', async () => {
-    const trace = await answers.trace(root, { id: ID, point: 1, trial: 3 });
-    const trials = await answers.trials(root, { id: ID, measures: ['election'] });
+    const trace = await queryHandlers.trace(root, { id: ID, point: 1, trial: 3 });
+    const trials = await queryHandlers.trials(root, { id: ID, measures: ['election'] });
     expect(trials[1]?.recorded).toEqual([2]);
     expect(trials[1]?.trials[2]).toBe(3);
     const opened = openTrace(trace);
@@ -115,15 +115,15 @@ describe('results of experiments', () => {
       trials[1]?.values['election']?.[2] ?? 0,
       9,
     );
-    expect(await answers.trace(root, { id: ID, point: 1, trial: 3 })).toBe(trace);
-    await expect(answers.trace(root, { id: ID, point: 1, trial: 99 })).rejects.toThrow(/no trial 99/);
+    expect(await queryHandlers.trace(root, { id: ID, point: 1, trial: 3 })).toBe(trace);
+    await expect(queryHandlers.trace(root, { id: ID, point: 1, trial: 99 })).rejects.toThrow(/no trial 99/);
   });
 
   it('record a trace again whose file is gone, once for all who ask for it', async () => {
     const trial = { id: ID, point: 0, trial: 2 };
-    const gone = await answers.trace(root, trial);
+    const gone = await queryHandlers.trace(root, trial);
     rmSync(gone);
-    const both = await Promise.all([answers.trace(root, trial), answers.trace(root, trial)]);
+    const both = await Promise.all([queryHandlers.trace(root, trial), queryHandlers.trace(root, trial)]);
     expect(both).toEqual([gone, gone]);
     openTrace(gone).close();
     const left = readdirSync(path.dirname(gone)).filter((name) => name.includes('trial-2'));
@@ -159,20 +159,20 @@ measures: [election]
     results.add([await runSimulatedTrial(beside, { point: 0, number: 1 })]);
     results.close();
     const begun: string[] = [];
-    await runOrder({
+    await runExperimentRequest({
       ...{ root, order: { id }, signal: new AbortController().signal },
       begun: (one) => begun.push(one),
       progress: () => undefined,
     });
     expect(begun).toEqual([id]);
-    const [trials] = await answers.trials(root, { id, measures: ['election'] });
+    const [trials] = await queryHandlers.trials(root, { id, measures: ['election'] });
     expect(trials?.trials).toEqual([1, 2, 3]);
-    openTrace(await answers.trace(root, { id, point: 0, trial: 2 })).close();
+    openTrace(await queryHandlers.trace(root, { id, point: 0, trial: 2 })).close();
     rmSync(path.join(root, 'beside'), { recursive: true });
   }, 60_000);
 
   it('are not compared until all trials have finished', async () => {
-    const { points } = await answers.outcome(root, { id: ID });
+    const { points } = await queryHandlers.outcome(root, { id: ID });
     expect(points.map(({ trials, figures }) => [trials, figures['election']?.comparison])).toEqual([
       [8, null],
       [8, null],
@@ -181,7 +181,10 @@ measures: [election]
 
   it('are printed with the size of the effect and the number of trials', () => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
-    const printed = describeOutcome(experiment, { points: summarise(experiment, results), reference: 0 });
+    const printed = describeOutcome(experiment, {
+      points: summarizeExperiment(experiment, results),
+      reference: 0,
+    });
     results.close();
     expect(printed).toMatch(/^nodes +trials +median +longer +p/m);
     expect(printed).toMatch(/^5 +8 +[+-][\d.]+ ms \([+-][\d.]+ %\) /m);
@@ -204,8 +207,8 @@ measures: [election]
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     results.finish([5, 0]);
     results.close();
-    const [few, all] = await answers.trials(root, { id: ID, measures: ['election'] });
-    const { points } = await answers.outcome(root, { id: ID });
+    const [few, all] = await queryHandlers.trials(root, { id: ID, measures: ['election'] });
+    const { points } = await queryHandlers.outcome(root, { id: ID });
     expect([few, all].map((one) => [one?.total, one?.trials.length])).toEqual([
       [5, 5],
       [8, 8],
@@ -220,20 +223,20 @@ measures: [election]
 
 describe('the query beside a chart of an experiment', () => {
   it('gives what is drawn', async () => {
-    const [trials] = await answers.trials(root, { id: ID, measures: ['election'] });
+    const [trials] = await queryHandlers.trials(root, { id: ID, measures: ['election'] });
     const values = trials?.values['election'] ?? [];
     const shares = ask(distributionsSql('election')).filter(({ parameters }) => parameters === '{"nodes":3}');
     expect(shares.map(({ value, share }) => ({ value, share }))).toEqual(
-      curveOfValues(values.flatMap((value) => value ?? [])),
+      cdfFromValues(values.flatMap((value) => value ?? [])),
     );
-    const box = boxOf(values);
+    const box = computeBoxPlot(values);
     expect(ask(boxesSql('election'))[0]).toMatchObject({
       ...{ quarter: box?.quarter, median: box?.median, three_quarters: box?.threeQuarters },
     });
     const slowest = Math.max(...values.map((value) => value ?? 0));
     expect(ask(trialsSql('election', 0))[0]).toMatchObject({ value: slowest, seed: expect.any(Number) });
     const parts = ['detection', 'campaign', 'firstCommit'];
-    const [drawn] = await answers.trials(root, { id: ID, measures: parts });
+    const [drawn] = await queryHandlers.trials(root, { id: ID, measures: parts });
     expect(ask(phasesSql(parts, 0, [2, 4]))).toEqual(
       [2, 4].map((trial) => ({
         trial,
@@ -252,7 +255,7 @@ describe('a box whose trials were partly given up', () => {
     const [row] = database.prepare(boxesSql('election')).all();
     database.close();
     expect(row).toMatchObject({ count: 4, quarter: 200, median: 300, three_quarters: null });
-    expect(boxOf([Infinity, 300, 200, Infinity])).toMatchObject({
+    expect(computeBoxPlot([Infinity, 300, 200, Infinity])).toMatchObject({
       quarter: 200,
       median: 300,
       threeQuarters: Infinity,
@@ -271,7 +274,7 @@ describe('the query beside a chart of a run', () => {
   });
 
   it('gives what is drawn', async () => {
-    const trace = await answers.trace(root, { id: ID, point: 0, trial: 1 });
+    const trace = await queryHandlers.trace(root, { id: ID, point: 0, trial: 1 });
     expect(existsSync(trace)).toBe(true);
     const opened = openTrace(trace);
     const { durationNs } = opened.query('info', {});

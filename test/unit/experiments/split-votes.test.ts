@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { splitShare, termsExpected } from '../../../src-main/experiments/split-votes/closed-form.ts';
+import {
+  splitVoteProbability,
+  expectedTerms,
+} from '../../../src-main/experiments/split-votes/closed-form.ts';
 import { firstElectionSplits } from '../../../src-main/experiments/split-votes/first-election.ts';
 import { binomialInterval } from '../../../src-main/experiments/statistics/binomial.ts';
 
@@ -12,11 +15,11 @@ describe('the share of first elections that split', () => {
     [9, 7, 0.2, 0.148],
     [9, 5, 0.1, 0.4095],
   ])('of %i servers with %i up and a latency of %f is %f', (servers, alive, latency, share) => {
-    expect(splitShare({ servers, alive, latency })).toBeCloseTo(share, 4);
+    expect(splitVoteProbability({ servers, alive, latency })).toBeCloseTo(share, 4);
   });
 
   it('says how many terms an election takes', () => {
-    expect(termsExpected(0.5)).toBe(2);
+    expect(expectedTerms(0.5)).toBe(2);
   });
 
   it('is that of simulated clusters; "lab bench split-votes" counts a hundred thousand of each', () => {
@@ -25,7 +28,7 @@ describe('the share of first elections that split', () => {
     let splits = 0;
     for (let seed = 1; seed <= trials; seed++) if (firstElectionSplits(election, seed)) splits++;
     const { low, high } = binomialInterval(splits, trials, 0.9999);
-    expect(splitShare(election)).toBeGreaterThan(low);
-    expect(splitShare(election)).toBeLessThan(high);
+    expect(splitVoteProbability(election)).toBeGreaterThan(low);
+    expect(splitVoteProbability(election)).toBeLessThan(high);
   });
 });

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Catalogue } from '../../../src-main/lab/catalogue.ts';
+import { RunCatalogue } from '../../../src-main/lab/catalogue.ts';
 
 let folder: string;
 let file: string;
@@ -14,41 +14,41 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 describe('a catalogue that two labs write', () => {
   it('holds what both have written, each over what the other knew', () => {
-    const [one, other] = [new Catalogue(file), new Catalogue(file)];
+    const [one, other] = [new RunCatalogue(file), new RunCatalogue(file)];
     one.rename('a', 'From one');
     other.rename('b', 'From the other');
-    one.addElsewhere('c', '/traces/c.qlab', { fileBytes: 1, changedMs: 2 });
+    one.addExternal('c', '/traces/c.qlab', { fileBytes: 1, changedMs: 2 });
     other.setVerified('c', ['page 7']);
-    for (const catalogue of [one, other, new Catalogue(file)]) {
-      expect(catalogue.elsewhere('c')).toBe('/traces/c.qlab');
+    for (const catalogue of [one, other, new RunCatalogue(file)]) {
+      expect(catalogue.originalPath('c')).toBe('/traces/c.qlab');
       expect(catalogue.verified('c')).toEqual({ problems: ['page 7'] });
       expect([catalogue.title('a'), catalogue.title('b')]).toEqual(['From one', 'From the other']);
-      expect(catalogue.runsElsewhere()).toEqual(['c']);
+      expect(catalogue.externalRuns()).toEqual(['c']);
     }
   });
 
   it('forgets for both what one of them drops', () => {
-    const [one, other] = [new Catalogue(file), new Catalogue(file)];
-    one.addElsewhere('a', '/traces/a.qlab', undefined);
+    const [one, other] = [new RunCatalogue(file), new RunCatalogue(file)];
+    one.addExternal('a', '/traces/a.qlab', undefined);
     other.drop('a');
     other.rename('b', 'Still there');
-    expect(one.runsElsewhere()).toEqual([]);
+    expect(one.externalRuns()).toEqual([]);
     expect(one.title('b')).toBe('Still there');
   });
 
   it('is written all the same when a lab died holding its lock, and keeps nothing beside it', () => {
     writeFileSync(`${file}.lock`, '');
-    new Catalogue(file).rename('a', 'After a crash');
-    expect(new Catalogue(file).title('a')).toBe('After a crash');
+    new RunCatalogue(file).rename('a', 'After a crash');
+    expect(new RunCatalogue(file).title('a')).toBe('After a crash');
     expect(readdirSync(folder)).toEqual(['catalogue.json']);
   });
 
   it('begins anew where it cannot be read', () => {
     writeFileSync(file, '{"format":"quorum-lab/catalogue","version":1,"runs":{"a":');
-    const catalogue = new Catalogue(file);
-    expect(catalogue.runsElsewhere()).toEqual([]);
+    const catalogue = new RunCatalogue(file);
+    expect(catalogue.externalRuns()).toEqual([]);
     catalogue.rename('a', 'New');
-    expect(new Catalogue(file).title('a')).toBe('New');
+    expect(new RunCatalogue(file).title('a')).toBe('New');
     // Somebody may want the titles back that stood there.
     expect(readdirSync(folder)).toEqual([
       'catalogue.json',
@@ -57,13 +57,16 @@ describe('a catalogue that two labs write', () => {
   });
 
   it('leaves that of a later lab as it is, and has its own', () => {
-    const [early, later] = [new Catalogue(file), '{"format":"quorum-lab/catalogue","version":2,"runs":[]}'];
+    const [early, later] = [
+      new RunCatalogue(file),
+      '{"format":"quorum-lab/catalogue","version":2,"runs":[]}',
+    ];
     early.rename('a', 'Before');
     writeFileSync(file, later);
     early.rename('b', 'While it ran');
-    new Catalogue(file).rename('c', 'Afterwards');
+    new RunCatalogue(file).rename('c', 'Afterwards');
     expect(readFileSync(file, 'utf8')).toBe(later);
-    const titles = ['a', 'b', 'c'].map((runId) => new Catalogue(file).title(runId));
+    const titles = ['a', 'b', 'c'].map((runId) => new RunCatalogue(file).title(runId));
     expect(titles).toEqual(['Before', 'While it ran', 'Afterwards']);
   });
 });

@@ -14,8 +14,8 @@ import type * as FsPromises from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ForeignTraces } from '../../../src-main/lab/foreign-traces.ts';
-import { keepUpload, TooLarge } from '../../../src-main/lab/upload.ts';
+import { ExternalTraceStore } from '../../../src-main/lab/foreign-traces.ts';
+import { saveUpload, UploadTooLargeError } from '../../../src-main/lab/upload.ts';
 
 /** As on a file system that cannot share blocks between files. */
 vi.mock('node:fs/promises', async (load) => ({
@@ -27,10 +27,10 @@ const RUN = '01890a5d-ac96-774b-bcce-b30200000001';
 const MIB = 2 ** 20;
 
 let folder: string;
-let foreign: ForeignTraces;
+let foreign: ExternalTraceStore;
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'foreign-'));
-  foreign = new ForeignTraces(path.join(folder, 'foreign'));
+  foreign = new ExternalTraceStore(path.join(folder, 'foreign'));
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
@@ -121,7 +121,7 @@ describe('a trace that a window sends', () => {
       }
     };
     await expect(foreign.receive(more(), 2 * MIB)).rejects.toThrow(
-      new TooLarge('A trace of more than 2 MiB cannot be sent.'),
+      new UploadTooLargeError('A trace of more than 2 MiB cannot be sent.'),
     );
     expect(taken).toBe(3 * MIB);
     expect(readdirSync(path.join(folder, 'foreign'))).toEqual([]);
@@ -129,7 +129,7 @@ describe('a trace that a window sends', () => {
 
   it('never takes the place of a file that is there', async () => {
     const file = original(100);
-    await expect(keepUpload(file, inPieces(bytesOf(200), 50), MIB, 'file')).rejects.toThrow(/EEXIST/);
+    await expect(saveUpload(file, inPieces(bytesOf(200), 50), MIB, 'file')).rejects.toThrow(/EEXIST/);
     expect(statSync(file).size).toBe(100);
   });
 });

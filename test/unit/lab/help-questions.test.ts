@@ -1,14 +1,14 @@
 /** What people ask, as they type it into the search of Help: the answer is among the first that they see. */
 import { expect, it } from 'vitest';
 import { helpPages } from '../../../src-main/lab/help-pages.ts';
-import { findSections, indexSections } from '../../../src-renderer/features/help/search-index.ts';
-import { sectionsOf } from '../../../src-renderer/features/help/sections.ts';
+import { searchSections, indexSections } from '../../../src-renderer/features/help/search-index.ts';
+import { splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
 
 const SEEN = 3;
 const index = indexSections(
   helpPages()
     .filter(({ name }) => name !== 'licences')
-    .flatMap((page) => sectionsOf(page, page.markdown)),
+    .flatMap((page) => splitIntoSections(page, page.markdown)),
 );
 
 it.each([
@@ -48,7 +48,7 @@ it.each([
   ['write to a follower', 'reading-the-views#write-through-one-node'],
   ['data directory', 'getting-started#where-are-traces-stored'],
 ])('%s: %s', (typed, answer) => {
-  const found = findSections(index, typed, SEEN).map(({ id, page }) => (answer.includes('#') ? id : page));
+  const found = searchSections(index, typed, SEEN).map(({ id, page }) => (answer.includes('#') ? id : page));
   expect(found).toContain(answer);
 });
 
@@ -63,5 +63,5 @@ it.each([
   ['export', 'exchange'],
   ['quorum', 'primer'],
 ])('ranks the page that explains "%s" first', (term, page) => {
-  expect(findSections(index, term, 1)).toMatchObject([{ page }]);
+  expect(searchSections(index, term, 1)).toMatchObject([{ page }]);
 });

@@ -14,9 +14,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Reaper } from '../../../src-main/cluster/reaper.ts';
-import { Recordings } from '../../../src-main/lab/recordings.ts';
-import { setAside, waitingPlace } from '../../../src-main/lab/replaced-trace.ts';
-import { ownName } from '../../../src-main/runtime/liveness.ts';
+import { RecordingRegistry } from '../../../src-main/lab/recordings.ts';
+import { moveTraceToBackup, findBackupPath } from '../../../src-main/lab/replaced-trace.ts';
+import { uniqueProcessName } from '../../../src-main/runtime/liveness.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
 const RUN = '018f0000-0000-7000-8000-000000000001';
@@ -36,7 +36,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Notes a run as a lab does that is killed right afterwards. */
 function noteOfTheDead(more: object = {}): void {
-  const recordings = new Recordings(notes);
+  const recordings = new RecordingRegistry(notes);
   recordings.begin({ runId: RUN, traceFile, folder: spools, temporary: true, ...more });
   const file = path.join(notes, `${RUN}.json`);
   const { pid } = spawnSync(process.execPath, ['-e', '']);
@@ -47,7 +47,7 @@ function noteOfTheDead(more: object = {}): void {
 async function settle(): Promise<string[]> {
   const told: string[] = [];
   const reaper = new Reaper();
-  await new Recordings(notes).settle(path.join(folder, 'runs'), reaper, (text) => told.push(text));
+  await new RecordingRegistry(notes).settle(path.join(folder, 'runs'), reaper, (text) => told.push(text));
   reaper.close();
   return told;
 }
@@ -64,14 +64,14 @@ describe('an older trace whose name the run was to take', () => {
   beforeEach(() => {
     writeFileSync(traceFile, 'older');
     writeFileSync(`${traceFile}-wal`, 'of the older');
-    older = waitingPlace(traceFile) ?? '';
+    older = findBackupPath(traceFile) ?? '';
   });
 
   function expectOlder(): void {
     expect(readFileSync(traceFile, 'utf8')).toBe('older');
     expect(readFileSync(`${traceFile}-wal`, 'utf8')).toBe('of the older');
     expect(readdirSync(folder).filter((name) => !name.startsWith('run.qlab'))).toEqual(['notes']);
-    expect(waitingPlace(traceFile)).toBe(older);
+    expect(findBackupPath(traceFile)).toBe(older);
     expect(readdirSync(notes)).toEqual([]);
   }
 
@@ -83,7 +83,7 @@ describe('an older trace whose name the run was to take', () => {
 
   it('comes back in the place of a run that had not started, and that is told', async () => {
     noteOfTheDead({ older });
-    setAside(traceFile, older);
+    moveTraceToBackup(traceFile, older);
     begunTrace(RUN);
     const told = await settle();
     expectOlder();
@@ -92,7 +92,7 @@ describe('an older trace whose name the run was to take', () => {
 
   it('is told to stay aside where somebody has put another file in its place', async () => {
     noteOfTheDead({ older });
-    setAside(traceFile, older);
+    moveTraceToBackup(traceFile, older);
     begunTrace('another');
     const told = await settle();
     expect(told).toEqual([expect.stringContaining(`is now ${older}`)]);
@@ -101,9 +101,9 @@ describe('an older trace whose name the run was to take', () => {
 
   it('goes when the run had started, and one that waits already is never overwritten', async () => {
     noteOfTheDead({ older, started: true });
-    setAside(traceFile, older);
+    moveTraceToBackup(traceFile, older);
     writeFileSync(traceFile, '');
-    expect(waitingPlace(traceFile)).toBe(`${traceFile}.older2`);
+    expect(findBackupPath(traceFile)).toBe(`${traceFile}.older2`);
     rmSync(traceFile);
     await settle();
     expect(readdirSync(folder)).toEqual(['notes']);
@@ -123,15 +123,15 @@ it('a run that waits to be opened takes no other trace with it that waits under 
 
 it('one lab alone settles a run, and what one left half-settled that was killed the next one takes up', async () => {
   writeFileSync(traceFile, 'older');
-  const older = waitingPlace(traceFile) ?? '';
+  const older = findBackupPath(traceFile) ?? '';
   noteOfTheDead({ older });
-  setAside(traceFile, older);
+  moveTraceToBackup(traceFile, older);
   const note = path.join(notes, `${RUN}.json`);
-  renameSync(note, `${note}.${ownName()}`);
+  renameSync(note, `${note}.${uniqueProcessName()}`);
   await settle();
   expect(existsSync(traceFile)).toBe(false);
   const { pid } = spawnSync(process.execPath, ['-e', '']);
-  renameSync(`${note}.${ownName()}`, `${note}.${pid}`);
+  renameSync(`${note}.${uniqueProcessName()}`, `${note}.${pid}`);
   const told = await Promise.all([settle(), settle()]);
   expect(told.flat()).toHaveLength(1);
   expect(readFileSync(traceFile, 'utf8')).toBe('older');
@@ -148,7 +148,7 @@ it('spools without a trace go, but not while a trace may lie on a disk that is n
 });
 
 it('nothing is settled that another machine or container may be recording', async () => {
-  const [pid, , start] = ownName().split('.');
+  const [pid, , start] = uniqueProcessName().split('.');
   for (const more of [{ host: 'another' }, { owner: `${pid}.1.${start}` }]) {
     noteOfTheDead(more);
     await settle();
@@ -157,7 +157,7 @@ it('nothing is settled that another machine or container may be recording', asyn
 });
 
 it('nothing of a run is touched whose lab is alive, and its trace is taken', async () => {
-  const recordings = new Recordings(notes);
+  const recordings = new RecordingRegistry(notes);
   recordings.begin({ runId: RUN, traceFile, folder: spools, temporary: true });
   expect(await settle()).toEqual([]);
   expect(existsSync(spools)).toBe(true);

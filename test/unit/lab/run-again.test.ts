@@ -3,12 +3,12 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { AgainAsked } from '../../../src-main/api/contract.ts';
-import { prepareAgain, type PreparedAgain } from '../../../src-main/lab/run-again.ts';
-import type { Ask } from '../../../src-main/lab/recorded-scenario.ts';
-import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
-import { simulateAnew } from '../../../src-main/scenarios/forking/simulate-anew.ts';
-import { runHeader } from '../../../src-main/scenarios/header.ts';
+import type { RerunRequest } from '../../../src-main/api/contract.ts';
+import { prepareRerun, type PreparedRerun } from '../../../src-main/lab/run-again.ts';
+import type { RunQuery } from '../../../src-main/lab/recorded-scenario.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { simulateFromStart } from '../../../src-main/scenarios/forking/simulate-anew.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { readScenarioText } from '../../../src-main/scenarios/scenario.ts';
@@ -18,7 +18,7 @@ import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts
 import type { Command } from '../../../src-main/trace/model/commands.ts';
 import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
-import { faultAt, MS, plainSchedule } from '../simulation/plain-schedule.ts';
+import { createFaultAction, MS, plainSchedule } from '../simulation/plain-schedule.ts';
 import { elect, sampleHeader, SampleRun, startNode } from '../trace/sample-run.ts';
 
 let folder: string;
@@ -39,20 +39,20 @@ function open(trace: string): OpenTrace {
   return one;
 }
 
-function again(asked: Omit<AgainAsked, 'runId'>, title?: string): Promise<PreparedAgain> {
+function again(asked: Omit<RerunRequest, 'runId'>, title?: string): Promise<PreparedRerun> {
   const trace = open(file);
-  const ask: Ask = (query, params) => Promise.resolve(trace.query(query, params));
-  return prepareAgain(ask, { runId: '', ...asked }, title);
+  const ask: RunQuery = (query, params) => Promise.resolve(trace.query(query, params));
+  return prepareRerun(ask, { runId: '', ...asked }, title);
 }
 
 /** Simulates what was prepared, and opens its trace. */
-async function simulated({ run }: PreparedAgain): Promise<OpenTrace> {
+async function simulated({ run }: PreparedRerun): Promise<OpenTrace> {
   if (run.kind !== 'simulation') throw new Error('it would run on processes');
   const place = path.join(folder, 'again');
   mkdirSync(place);
   const { kind: _, ...how } = run;
   const trace = path.join(place, 'run.qlab');
-  await simulateAnew({ kind: 'simulate', ...how, file: trace });
+  await simulateFromStart({ kind: 'simulate', ...how, file: trace });
   return open(trace);
 }
 
@@ -69,10 +69,10 @@ steps:
 
 async function simulateScenario(text: string, seed: number): Promise<void> {
   const { scenario } = readScenarioText('crash.yaml', text);
-  const { protocol, options } = beginningOf(scenario);
+  const { protocol, options } = resolveClusterSetup(scenario);
   const { title, cluster } = scenario;
   const { nodes, profile } = cluster;
-  const header = runHeader({ title, protocol, profile, options, nodes, seed, scenario: text });
+  const header = createRunHeader({ title, protocol, profile, options, nodes, seed, scenario: text });
   await recordSimulated({ scenario, header, options, folder, traceFile: file });
 }
 
@@ -133,7 +133,9 @@ describe('a random schedule, run again with Paxos', () => {
     });
 
   it('meets the same faults at the same times', async () => {
-    await write(plainSchedule({ actions: [faultAt(900 * MS, { type: 'kill', node: 'n2' }, 300 * MS)] }));
+    await write(
+      plainSchedule({ actions: [createFaultAction(900 * MS, { type: 'kill', node: 'n2' }, 300 * MS)] }),
+    );
     const prepared = await again({ protocol: 'paxos' });
     // A schedule knows its own seed.
     expect(prepared.seed).toBe(1);

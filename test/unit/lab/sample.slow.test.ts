@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Reaper } from '../../../src-main/cluster/reaper.ts';
-import { packSample, Sample, samplesFolder } from '../../../src-main/lab/sample.ts';
+import { packSample, SampleRun, samplesFolder } from '../../../src-main/lab/sample.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
 import { SCHEMA_VERSION, tableNames } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -31,7 +31,7 @@ const titles = async (runId: string) =>
   (await saved.query(runId, 'bookmarks', {})).bookmarks.map(({ title }) => title);
 
 it('The sample opens, and holds one crash, one election after it, and captions that begin before the crash', async () => {
-  const runId = await new Sample(saved).open();
+  const runId = await new SampleRun(saved).open();
   const info = await saved.query(runId, 'info', {});
   expect(info).toMatchObject({ runId, status: 'complete', gaps: 0, elections: 2, faults: 1 });
   expect(info.schemaVersion).toBe(SCHEMA_VERSION);
@@ -45,7 +45,7 @@ it('The sample opens, and holds one crash, one election after it, and captions t
 });
 
 it('However often it is opened there is one, with what was noted in it; once deleted it comes back as it was', async () => {
-  const sample = new Sample(saved);
+  const sample = new SampleRun(saved);
   const [runId, again] = await Promise.all([sample.open(), sample.open()]);
   expect(again).toBe(runId);
   const captions = await titles(runId);
@@ -62,7 +62,7 @@ it('However often it is opened there is one, with what was noted in it; once del
 });
 
 it('A copy that was damaged since is replaced', async () => {
-  const sample = new Sample(saved);
+  const sample = new SampleRun(saved);
   const runId = await sample.open();
   saved.forget(runId);
   writeFileSync(saved.fileOf(runId), 'no trace any more');
@@ -74,12 +74,12 @@ it('A copy that was damaged since is replaced', async () => {
 it('A sample that an earlier version recorded is brought to this one', async () => {
   const runId = runIn(EARLIER);
   writeFileSync(path.join(folder, `leader-crash.${runId}.qlab.br`), packSample(readFileSync(EARLIER)));
-  expect(await new Sample(saved, folder).open()).toBe(runId);
+  expect(await new SampleRun(saved, folder).open()).toBe(runId);
   expect((await saved.query(runId, 'info', {})).schemaVersion).toBe(SCHEMA_VERSION);
 });
 
 it('Where it is missing the reason and the remedy are said', async () => {
-  await expect(new Sample(saved, folder).open()).rejects.toThrow(
+  await expect(new SampleRun(saved, folder).open()).rejects.toThrow(
     `The sample is missing from ${folder}. Install Quorum Lab again.`,
   );
 });
@@ -89,7 +89,7 @@ it('It is small, and says nothing of the machine that recorded it', async () => 
   expect(others).toEqual([]);
   expect(readFileSync(path.join(samplesFolder(), packed ?? '')).length).toBeLessThan(400_000);
   const copy = path.join(folder, 'copy.qlab');
-  copyFileSync(saved.fileOf(await new Sample(saved).open()), copy);
+  copyFileSync(saved.fileOf(await new SampleRun(saved).open()), copy);
   const database = openDatabase(copy, { readonly: true });
   try {
     expect(JSON.parse(database.prepare('SELECT machine FROM run').pluck().get() as string)).toEqual({

@@ -13,10 +13,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Reaper } from '../../../src-main/cluster/reaper.ts';
-import { Catalogue, fingerprint } from '../../../src-main/lab/catalogue.ts';
+import { RunCatalogue, fileFingerprint } from '../../../src-main/lab/catalogue.ts';
 import type { DataRoot } from '../../../src-main/lab/data-root.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
-import { isOfEarlierVersion } from '../../../src-main/trace/reader/refusal.ts';
+import { fileNeedsMigration } from '../../../src-main/trace/reader/refusal.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { watchOpenFiles } from '../../open-files.ts';
@@ -59,12 +59,12 @@ it('A trace of an earlier version that is one file with its original is brought 
   const own = path.join(root.foreign, runId, 'run.qlab');
   mkdirSync(path.dirname(own), { recursive: true });
   linkSync(original, own);
-  new Catalogue(root.catalogueFile).addElsewhere(runId, original, fingerprint(original));
+  new RunCatalogue(root.catalogueFile).addExternal(runId, original, fileFingerprint(original));
 
   expect((await saved.query(runId, 'info', {})).schemaVersion).toBe(SCHEMA_VERSION);
   const text = await saved.queryText(runId, undefined, 'totals', {});
   expect(JSON.parse(text)).toEqual(await saved.query(runId, 'totals', {}));
-  expect(isOfEarlierVersion(own)).toBe(false);
+  expect(fileNeedsMigration(own)).toBe(false);
   expect(statSync(own).nlink).toBe(1);
   expect(readFileSync(original).equals(readFileSync(EARLIER))).toBe(true);
 }, 60_000);

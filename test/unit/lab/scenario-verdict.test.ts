@@ -3,11 +3,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { keepVerdict, verdictIn, verdictOf } from '../../../src-main/lab/scenario-verdict.ts';
+import {
+  saveScenarioVerdict,
+  readScenarioVerdict,
+  toScenarioVerdict,
+} from '../../../src-main/lab/scenario-verdict.ts';
 import type { ScenarioResult } from '../../../src-main/scenarios/judge.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
 
 const PLAIN = { ok: false, interrupted: false, failure: null, findings: [] };
 
@@ -28,11 +32,11 @@ steps:
 `;
   const { options } = readProfile('raft-paper');
   const scenario = parseScenario('unmet.yaml', text);
-  const run = new StagedRun({ scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 3 }, () => undefined);
+  const run = new VirtualRun({ scenario, options, nodes: ['n1', 'n2', 'n3'], seed: 3 }, () => undefined);
   const { met, overMs } = (await run.perform()).performed;
   expect(met.map((one) => one.met)).toEqual([true, false, false]);
 
-  const { firstUnmet } = verdictOf({ ...PLAIN, expectations: [...met] });
+  const { firstUnmet } = toScenarioVerdict({ ...PLAIN, expectations: [...met] });
   expect(firstUnmet?.text).toBe(met[1]?.text);
   expect(firstUnmet?.atNs).toBeGreaterThan(3e9);
   expect(firstUnmet?.atNs).toBeLessThan(6e9);
@@ -41,23 +45,23 @@ steps:
 
 it('is read as it was kept, and notes of earlier labs are read too', () => {
   const expectations = [{ text: 'no finding', met: false, measured: '1', atMs: 1_500 }];
-  keepVerdict(folder, { ...PLAIN, expectations } as unknown as ScenarioResult);
-  expect(verdictIn(folder)).toEqual({
+  saveScenarioVerdict(folder, { ...PLAIN, expectations } as unknown as ScenarioResult);
+  expect(readScenarioVerdict(folder)).toEqual({
     ok: false,
     text: 'Not as expected: no finding (1).',
     firstUnmet: { text: 'no finding', atNs: 1.5e9 },
   });
   const earlier = { ok: true, text: 'All 5 expectations were met.' };
   writeFileSync(path.join(folder, 'verdict.json'), JSON.stringify(earlier));
-  expect(verdictIn(folder)).toEqual(earlier);
+  expect(readScenarioVerdict(folder)).toEqual(earlier);
 });
 
 it('does not call a run with a planted bug a success, and keeps what the mistake was', () => {
   const met = { ...PLAIN, ok: true, expectations: [{ text: 'a finding', met: true, measured: '1' }] };
-  expect(verdictOf(met).text).toBe('Its expectation was met.');
+  expect(toScenarioVerdict(met).text).toBe('Its expectation was met.');
   const findings = [{ rule: 'committed-is-durable', text: 'n1 committed too early' }];
-  keepVerdict(folder, { ...met, findings } as unknown as ScenarioResult, 'ack-before-durable');
-  expect(verdictIn(folder)).toEqual({
+  saveScenarioVerdict(folder, { ...met, findings } as unknown as ScenarioResult, 'ack-before-durable');
+  expect(readScenarioVerdict(folder)).toEqual({
     ok: true,
     text: 'A rule was broken, as the scenario expects.',
     planted: 'A follower acknowledges entries before they are on its disk.',

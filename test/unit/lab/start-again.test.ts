@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Reaper } from '../../../src-main/cluster/reaper.ts';
-import { traceFileOf } from '../../../src-main/lab/run-folder.ts';
-import { Runs } from '../../../src-main/lab/runs.ts';
+import { traceFilePath } from '../../../src-main/lab/run-folder.ts';
+import { RunManager } from '../../../src-main/lab/runs.ts';
 import { Reruns } from '../../../src-main/lab/start-again.ts';
-import { simulateApart } from '../../../src-main/scenarios/fork.ts';
+import { simulateInChildProcess } from '../../../src-main/scenarios/fork.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { MS, plainSchedule } from '../simulation/plain-schedule.ts';
@@ -20,11 +20,11 @@ const HEADER = { ...sampleHeader(), profile: 'simulation', options: ENDLESS.opti
 
 let folder: string;
 let reaper: Reaper;
-let runs: Runs;
+let runs: RunManager;
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-reruns-'));
   reaper = new Reaper();
-  runs = new Runs(ownDataRoot(folder), reaper, { failed: () => undefined, obstacle: () => undefined });
+  runs = new RunManager(ownDataRoot(folder), reaper, { failed: () => undefined, obstacle: () => undefined });
 });
 afterEach(async () => {
   vi.useRealTimers();
@@ -37,8 +37,8 @@ it('It can be cancelled, and leaves nothing behind', async () => {
   const { runId } = HEADER;
   const place = runs.saved.folderOf(runId);
   mkdirSync(place);
-  await writeSimulatedTrace(plainSchedule(), traceFileOf(place), HEADER);
-  const trace = openDatabase(traceFileOf(place));
+  await writeSimulatedTrace(plainSchedule(), traceFilePath(place), HEADER);
+  const trace = openDatabase(traceFilePath(place));
   trace.prepare('UPDATE run SET scenario = ?').run(JSON.stringify(ENDLESS));
   trace.close();
 
@@ -57,7 +57,9 @@ it('It can be cancelled, and leaves nothing behind', async () => {
 it('It is ended after five minutes, in words that speak of no fork', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const file = path.join(folder, 'run.qlab');
-  const over = expect(simulateApart({ schedule: ENDLESS, header: HEADER, file }, reaper)).rejects.toThrow(
+  const over = expect(
+    simulateInChildProcess({ schedule: ENDLESS, header: HEADER, file }, reaper),
+  ).rejects.toThrow(
     'The simulation was not over after 5 minutes and was ended; nothing of it is left. Run a shorter one again, or this one with another seed.',
   );
   vi.advanceTimersByTime(300_000);

@@ -1,14 +1,14 @@
 /** How often a window is told what changes. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { livePaceMs } from '../../../src-main/lab/live-pace.ts';
-import { SnapshotStream, type Pace } from '../../../src-main/lab/stream.ts';
+import { liveSnapshotIntervalMs } from '../../../src-main/lab/live-pace.ts';
+import { SnapshotStream, type SnapshotInterval } from '../../../src-main/lab/stream.ts';
 import type { LiveSnapshot } from '../../../src-main/trace/model/live-snapshot.ts';
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
 /** When each snapshot came to a window that was offered a number every 10 ms for a second. */
-async function told(pace?: Pace<number>): Promise<[number, number][]> {
+async function told(pace?: SnapshotInterval<number>): Promise<[number, number][]> {
   const startMs = performance.now();
   const came: [number, number][] = [];
   const stream = new SnapshotStream<number>((snapshot) => {
@@ -59,12 +59,12 @@ describe('the pace of a live run', () => {
   const calm = snapshot({});
 
   it('is slow while nothing happens, and quicker while clients are served', () => {
-    expect(livePaceMs(calm, calm)).toBe(250);
-    expect(livePaceMs(calm, snapshot({ invoked: [5, 0] }))).toBe(100);
+    expect(liveSnapshotIntervalMs(calm, calm)).toBe(250);
+    expect(liveSnapshotIntervalMs(calm, snapshot({ invoked: [5, 0] }))).toBe(100);
   });
 
   it('waits for nothing where something happened, or where somebody steps through it', () => {
-    expect(livePaceMs(calm, snapshot({ event: 'n1/1/7' }))).toBe(0);
-    expect(livePaceMs(calm, snapshot({ faults: ['clock-freeze'] }))).toBe(0);
+    expect(liveSnapshotIntervalMs(calm, snapshot({ event: 'n1/1/7' }))).toBe(0);
+    expect(liveSnapshotIntervalMs(calm, snapshot({ faults: ['clock-freeze'] }))).toBe(0);
   });
 });

@@ -1,12 +1,12 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
-import { TraceReaders } from '../../../src-main/lab/trace-readers.ts';
+import { TraceReaderPool } from '../../../src-main/lab/trace-readers.ts';
 
 /** As much of a reader as those who ask see of one. */
 class Reader {
   running = true;
-  tookTooMuch = false;
+  exceededLimits = false;
   readonly waiting: ((error: Error) => void)[] = [];
 
   answer(): Promise<never> {
@@ -14,7 +14,7 @@ class Reader {
   }
   exceed(): void {
     this.running = false;
-    this.tookTooMuch = true;
+    this.exceededLimits = true;
     for (const reject of this.waiting) reject(new Error('it took more than 3 s of the processor'));
   }
   close(): void {
@@ -24,7 +24,7 @@ class Reader {
 
 it('count a reader that had to be ended once, however many waited for its answers', async () => {
   const opened: Reader[] = [];
-  const readers = new TraceReaders(() => {
+  const readers = new TraceReaderPool(() => {
     const reader = new Reader();
     opened.push(reader);
     return Promise.resolve(reader as unknown as ReaderProcess);
@@ -37,17 +37,17 @@ it('count a reader that had to be ended once, however many waited for its answer
     await expect.poll(() => opened[ends - 1]?.waiting.length).toBe(5);
     opened[ends - 1]?.exceed();
     expect((await settled).every(({ status }) => status === 'rejected')).toBe(true);
-    expect(readers.excessesOf('a')).toBe(ends);
+    expect(readers.limitViolations('a')).toBe(ends);
   }
-  readers.forgive('a');
-  expect(readers.excessesOf('a')).toBe(0);
+  readers.resetLimitViolations('a');
+  expect(readers.limitViolations('a')).toBe(0);
   await readers.close();
 });
 
 it('hold back new queries while a file is moved, and move it only after a forgotten reader has exited', async () => {
   const order: string[] = [];
   const exit = Promise.withResolvers<undefined>();
-  const readers = new TraceReaders(() => {
+  const readers = new TraceReaderPool(() => {
     order.push('opened');
     const close = (): Promise<unknown> => exit.promise.then(() => order.push('exited'));
     return Promise.resolve({ running: true, close } as unknown as ReaderProcess);

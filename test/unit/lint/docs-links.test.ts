@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { faultSchema } from '../../../src-main/api/index.ts';
-import { headingId, sectionsOf } from '../../../src-renderer/features/help/sections.ts';
-import { RULE_IDS, ruleSection } from '../../../src-renderer/wording/verdicts.ts';
+import { headingId, splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
+import { RULE_IDS, ruleHelpAnchor } from '../../../src-renderer/wording/verdicts.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const DOCS = 'resources/docs';
@@ -37,7 +37,7 @@ const read = (file: string): string => readFileSync(path.join(root, file), 'utf8
 
 function hasSection(page: string, section: string): boolean {
   const summary = { name: page, title: page, group: '' };
-  return sectionsOf(summary, read(page)).some((known) => known.section === section);
+  return splitIntoSections(summary, read(page)).some((known) => known.section === section);
 }
 
 /** The window also leads to rows of tables that begin with a name in bold. */
@@ -98,8 +98,8 @@ describe('the code', () => {
 
   it('opens the section of every rule and of every fault', () => {
     const problems = [
-      ...RULE_IDS.filter((id) => !hasRow(`${DOCS}/checks.md`, ruleSection(id) ?? '')).map((id) =>
-        missing(`${DOCS}/checks.md`, ruleSection(id)),
+      ...RULE_IDS.filter((id) => !hasRow(`${DOCS}/checks.md`, ruleHelpAnchor(id) ?? '')).map((id) =>
+        missing(`${DOCS}/checks.md`, ruleHelpAnchor(id)),
       ),
       ...faultSchema.options.map((option) => missing(`${DOCS}/faults.md`, option.shape.type.value)),
     ];

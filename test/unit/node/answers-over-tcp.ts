@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 import { ProcessClock } from '../../../src-main/node/client/process-clock.ts';
 import { ClientSession } from '../../../src-main/node/client/session.ts';
-import { overTcp } from '../../../src-main/node/client/tcp-line.ts';
+import { createTcpConnectionFactory } from '../../../src-main/node/client/tcp-line.ts';
 import type { PeerAddress } from '../../../src-main/node/node-messages.ts';
 import { TcpNetwork } from '../../../src-main/node/transport/tcp-network.ts';
 import { JournalRecorder } from './fake-ports.ts';
@@ -58,7 +58,7 @@ export async function nodesOverTcp(scripts: Record<string, Script>, changes: Cha
   const clock = new ProcessClock();
   const client = new ClientSession({
     clock,
-    connect: overTcp({ runId: 'run', secret, id: 'load', incarnation: 1 }),
+    connect: createTcpConnectionFactory({ runId: 'run', secret, id: 'load', incarnation: 1 }),
     members: members.slice(0, known ?? members.length),
     recorder,
     timeoutMs: 5000,

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { DueCalls } from '../../../src-main/node/client/due-calls.ts';
-import { Timeline } from '../../../src-main/simulation/engine/timeline.ts';
+import { OpenLoopScheduler } from '../../../src-main/node/client/due-calls.ts';
+import { VirtualTimeline } from '../../../src-main/simulation/engine/timeline.ts';
 
 const MS = 1e6;
 
 /** 100 operations a second for so many clients; how long one takes, the time says at which it was called. */
 function load(clients: number, tookMs: (atMs: number) => number) {
-  const timeline = new Timeline();
+  const timeline = new VirtualTimeline();
   const calls: { readonly atMs: number; readonly waitedMs: number }[] = [];
   const clock = {
     nowNs: () => timeline.nowNs,
     at: (dueNs: number, task: () => void) => timeline.at(dueNs, task),
   };
-  const arrivals = new DueCalls(
+  const arrivals = new OpenLoopScheduler(
     100,
     () => 0.5,
     clock,

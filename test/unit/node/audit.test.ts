@@ -3,9 +3,9 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { chainHash, EMPTY_LOG_HASH } from '../../../src-main/consensus/chain-hash.ts';
-import { votersOnly } from '../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
 import type { Entry, Row } from '../../../src-main/consensus/replica.ts';
-import { audit } from '../../../src-main/node/audit/audit.ts';
+import { auditDiskFolders } from '../../../src-main/node/audit/audit.ts';
 import { KeyValueMachine } from '../../../src-main/node/disk/key-value-machine.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { insertCoverage } from '../../../src-main/trace/coverage-rows.ts';
@@ -97,7 +97,13 @@ function disk(node: string, { entries, compacted = 0, applied = entries }: Held)
   if (compacted > 0) {
     const start = { index: compacted, term: 1, hash: hashUpTo(entries.slice(0, compacted)) };
     const hash = hashUpTo(entries.slice(0, compacted + 1));
-    const value = { index: compacted + 1, term: 1, hash, configuration: votersOnly(['n1']), start };
+    const value = {
+      index: compacted + 1,
+      term: 1,
+      hash,
+      configuration: createVoterConfiguration(['n1']),
+      start,
+    };
     rows.push({ space: 'snapshot', key: 0, value });
   }
   write(log, rows);
@@ -122,7 +128,7 @@ describe('an acknowledged write', () => {
       disk('n2', { entries: history }),
       disk('n3', { entries: history.slice(0, 2) }),
     ];
-    const result = audit(trace(whole, told), disks);
+    const result = auditDiskFolders(trace(whole, told), disks);
     expect(result).toMatchObject({
       acknowledgedWrites: 3,
       lost: [],
@@ -141,7 +147,7 @@ describe('an acknowledged write', () => {
       disk('n2', { entries: history, compacted: 3 }),
       disk('n3', { entries: [] }),
     ];
-    const result = audit(trace(whole, told), disks);
+    const result = auditDiskFolders(trace(whole, told), disks);
     expect(result.lost).toEqual([]);
     expect(result.disks[0]).toMatchObject({ snapshot: 5, compacted: 4, last: 5 });
   });
@@ -154,7 +160,9 @@ describe('an acknowledged write', () => {
       disk('n3', { entries: other.slice(0, 4) }),
     ];
     const events = [...whole, ...appends(other.slice(3), history.slice(0, 3))];
-    expect(audit(trace(events, told), disks).lost).toEqual([{ operation: 'c1/2', index: 5, holders: 1 }]);
+    expect(auditDiskFolders(trace(events, told), disks).lost).toEqual([
+      { operation: 'c1/2', index: 5, holders: 1 },
+    ]);
   });
 
   it('is lost with a compacted log whose state is not what was committed', () => {
@@ -166,7 +174,7 @@ describe('an acknowledged write', () => {
     const disks = ['n1', 'n2'].map((node) =>
       disk(node, { entries: history, compacted: 3, applied: without }),
     );
-    const result = audit(trace(whole, told), [...disks, disk('n3', { entries: history })]);
+    const result = auditDiskFolders(trace(whole, told), [...disks, disk('n3', { entries: history })]);
     expect(result.lost).toEqual([
       { operation: 'c1/1', index: 2, holders: 1 },
       { operation: 'c2/1', index: 3, holders: 1 },
@@ -178,19 +186,19 @@ describe('an acknowledged write', () => {
   it('is lost with a compacted log of another history', () => {
     const other = [...history.slice(0, 1), put(2, 1, 'c7/1', 'z'), ...history.slice(2)];
     const disks = ['n1', 'n2'].map((node) => disk(node, { entries: other, compacted: 4 }));
-    const result = audit(trace(whole, told), [...disks, disk('n3', { entries: history })]);
+    const result = auditDiskFolders(trace(whole, told), [...disks, disk('n3', { entries: history })]);
     expect(result.lost.map(({ operation }) => operation)).toEqual(['c1/1', 'c2/1']);
   });
 
   it('is not taken for held where the trace does not tell what was compacted', () => {
     const disks = ['n1', 'n2', 'n3'].map((node) => disk(node, { entries: history, compacted: 3 }));
-    const result = audit(trace([...appends(history).slice(2), committed(history)], told), disks);
+    const result = auditDiskFolders(trace([...appends(history).slice(2), committed(history)], told), disks);
     expect(result.lost.map(({ operation }) => operation)).toEqual(['c1/1', 'c2/1']);
   });
 
   it('that says nowhere is lost', () => {
     const disks = ['n1', 'n2', 'n3'].map((node) => disk(node, { entries: history }));
-    expect(audit(trace(whole, [['c1/1', null]]), disks).lost).toEqual([
+    expect(auditDiskFolders(trace(whole, [['c1/1', null]]), disks).lost).toEqual([
       { operation: 'c1/1', index: null, holders: 0 },
     ]);
   });
@@ -223,7 +231,7 @@ describe('an acknowledged write', () => {
       ['c1/1', 2],
       ['c2/1', 3],
     ] as const;
-    const result = audit(trace(events, acknowledged, 'paxos'), disks);
+    const result = auditDiskFolders(trace(events, acknowledged, 'paxos'), disks);
     expect(result.lost).toEqual([{ operation: 'c1/1', index: 2, holders: 1 }]);
     expect(result.disks.map(({ last }) => last)).toEqual([3, 3, 3]);
   });
@@ -243,17 +251,17 @@ describe('an acknowledged write', () => {
     // A value of a lower ballot, which was never chosen.
     const other = { first: 3, last: 3, term: 0.5, ballot: 0.5, entries: [{ id: 'c9/1', data: 'x' }] };
     const events = [...accepted, { kind: 'accept', body: other }, committed(history)];
-    const result = audit(trace(events, told, 'paxos'), disks);
+    const result = auditDiskFolders(trace(events, told, 'paxos'), disks);
     expect(result.lost).toEqual([]);
     expect(result.disks.every(({ stateFlaw }) => stateFlaw === null)).toBe(true);
   });
 
   it('is judged by the members of the last configuration', () => {
-    const last = votersOnly(['n2', 'n3', 'n4']);
+    const last = createVoterConfiguration(['n2', 'n3', 'n4']);
     const changed = { kind: 'configuration', body: { stage: 'committed', index: 3, configuration: last } };
     const adopted = {
       ...changed,
-      body: { ...changed.body, stage: 'adopted', index: 4, configuration: votersOnly(['n9']) },
+      body: { ...changed.body, stage: 'adopted', index: 4, configuration: createVoterConfiguration(['n9']) },
     };
     const disks = [
       disk('n1', { entries: history }),
@@ -261,7 +269,7 @@ describe('an acknowledged write', () => {
       disk('n3', { entries: [] }),
       disk('n4', { entries: [] }),
     ];
-    const result = audit(trace([...whole, changed, adopted], [['c1/1', 2]]), disks);
+    const result = auditDiskFolders(trace([...whole, changed, adopted], [['c1/1', 2]]), disks);
     expect(result.configuration).toEqual(last);
     expect(result.lost).toEqual([{ operation: 'c1/1', index: 2, holders: 2 }]);
   });

@@ -181,7 +181,7 @@ describe('A client session that may repeat what has no answer', () => {
     expect(performance.now() - startedMs).toBeLessThan(5_000);
     // While it was not known who leads, one operation at a time asked.
     expect(asked.length).toBeLessThan(150);
-    expect(session.underWay).toBe(0);
+    expect(session.inFlight).toBe(0);
   });
 
   it('asks the same leader again when only the answer was lost', async () => {
@@ -328,7 +328,7 @@ describe('A workload', () => {
     let answered = 0;
     const { session, clock, recorder } = await nodesOverTcp({
       n1: () => {
-        most = Math.max(most, session.underWay);
+        most = Math.max(most, session.inFlight);
         answered++;
         return ok();
       },

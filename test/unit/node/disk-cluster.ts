@@ -1,16 +1,22 @@
 /** Three replicas in one process, each with its real files: the turn loop, the log and the state machine of a node, over a network in memory. */
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { votersOnly } from '../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
 import { RAFT_DEFAULTS } from '../../../src-main/consensus/raft/options.ts';
 import { createRaft, type RaftReplica } from '../../../src-main/consensus/raft/replica.ts';
 import type { NodeId } from '../../../src-main/consensus/replica.ts';
 import { InjectedDiskFaults } from '../../../src-main/node/disk/disk-faults.ts';
 import { KeyValueMachine } from '../../../src-main/node/disk/key-value-machine.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
-import { losePower, type PowerLoss } from '../../../src-main/node/disk/platter.ts';
+import { applyPowerLoss, type PowerLoss } from '../../../src-main/node/disk/platter.ts';
 import { Host } from '../../../src-main/node/host/host.ts';
-import type { Answer, Envelope, Network, Parcel, Recorder } from '../../../src-main/node/host/ports.ts';
+import type {
+  ClientReply,
+  Envelope,
+  Network,
+  PackedMessage,
+  Recorder,
+} from '../../../src-main/node/host/ports.ts';
 import { randomStream } from '../../../src-main/node/random.ts';
 import type { EventHead } from '../../../src-main/trace/model/events.ts';
 import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
@@ -98,7 +104,7 @@ export class DiskCluster {
     clock.ms = this.#now;
     const replica = createRaft({
       id,
-      configuration: votersOnly([...IDS]),
+      configuration: createVoterConfiguration([...IDS]),
       storageId: id,
       options: {
         ...OPTIONS,
@@ -147,7 +153,7 @@ export class DiskCluster {
 
   /** The disk of a node that has lost its power, as it is found afterwards. */
   cutDisk(id: NodeId, kept: number): PowerLoss | undefined {
-    return losePower(this.folderOf(id), kept, this.#witness(id));
+    return applyPowerLoss(this.folderOf(id), kept, this.#witness(id));
   }
 
   /** Whether every disk, and every state, holds all that was acknowledged; those that some lacks. */
@@ -242,12 +248,12 @@ export class DiskCluster {
 
   #networkOf(): Network {
     return {
-      pack: (): Parcel => ({ bytes: 100 }),
+      pack: (): PackedMessage => ({ bytes: 100 }),
       send: (_parcel, envelope) => {
         this.#network.push({ to: envelope.message.to, envelope });
         return undefined;
       },
-      answer: (_client, { operation, outcome, index }: Answer) => {
+      answer: (_client, { operation, outcome, index }: ClientReply) => {
         if (outcome === 'ok' && index !== null) this.acknowledged.set(operation, index);
       },
       flush: () => undefined,

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach } from 'vitest';
-import type { Persist, Row } from '../../../src-main/consensus/replica.ts';
+import type { PersistRequest, Row } from '../../../src-main/consensus/replica.ts';
 import type { LogStore } from '../../../src-main/node/disk/log-store.ts';
 
 export const storage = {
@@ -48,7 +48,7 @@ export function snapshotRow(index: number, start: number): Row {
 }
 
 let lastId = 0;
-export function write(log: LogStore, puts: Row[], deletes: Persist['deletes'] = []): void {
+export function write(log: LogStore, puts: Row[], deletes: PersistRequest['deletes'] = []): void {
   let done = false;
   log.write([{ id: ++lastId, deletes, puts }], () => (done = true));
   if (!done) throw new Error('the write was not reported done');

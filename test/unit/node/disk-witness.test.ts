@@ -2,7 +2,13 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { InjectedDiskFaults } from '../../../src-main/node/disk/disk-faults.ts';
-import { copyDisk, nothingToRot, putBack, rot, wipe } from '../../../src-main/node/disk/disk-damage.ts';
+import {
+  copyDisk,
+  explainCannotCorrupt,
+  restoreDiskCopy,
+  flipRandomBit,
+  wipeDisk,
+} from '../../../src-main/node/disk/disk-damage.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { randomStream } from '../../../src-main/node/random.ts';
 import {
@@ -56,7 +62,7 @@ describe('A witness outside of the disk', () => {
       copyDisk(at.folder, at.copy);
       write(log, last);
       log.close();
-      putBack(at.copy, at.folder);
+      restoreDiskCopy(at.copy, at.folder);
       expect(() => open(at)).toThrow(/log\.db is damaged at its last rows: .*older copy.*Replace the node/);
     }
   });
@@ -67,7 +73,7 @@ describe('A witness outside of the disk', () => {
     writeSmallLog(log);
     copyDisk(at.folder, at.copy);
     log.close();
-    putBack(at.copy, at.folder);
+    restoreDiskCopy(at.copy, at.folder);
     open(at).close();
   });
 
@@ -98,7 +104,7 @@ describe('A witness outside of the disk', () => {
     const note = readFileSync(at.witness);
     note[5] = (note[5] ?? 0) ^ 1;
     writeFileSync(at.witness, note);
-    putBack(at.copy, at.folder);
+    restoreDiskCopy(at.copy, at.folder);
     open(at).close();
   });
 });
@@ -114,8 +120,8 @@ describe('A disk while its node is down', () => {
       log.close();
       const twin = { ...at, folder: `${at.copy}-twin` };
       cpSync(at.copy, twin.folder, { recursive: true });
-      const flipped = rot(at.copy, undefined, randomStream(seed));
-      expect(rot(twin.folder, undefined, randomStream(seed))).toEqual(flipped);
+      const flipped = flipRandomBit(at.copy, undefined, randomStream(seed));
+      expect(flipRandomBit(twin.folder, undefined, randomStream(seed))).toEqual(flipped);
       expect(flipped.file).toBe('log.db-wal');
       try {
         open({ ...at, folder: at.copy }).close();
@@ -129,17 +135,17 @@ describe('A disk while its node is down', () => {
 
   it('has nothing to rot where there is no such file', () => {
     const at = place();
-    expect(nothingToRot(at.folder, undefined)).toBe('there is no log on its disk yet');
+    expect(explainCannotCorrupt(at.folder, undefined)).toBe('there is no log on its disk yet');
     open(at).close();
-    expect(nothingToRot(at.folder, 'snapshot')).toBe('there is no snapshot on its disk yet');
-    expect(nothingToRot(at.folder, 'log')).toBeUndefined();
-    expect(() => rot(at.folder, 'snapshot', Math.random)).toThrow(/holds no snapshot/);
+    expect(explainCannotCorrupt(at.folder, 'snapshot')).toBe('there is no snapshot on its disk yet');
+    expect(explainCannotCorrupt(at.folder, 'log')).toBeUndefined();
+    expect(() => flipRandomBit(at.folder, 'snapshot', Math.random)).toThrow(/holds no snapshot/);
   });
 
   it('that was wiped is not taken for a new one', () => {
     const at = place();
     open(at).close();
-    wipe(at.folder);
+    wipeDisk(at.folder);
     expect(() => open(at, false)).toThrow(/missing or empty, though n1 has run before/);
   });
 });

@@ -1,11 +1,11 @@
 /** Doors on virtual time, and what comes through them. */
-import { Doors } from '../../../src-main/node/faults/doors.ts';
+import { InboundFilters } from '../../../src-main/node/faults/doors.ts';
 import type { Envelope } from '../../../src-main/node/host/ports.ts';
-import type { ReleaseHow, WhichHeld } from '../../../src-main/node/node-messages.ts';
+import type { ReleaseAction, HeldMessageSelector } from '../../../src-main/node/node-messages.ts';
 import { randomStream } from '../../../src-main/node/random.ts';
-import { streamSeed } from '../../../src-main/node/stream-seed.ts';
+import { deriveStreamSeed } from '../../../src-main/node/stream-seed.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
-import type { ActingFault, Fault } from '../../../src-main/trace/model/faults/fault.ts';
+import type { InjectedFault, Fault } from '../../../src-main/trace/model/faults/fault.ts';
 
 const MS = 1e6;
 
@@ -22,23 +22,23 @@ interface Task {
 }
 
 export class DoorBench {
-  readonly doors: Doors;
+  readonly doors: InboundFilters;
   readonly delivered: Arrived[] = [];
   readonly events: (EventPayload & { readonly cause?: string })[] = [];
   #nowNs = 0;
   #tasks: Task[] = [];
-  #faults: ActingFault[] = [];
+  #faults: InjectedFault[] = [];
   #seq = 0;
   #faultCount = 0;
 
   constructor(seed = 1) {
-    this.doors = new Doors('n1', {
+    this.doors = new InboundFilters('n1', {
       nowNs: () => this.#nowNs,
       at: (atNs, run) => {
         const later = this.#tasks.findIndex((task) => task.atNs > atNs);
         this.#tasks.splice(later === -1 ? this.#tasks.length : later, 0, { atNs, run });
       },
-      random: (purpose) => randomStream(streamSeed(seed, purpose, 0)),
+      random: (purpose) => randomStream(deriveStreamSeed(seed, purpose, 0)),
       record: (payload, cause) => this.events.push(cause === undefined ? payload : { ...payload, cause }),
     });
   }
@@ -76,7 +76,7 @@ export class DoorBench {
     return id;
   }
 
-  release(which: WhichHeld, how: ReleaseHow = 'deliver'): number {
+  release(which: HeldMessageSelector, how: ReleaseAction = 'deliver'): number {
     return this.doors.release(which, how, 'lab/1/7');
   }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Distribution, DoorFault } from '../../../src-main/trace/model/faults/fault.ts';
-import { REGIONS, wayBetween } from '../../../src-main/trace/model/faults/regions.ts';
+import type { Distribution, MessageFault } from '../../../src-main/trace/model/faults/fault.ts';
+import { REGIONS, latencyBetweenRegions } from '../../../src-main/trace/model/faults/regions.ts';
 import { DoorBench, figuresOf } from './door-bench.ts';
 
 const links = ['n2>n1'];
@@ -92,8 +92,8 @@ describe('a delay', () => {
     for (const from of REGIONS)
       for (const to of REGIONS) {
         if (from === to) continue;
-        const way = wayBetween(from, to);
-        expect(wayBetween(to, from)).toEqual(way);
+        const way = latencyBetweenRegions(from, to);
+        expect(latencyBetweenRegions(to, from)).toEqual(way);
         const taken = delays({ kind: 'wan', from, to }, 300, 20);
         expect(Math.min(...taken)).toBeGreaterThanOrEqual(way.minMs - 1e-6);
         expect(Math.max(...taken)).toBeLessThanOrEqual(way.maxMs + 1e-6);
@@ -321,9 +321,9 @@ describe('whatever does not lose messages', () => {
   const share = fc.constantFrom(0.2, 0.7, 1);
   const types = fc.constantFrom<string[] | undefined>(undefined, ['AppendEntries'], ['RequestVote']);
   const linkSet = fc.constantFrom<string[]>(['n2>n1'], ['n3>n1'], ['n2>n1', 'n3>n1'], ['n1>n2', 'n2>n1']);
-  const fault: fc.Arbitrary<DoorFault> = fc
+  const fault: fc.Arbitrary<MessageFault> = fc
     .tuple(linkSet, types, share, fc.integer({ min: 1, max: 40 }), fc.constantFrom(0, 1, 2, 3, 4))
-    .map(([on, only, some, ms, which]): DoorFault => {
+    .map(([on, only, some, ms, which]): MessageFault => {
       const messages = only === undefined ? {} : { messages: only };
       switch (which) {
         case 0:

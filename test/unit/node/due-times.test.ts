@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { DueTimes } from '../../../src-main/node/faults/due-times.ts';
+import { TaskScheduler } from '../../../src-main/node/faults/due-times.ts';
 
 const nowNs = (): number => Math.round(performance.now() * 1e6);
 
 describe('appointments of a node process', () => {
   it('are kept in the order of time, and those of one time in the order in which they were made', async () => {
-    const times = new DueTimes(nowNs);
+    const times = new TaskScheduler(nowNs);
     const kept: string[] = [];
     const soonNs = nowNs() + 2e6;
     await new Promise<void>((resolve) => {
@@ -21,7 +21,7 @@ describe('appointments of a node process', () => {
   });
 
   it('leave the process time for other things, however close one follows on another', async () => {
-    const times = new DueTimes(nowNs);
+    const times = new TaskScheduler(nowNs);
     let left = 200_000;
     const again = (): void => {
       if (--left > 0) times.at(nowNs() + 1_000, again);
@@ -35,11 +35,11 @@ describe('appointments of a node process', () => {
   });
 
   it('are off once it has stopped', async () => {
-    const times = new DueTimes(nowNs);
+    const times = new TaskScheduler(nowNs);
     let kept = false;
     times.at(nowNs() + 1e6, () => (kept = true));
     times.stop();
-    const other = new DueTimes(nowNs);
+    const other = new TaskScheduler(nowNs);
     await new Promise<void>((resolve) => other.at(nowNs() + 5e6, resolve));
     expect(kept).toBe(false);
   });

@@ -4,19 +4,19 @@ import type {
   Entry,
   Input,
   Message,
-  Persist,
+  PersistRequest,
   Replica,
 } from '../../../src-main/consensus/replica.ts';
 import type {
-  Answer,
+  ClientReply,
   ClientLink,
   Clock,
   Disk,
   Envelope,
-  Machine,
-  MachineResult,
+  StateMachine,
+  StateMachineResult,
   Network,
-  Parcel,
+  PackedMessage,
   Recorder,
 } from '../../../src-main/node/host/ports.ts';
 import type { EventHead, EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
@@ -43,7 +43,7 @@ export function entry(index: number, id?: string): Entry {
   return id === undefined ? plain : { ...plain, id };
 }
 
-export function persist(id: number, rows = 1): Persist {
+export function persist(id: number, rows = 1): PersistRequest {
   const puts = Array.from({ length: rows }, (_none, at) => ({ space: 'log', key: id * 10 + at, value: {} }));
   return { id, deletes: [], puts };
 }
@@ -121,7 +121,7 @@ export class JournalRecorder implements Recorder {
 }
 
 export class FakeDisk implements Disk {
-  readonly batches: (readonly Persist[])[] = [];
+  readonly batches: (readonly PersistRequest[])[] = [];
   /** While set, writes stay under way until `finish`. */
   slow = false;
   #pending: (() => void) | undefined;
@@ -131,7 +131,7 @@ export class FakeDisk implements Disk {
     this.#journal = journal;
   }
 
-  write(batch: readonly Persist[], done: () => void): void {
+  write(batch: readonly PersistRequest[], done: () => void): void {
     if (this.#pending !== undefined) throw new Error('a write was begun while another was under way');
     this.batches.push(batch);
     this.#journal.push('disk write');
@@ -153,7 +153,7 @@ export class FakeDisk implements Disk {
 
 export class FakeNetwork implements Network {
   readonly sent: Envelope[] = [];
-  readonly answers: Answer[] = [];
+  readonly answers: ClientReply[] = [];
   /** Why sending fails, if it does. */
   refusal: string | undefined;
   readonly #journal: Journal;
@@ -162,18 +162,18 @@ export class FakeNetwork implements Network {
     this.#journal = journal;
   }
 
-  pack(): Parcel {
+  pack(): PackedMessage {
     return { bytes: 10 };
   }
 
-  send(_parcel: Parcel, envelope: Envelope): string | undefined {
+  send(_parcel: PackedMessage, envelope: Envelope): string | undefined {
     if (this.refusal !== undefined) return this.refusal;
     this.sent.push(envelope);
     this.#journal.push(`network ${envelope.message.type}`);
     return undefined;
   }
 
-  answer(_client: ClientLink, answer: Answer): void {
+  answer(_client: ClientLink, answer: ClientReply): void {
     this.answers.push(answer);
     this.#journal.push(`network answer ${answer.operation}`);
   }
@@ -183,7 +183,7 @@ export class FakeNetwork implements Network {
   }
 }
 
-export class FakeMachine implements Machine {
+export class FakeMachine implements StateMachine {
   applied = 0;
   busy = false;
   readonly #journal: Journal;
@@ -192,7 +192,7 @@ export class FakeMachine implements Machine {
     this.#journal = journal;
   }
 
-  apply(entries: readonly Entry[]): MachineResult[] {
+  apply(entries: readonly Entry[]): StateMachineResult[] {
     this.#journal.push(`apply ${entries.map(({ index }) => index).join(',')}`);
     this.applied = entries[entries.length - 1]?.index ?? this.applied;
     return entries.map(({ data }) => ({ ok: true, value: data }));

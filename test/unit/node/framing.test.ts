@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { pack } from 'msgpackr';
 import { describe, expect, it } from 'vitest';
-import { FrameReader, frameHeadBytes, frameOf } from '../../../src-main/node/transport/frame.ts';
+import { FrameReader, frameHeaderBytes, encodeFrame } from '../../../src-main/node/transport/frame.ts';
 import {
-  addressParcel,
-  answersFrame,
+  finalizeMessageFrame,
+  encodeRepliesFrame,
   packMessage,
-  readAnswers,
+  readReplies,
   readMessage,
   readRequests,
-  requestsFrame,
+  encodeRequestsFrame,
 } from '../../../src-main/node/transport/wire.ts';
-import type { ReadHow } from '../../../src-main/node/host/ports.ts';
+import type { ClientReadMode } from '../../../src-main/node/host/ports.ts';
 
 /** Feeds the bytes in pieces of the given sizes (the last size repeats) and returns payloads and fault. */
 function readInPieces(
@@ -37,7 +37,7 @@ describe('Frames', () => {
   it('come out as they went in, however the stream is sliced', () => {
     fc.assert(
       fc.property(fc.array(payload, { maxLength: 12 }), pieces, (sent, sizes) => {
-        const { payloads, fault } = readInPieces(Buffer.concat(sent.map(frameOf)), sizes);
+        const { payloads, fault } = readInPieces(Buffer.concat(sent.map(encodeFrame)), sizes);
         expect(fault).toBeUndefined();
         expect(payloads).toEqual(sent);
       }),
@@ -52,7 +52,7 @@ describe('Frames', () => {
         fc.nat(7),
         pieces,
         (sent, where, bit, sizes) => {
-          const bytes = Buffer.concat(sent.map(frameOf));
+          const bytes = Buffer.concat(sent.map(encodeFrame));
           const at = where % bytes.length;
           bytes[at] = (bytes[at] ?? 0) ^ (1 << bit);
           const { payloads } = readInPieces(bytes, sizes);
@@ -72,7 +72,7 @@ describe('Frames', () => {
   });
 
   it('longer than allowed, or empty, are refused by their head alone', () => {
-    const head = Buffer.alloc(frameHeadBytes);
+    const head = Buffer.alloc(frameHeaderBytes);
     for (const length of [0, 501, 0xffffffff]) {
       head.writeUInt32LE(length, 0);
       expect(readInPieces(head, [3], 500).fault).toBe(
@@ -82,10 +82,10 @@ describe('Frames', () => {
   });
 
   it('behind a fault are not looked at', () => {
-    const bad = frameOf(Buffer.from('bad'));
-    bad[frameHeadBytes] = 0;
+    const bad = encodeFrame(Buffer.from('bad'));
+    bad[frameHeaderBytes] = 0;
     const { payloads, fault } = readInPieces(
-      Buffer.concat([frameOf(Buffer.from('a')), bad, frameOf(Buffer.from('b'))]),
+      Buffer.concat([encodeFrame(Buffer.from('a')), bad, encodeFrame(Buffer.from('b'))]),
       [1000],
     );
     expect(payloads).toEqual([Buffer.from('a')]);
@@ -129,7 +129,7 @@ describe('Messages between peers', () => {
             body: { text, entries: list },
           };
           const parcel = packMessage(message);
-          const frame = addressParcel(parcel, { incarnation: 3, seq, message, bytes: 0, sentNs: 7 });
+          const frame = finalizeMessageFrame(parcel, { incarnation: 3, seq, message, bytes: 0, sentNs: 7 });
           expect(frame.length).toBe(parcel.bytes);
           const { payloads } = readInPieces(frame, [frame.length]);
           expect(readMessage(payloads[0] ?? Buffer.alloc(0), 'n1', 3, 'n2')).toEqual({
@@ -146,14 +146,14 @@ describe('Messages between peers', () => {
 
   it('of another incarnation than the one that connected are refused', () => {
     const message = { type: 'A', from: 'n1', to: 'n2', term: 1, body: {} };
-    const frame = addressParcel(packMessage(message), {
+    const frame = finalizeMessageFrame(packMessage(message), {
       incarnation: 3,
       seq: 1,
       message,
       bytes: 0,
       sentNs: 7,
     });
-    expect(readMessage(frame.subarray(frameHeadBytes), 'n1', 4, 'n2')).toBe(
+    expect(readMessage(frame.subarray(frameHeaderBytes), 'n1', 4, 'n2')).toBe(
       'a message of incarnation 3, not 4',
     );
   });
@@ -170,7 +170,7 @@ describe('Messages between peers', () => {
   });
 });
 
-const readHows: readonly ReadHow[] = ['log', 'read-index', 'lease', 'stale'];
+const readHows: readonly ClientReadMode[] = ['log', 'read-index', 'lease', 'stale'];
 
 describe('Requests and answers', () => {
   const client = { gone: false };
@@ -182,7 +182,7 @@ describe('Requests and answers', () => {
           maxLength: 20,
         }),
         (rows) => {
-          const frame = requestsFrame(
+          const frame = encodeRequestsFrame(
             rows.map(([operation, data, read, seq]) => ({
               operation,
               data,
@@ -198,7 +198,7 @@ describe('Requests and answers', () => {
             client,
             cause: `load/2/${seq}`,
           }));
-          expect(readRequests(frame.subarray(frameHeadBytes), 'load', client)).toEqual(expected);
+          expect(readRequests(frame.subarray(frameHeaderBytes), 'load', client)).toEqual(expected);
         },
       ),
     );
@@ -214,16 +214,16 @@ describe('Requests and answers', () => {
         read: 'log',
       },
     ] as const;
-    expect(readAnswers(answersFrame(answers).subarray(frameHeadBytes))).toEqual(answers);
+    expect(readReplies(encodeRepliesFrame(answers).subarray(frameHeaderBytes))).toEqual(answers);
   });
 
   it('keep their places behind a text with half a surrogate pair', () => {
     const answer = { outcome: 'ok', index: 4, leader: null, reason: null, read: 'log' } as const;
-    const frame = answersFrame([
+    const frame = encodeRepliesFrame([
       { ...answer, operation: 'c1/1', value: 'a\ud83d' },
       { ...answer, operation: 'c1/2', value: 'b'.repeat(40) },
     ]);
-    expect(readAnswers(frame.subarray(frameHeadBytes))).toEqual([
+    expect(readReplies(frame.subarray(frameHeaderBytes))).toEqual([
       { ...answer, operation: 'c1/1', value: 'a\ufffd' },
       { ...answer, operation: 'c1/2', value: 'b'.repeat(40) },
     ]);
@@ -249,7 +249,7 @@ describe('Requests and answers', () => {
       fc.property(json, (value) => {
         const frame = packMessage({ type: 'x', from: 'a', to: 'b', term: 0, body: { value } }).frame;
         expect(typeof readRequests(frame.subarray(20), 'load', client)).toBe('string');
-        expect(typeof readAnswers(frame.subarray(20))).toBe('string');
+        expect(typeof readReplies(frame.subarray(20))).toBe('string');
       }),
     );
   });

@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { ConnectorHandshake, ListenerHandshake } from '../../../src-main/node/transport/handshake.ts';
-import type { HandshakeStep, Role, Self } from '../../../src-main/node/transport/handshake.ts';
+import type {
+  HandshakeStep,
+  EndpointRole,
+  LocalIdentity,
+} from '../../../src-main/node/transport/handshake.ts';
 
 const secret = new Uint8Array(32).fill(5);
-const n1: Self = { runId: 'run-1', secret, id: 'n1', incarnation: 3 };
-const n2: Self = { runId: 'run-1', secret, id: 'n2', incarnation: 7 };
-const knows = (role: Role, id: string): boolean => (role === 'peer' ? ['n1', 'n3'] : ['load']).includes(id);
+const n1: LocalIdentity = { runId: 'run-1', secret, id: 'n1', incarnation: 3 };
+const n2: LocalIdentity = { runId: 'run-1', secret, id: 'n2', incarnation: 7 };
+const knows = (role: EndpointRole, id: string): boolean =>
+  (role === 'peer' ? ['n1', 'n3'] : ['load']).includes(id);
 
 /** Lets the two ends talk until one has come to a verdict; `tamper` may change what goes over the wire. */
 function shake(
@@ -40,12 +45,12 @@ describe('The handshake', () => {
   });
 
   it('lets a known client in', () => {
-    const load: Self = { ...n1, id: 'load' };
+    const load: LocalIdentity = { ...n1, id: 'load' };
     const said = shake(new ConnectorHandshake(load, 'client', 'n2'), new ListenerHandshake(n2, knows));
     expect(said.listener).toMatchObject({ state: 'proved', other: { role: 'client', id: 'load' } });
   });
 
-  const refusals: [string, Self, Role, string, RegExp][] = [
+  const refusals: [string, LocalIdentity, EndpointRole, string, RegExp][] = [
     ['of another run', { ...n1, runId: 'run-2' }, 'peer', 'n2', /run run-2, not run-1/],
     ['with an unknown id', { ...n1, id: 'n9' }, 'peer', 'n2', /no peer n9 is known here/],
     ['that poses as a client', { ...n1, id: 'n1' }, 'client', 'n2', /no client n1 is known here/],

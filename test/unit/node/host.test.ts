@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Effects, Input } from '../../../src-main/consensus/replica.ts';
 import { Host } from '../../../src-main/node/host/host.ts';
-import type { ClientLink, Door, Envelope, Request } from '../../../src-main/node/host/ports.ts';
+import type { ClientLink, InboundFilter, Envelope, Request } from '../../../src-main/node/host/ports.ts';
 import {
   entry,
   FakeClock,
@@ -17,7 +17,7 @@ import type { Journal } from './fake-ports.ts';
 
 const client: ClientLink = { gone: false };
 
-function hostOf(answer: (input: Input, now: number) => Partial<Effects>, door?: Door) {
+function hostOf(answer: (input: Input, now: number) => Partial<Effects>, door?: InboundFilter) {
   const journal: Journal = [];
   const replica = new ScriptedReplica(answer);
   const clock = new FakeClock();
@@ -296,7 +296,7 @@ describe('The turn loop', () => {
 
   it('delivers only what the door lets through, when it lets it through', () => {
     const held: (() => void)[] = [];
-    const door: Door = { admit: (arrived, deliver) => void held.push(() => deliver(arrived)) };
+    const door: InboundFilter = { admit: (arrived, deliver) => void held.push(() => deliver(arrived)) };
     const { host, recorder, replica } = hostOf(() => ({}), door);
     host.arrive(envelope('A', 5));
     host.turn();

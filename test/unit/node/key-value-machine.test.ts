@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../src-main/consensus/replica.ts';
 import { DamagedDiskError } from '../../../src-main/node/disk/damage.ts';
 import { KeyValueMachine } from '../../../src-main/node/disk/key-value-machine.ts';
-import type { Seam } from '../../../src-main/node/host/failpoints.ts';
+import type { FailpointSite } from '../../../src-main/node/host/failpoints.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { flipped, temporaryFolders } from './disk-folder.ts';
 
@@ -63,7 +63,7 @@ describe('The key-value machine on disk', () => {
   it('with the planted bug forgets what it says to have applied when it dies between two transactions', () => {
     const dying = {
       armed: true,
-      pass: ({ at }: Seam) => {
+      pass: ({ at }: FailpointSite) => {
         if (at === 'store-open') throw new Error('killed');
       },
     };

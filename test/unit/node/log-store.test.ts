@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { DamagedDiskError, ForeignDiskError } from '../../../src-main/node/disk/damage.ts';
-import { bytesInForce } from '../../../src-main/node/disk/disk-damage.ts';
+import { DamagedDiskError, WrongDiskError } from '../../../src-main/node/disk/damage.ts';
+import { committedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import {
@@ -52,7 +52,7 @@ function placesWorthFlipping(bytes: Buffer): number[] {
 /** The write-ahead log up to its last commit, without the room behind it. */
 function walOf(folder: string): Buffer {
   const file = readFileSync(path.join(folder, 'log.db-wal'));
-  return file.subarray(0, bytesInForce(file));
+  return file.subarray(0, committedWalBytes(file));
 }
 
 describe('The log on disk', () => {
@@ -296,7 +296,7 @@ describe('The log on disk', () => {
   it('refuses an empty disk where something was written before, and says how the node may come back', () => {
     const folder = folderOf();
     const lost = (): LogStore => new LogStore({ folder, ...storage, mayBeEmpty: false });
-    expect(lost).toThrow(ForeignDiskError);
+    expect(lost).toThrow(WrongDiskError);
     expect(lost).toThrow(
       /^n1 was not started: .* new storage id n1 comes back as a learner.*log\.db is missing or empty, though n1 has run before on the disk disk-1/,
     );
@@ -322,7 +322,7 @@ describe('The log on disk', () => {
     const folder = folderOf();
     open(folder).close();
     const foreign = (): LogStore => new LogStore({ folder, ...storage, storageId: 'disk-2' });
-    expect(foreign).toThrow(ForeignDiskError);
+    expect(foreign).toThrow(WrongDiskError);
     expect(foreign).toThrow(/carries storage id disk-1, but the configuration knows disk-2/);
   });
 

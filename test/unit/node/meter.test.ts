@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Meter } from '../../../src-main/node/client/meter.ts';
+import { LatencyMeter } from '../../../src-main/node/client/meter.ts';
 
 describe('a meter of operations', () => {
   it('tells percentiles of the acknowledged ones to a thousandth, and counts the others', () => {
-    const meter = new Meter();
+    const meter = new LatencyMeter();
     for (let ms = 1; ms <= 1_000; ms++) meter.note('ok', ms);
     meter.note('fail', 5_000);
     meter.note('unknown', 5_000);
@@ -15,7 +15,7 @@ describe('a meter of operations', () => {
   });
 
   it('takes operations shorter than it can tell, and has nothing to tell without any', () => {
-    const meter = new Meter();
+    const meter = new LatencyMeter();
     expect(meter.read()).toMatchObject({ acknowledged: 0, p50Ms: null, p99Ms: null });
     meter.note('ok', 0);
     expect(meter.read()).toMatchObject({ acknowledged: 1, p50Ms: 0.001 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Passing } from '../../../src-main/node/passing.ts';
+import { HighChurnMap } from '../../../src-main/node/passing.ts';
 
 it('Entries that stay keep their order while thousands come and go', () => {
-  const passing = new Passing<number, string>();
+  const passing = new HighChurnMap<number, string>();
   for (let key = 0; key < 5_000; key++) {
     passing.set(key, `v${key}`);
     if (key % 2_000 !== 0) passing.delete(key);

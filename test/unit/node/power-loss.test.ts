@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { bytesInForce } from '../../../src-main/node/disk/disk-damage.ts';
+import { committedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
 import { InjectedDiskFaults } from '../../../src-main/node/disk/disk-faults.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
-import { losePower, readPlatter } from '../../../src-main/node/disk/platter.ts';
+import { applyPowerLoss, readSyncedState } from '../../../src-main/node/disk/platter.ts';
 import { randomStream } from '../../../src-main/node/random.ts';
-import type { ActingFault, Fault } from '../../../src-main/trace/model/faults/fault.ts';
+import type { InjectedFault, Fault } from '../../../src-main/trace/model/faults/fault.ts';
 import { DiskCluster } from './disk-cluster.ts';
 import {
   copyAsKilled,
@@ -63,13 +63,13 @@ describe('A disk that loses its power', () => {
     expect(() => write(log, [metaRow(6, 'n2'), logRow(5, 6)])).toThrow(PowerLost);
     const after = [metaRow(6, 'n2'), ...before.slice(1), logRow(5, 6)];
     const found = new Map<string, number>();
-    const held = bytesInForce(readFileSync(path.join(folder, 'log.db-wal')));
-    const unsynced = held - (readPlatter(folder)?.walBytes ?? 0);
+    const held = committedWalBytes(readFileSync(path.join(folder, 'log.db-wal')));
+    const unsynced = held - (readSyncedState(folder)?.walBytes ?? 0);
     expect(unsynced).toBeGreaterThan(4096);
     for (let cut = 0; cut <= unsynced; cut += 127) {
       const cutFolder = folderOf();
       copyAsKilled(folder, cutFolder);
-      const loss = losePower(cutFolder, cut / unsynced);
+      const loss = applyPowerLoss(cutFolder, cut / unsynced);
       expect((loss?.cutAt ?? 0) - (loss?.syncedBytes ?? 0)).toBeGreaterThanOrEqual(cut - 1);
       const rows = JSON.stringify(rowsOf(cutFolder));
       found.set(rows, (found.get(rows) ?? 0) + 1);
@@ -87,7 +87,7 @@ describe('A disk that loses its power', () => {
     writeSmallLog(log);
     const killed = folderOf();
     copyAsKilled(folder, killed);
-    expect(losePower(killed, 0)).toBeUndefined();
+    expect(applyPowerLoss(killed, 0)).toBeUndefined();
     expect(rowsOf(killed)).toHaveLength(5);
     log.close();
   });
@@ -106,7 +106,7 @@ describe('A disk that loses its power', () => {
     expect(() => write(log, [logRow(7)])).toThrow(PowerLost);
     const cut = folderOf();
     copyAsKilled(folder, cut);
-    losePower(cut, 0);
+    applyPowerLoss(cut, 0);
     expect(rowsOf(cut)).toEqual([metaRow(1, 'n1'), logRow(1)]);
     log.abandon();
   });
@@ -118,14 +118,14 @@ describe('A disk that loses its power', () => {
       const witness = path.join(folderOf(), 'witness');
       const { log, faults } = openWith({ folder, witness });
       write(log, [metaRow(1, 'n1'), logRow(1)]);
-      const lying: ActingFault = { id: 'f1', fault: { type: 'lying-disk', node: 'n1' } };
+      const lying: InjectedFault = { id: 'f1', fault: { type: 'lying-disk', node: 'n1' } };
       faults.set([lying]);
       for (let index = 2; index <= 6; index++) write(log, [logRow(index)]);
       faults.set([lying, { id: 'f2', fault: powerLoss }]);
       expect(() => write(log, [logRow(7)])).toThrow(PowerLost);
       const cut = folderOf();
       copyAsKilled(folder, cut);
-      losePower(cut, kept, witness);
+      applyPowerLoss(cut, kept, witness);
       const again = openWith({ folder: cut, witness }).log;
       expect(again.rows.slice(0, 2)).toEqual([metaRow(1, 'n1'), logRow(1)]);
       expect(again.rows.length === 8).toBe(kept === 1);
@@ -144,7 +144,7 @@ describe('A disk that loses its power', () => {
     expect(() => write(log, [logRow(6)])).toThrow(PowerLost);
     const cut = folderOf();
     copyAsKilled(folder, cut);
-    losePower(cut, 0);
+    applyPowerLoss(cut, 0);
     expect(rowsOf(cut)).toHaveLength(5);
     log.abandon();
   });
@@ -157,7 +157,7 @@ describe('A disk that loses its power', () => {
     expect(() => write(log, [logRow(5, 6)])).toThrow(PowerLost);
     const cut = folderOf();
     copyAsKilled(folder, cut);
-    const loss = losePower(cut, 0.5);
+    const loss = applyPowerLoss(cut, 0.5);
     const wal = path.join(cut, 'log.db-wal');
     const bytes = readFileSync(wal);
     const at = (loss?.syncedBytes ?? 0) - 100;

@@ -1,11 +1,11 @@
 /** Nodes that answer clients as a test says, whatever carries the answers. */
-import type { Completion } from '../../../src-main/node/client/operation.ts';
+import type { OperationCompletion } from '../../../src-main/node/client/operation.ts';
 import type { SessionOptions } from '../../../src-main/node/client/session.ts';
-import type { Answer, Request } from '../../../src-main/node/host/ports.ts';
+import type { ClientReply, Request } from '../../../src-main/node/host/ports.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
 
 /** `afterMs`: the answer takes so long. */
-type ScriptedAnswer = Partial<Answer> & { readonly afterMs?: number };
+type ScriptedAnswer = Partial<ClientReply> & { readonly afterMs?: number };
 /** `silence`: never an answer; `death`: the node dies with the request in hand. */
 export type Said = ScriptedAnswer | 'silence' | 'death';
 export type Script = (request: Request) => Said;
@@ -18,14 +18,14 @@ export const redirect = (leader: string | null): ScriptedAnswer => ({
   reason: `${leader} leads`,
 });
 
-export function answerTo({ operation, read }: Request, said: Partial<Answer>): Answer {
+export function answerTo({ operation, read }: Request, said: Partial<ClientReply>): ClientReply {
   const blank = { outcome: 'ok', value: null, index: null, leader: null, reason: null, read } as const;
   return { operation, ...blank, ...said };
 }
 
 export type SessionChanges = Partial<Pick<SessionOptions, 'timeoutMs' | 'reads' | 'retries' | 'patience'>>;
 
-export interface Ended extends Completion {
+export interface Ended extends OperationCompletion {
   readonly attempts: number;
 }
 

@@ -1,6 +1,6 @@
 import { connect } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
-import { frameOf } from '../../../src-main/node/transport/frame.ts';
+import { encodeFrame } from '../../../src-main/node/transport/frame.ts';
 import { ConnectorHandshake } from '../../../src-main/node/transport/handshake.ts';
 import { OutgoingLink } from '../../../src-main/node/transport/outgoing-link.ts';
 import { message } from './fake-ports.ts';
@@ -24,11 +24,11 @@ async function impostor(port: number, after: Buffer): Promise<string> {
       const payload = rest.subarray(8, 8 + rest.readUInt32LE(0));
       rest = rest.subarray(8 + payload.length);
       const step = handshake.take(payload);
-      if (step.state === 'going-on') socket.write(frameOf(step.send));
+      if (step.state === 'going-on') socket.write(encodeFrame(step.send));
       if (step.state === 'proved') socket.write(after);
     }
   });
-  socket.write(frameOf(handshake.hello));
+  socket.write(encodeFrame(handshake.hello));
   return new Promise((resolve) => socket.on('close', () => resolve('closed')));
 }
 
@@ -143,7 +143,7 @@ describe('The network over TCP', () => {
     await until(() => post(n1, 9) === undefined && again.arrived.length > 0);
   });
 
-  const spoiled = frameOf(Buffer.from('spoiled'));
+  const spoiled = encodeFrame(Buffer.from('spoiled'));
   spoiled[12] = (spoiled[12] ?? 0) ^ 1;
   const tooLong = Buffer.alloc(8);
   tooLong.writeUInt32LE(0x7fffffff, 0);
@@ -152,7 +152,7 @@ describe('The network over TCP', () => {
     ['an absurd length', tooLong, /inbound: a frame of 2147483647 bytes, where 1 to \d+ are allowed/],
     [
       'rubbish in a good frame',
-      frameOf(Buffer.from('rubbish with more than twelve bytes')),
+      encodeFrame(Buffer.from('rubbish with more than twelve bytes')),
       /inbound: a message/,
     ],
   ])('closes a connection that sends %s, and records the reason', async (_name, bytes, reason) => {

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { DueTimes } from '../../../src-main/node/faults/due-times.ts';
+import { TaskScheduler } from '../../../src-main/node/faults/due-times.ts';
 import { WireFaults } from '../../../src-main/node/faults/wire-faults.ts';
 import { randomStream } from '../../../src-main/node/random.ts';
 import type { TransportFault } from '../../../src-main/trace/model/faults/fault.ts';
@@ -16,7 +16,7 @@ afterEach(() => {
 /** Faults at the end of `n2`, told one list after the other. */
 function faultsOf(node: TestNode): (...faults: readonly TransportFault[]) => void {
   const nowNs = () => Math.round(performance.now() * 1e6);
-  const times = new DueTimes(nowNs);
+  const times = new TaskScheduler(nowNs);
   stops.push(() => times.stop());
   const faults = new WireFaults('n2', node.network, {
     nowNs,

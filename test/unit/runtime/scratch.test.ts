@@ -3,7 +3,11 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { claimFiles, makeScratch, removeAbandoned } from '../../../src-main/runtime/scratch.ts';
+import {
+  claimFiles,
+  createScratchFolder,
+  removeAbandonedScratch,
+} from '../../../src-main/runtime/scratch.ts';
 
 let folder: string;
 let temporary: string;
@@ -47,11 +51,11 @@ it('what a process left that was killed is gone after the next start, wherever i
   const killed = spawn(process.execPath, args(), { stdio: ['ignore', 'pipe', 'inherit'] });
   await new Promise((resolve) => killed.stdout.once('data', resolve));
 
-  removeAbandoned();
+  removeAbandonedScratch();
   const whileItLived = readdirSync(temporary).length;
   killed.kill('SIGKILL');
   await new Promise((resolve) => killed.once('exit', resolve));
-  removeAbandoned();
+  removeAbandonedScratch();
 
   expect(whileItLived).toBe(kept.length + 5);
   expect(readdirSync(temporary).sort()).toEqual(kept.sort());
@@ -59,10 +63,10 @@ it('what a process left that was killed is gone after the next start, wherever i
 });
 
 it('what a living process has made stays until that removes it', () => {
-  const made = [makeScratch('run'), makeScratch('disks', folder)];
+  const made = [createScratchFolder('run'), createScratchFolder('disks', folder)];
   const claim = claimFiles(path.join(folder, 'x.part'));
   writeFileSync(path.join(folder, 'x.part'), 'half');
-  removeAbandoned();
+  removeAbandonedScratch();
   expect(made.map((one) => existsSync(one.folder))).toEqual([true, true]);
   expect(existsSync(path.join(folder, 'x.part'))).toBe(true);
   for (const one of made) one.remove();
@@ -77,6 +81,6 @@ it.runIf(process.getuid?.() === 0)('a folder that another user laid there names 
   writeFileSync(path.join(folder, 'ours'), 'of a person');
   writeFileSync(path.join(foreign, 'claim.json'), JSON.stringify([path.join(folder, 'ours')]));
   spawnSync('chown', ['65534', foreign]);
-  removeAbandoned();
+  removeAbandonedScratch();
   expect(existsSync(path.join(folder, 'ours'))).toBe(true);
 });

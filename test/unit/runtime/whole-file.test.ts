@@ -2,13 +2,13 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { writeWhole } from '../../../src-main/runtime/whole-file.ts';
+import { writeFileAtomically } from '../../../src-main/runtime/whole-file.ts';
 
 it('a file that cannot take its place leaves nothing beside it', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'whole-'));
   const taken = path.join(folder, 'taken');
   mkdirSync(path.join(taken, 'by a folder'), { recursive: true });
-  expect(() => writeWhole(taken, 'text')).toThrow();
+  expect(() => writeFileAtomically(taken, 'text')).toThrow();
   expect(readdirSync(folder)).toEqual(['taken']);
   rmSync(folder, { recursive: true });
 });

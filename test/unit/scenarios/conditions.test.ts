@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import type { Seen } from '../../../src-main/control/live-state.ts';
+import type { ObservedSnapshot } from '../../../src-main/control/live-state.ts';
 import type { Condition } from '../../../src-main/scenarios/language/condition.ts';
-import { Conditions } from '../../../src-main/scenarios/performing/conditions.ts';
+import { ConditionEvaluator } from '../../../src-main/scenarios/performing/conditions.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { initialState } from '../../../src-main/trace/model/reducer.ts';
 
 /** A recording in which nodes stand for election, and which counts the events that it hands out. */
 class Campaigns {
-  readonly latest: Seen = { atNs: 0, state: initialState(['n1', 'n2']), notable: [] };
+  readonly latest: ObservedSnapshot = { atNs: 0, state: initialState(['n1', 'n2']), notable: [] };
   leader = 'n1';
   handedOut = 0;
   readonly #events: TraceEvent[] = [];
-  readonly #conditions = new Conditions(
+  readonly #conditions = new ConditionEvaluator(
     this,
     { now: (target) => [target === 'leader' ? this.leader : target] },
     { areOver: () => true },

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Expectation } from '../../../src-main/scenarios/language/expectation.ts';
-import type { Cast } from '../../../src-main/scenarios/performing/cast.ts';
-import type { Conditions } from '../../../src-main/scenarios/performing/conditions.ts';
-import { ExpectNow } from '../../../src-main/scenarios/performing/expect-now.ts';
-import { LiveState, type Seen } from '../../../src-main/control/live-state.ts';
-import type { MetExpectation } from '../../../src-main/scenarios/performing/met.ts';
-import type { StagedCluster } from '../../../src-main/cluster/running-cluster.ts';
+import type { TargetResolver } from '../../../src-main/scenarios/performing/cast.ts';
+import type { ConditionEvaluator } from '../../../src-main/scenarios/performing/conditions.ts';
+import { StepExpectationChecker } from '../../../src-main/scenarios/performing/expect-now.ts';
+import { LiveState, type ObservedSnapshot } from '../../../src-main/control/live-state.ts';
+import type { ExpectationResult } from '../../../src-main/scenarios/performing/met.ts';
+import type { ControllableCluster } from '../../../src-main/cluster/running-cluster.ts';
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
@@ -31,9 +31,9 @@ class LateRecording {
   }
 
   /** What becomes of an expectation that is looked at from that moment on. */
-  async meet(expectation: Expectation, atMs: number): Promise<MetExpectation> {
+  async meet(expectation: Expectation, atMs: number): Promise<ExpectationResult> {
     const nowNs = (): number => this.#nowMs * 1e6;
-    const cluster: Partial<StagedCluster> = {
+    const cluster: Partial<ControllableCluster> = {
       get nowNs() {
         return nowNs();
       },
@@ -42,11 +42,11 @@ class LateRecording {
         return 'lab/1/1';
       },
     };
-    const expectNow = new ExpectNow(
+    const expectNow = new StepExpectationChecker(
       this.live,
-      cluster as StagedCluster,
-      {} as Cast,
-      {} as Conditions,
+      cluster as ControllableCluster,
+      {} as TargetResolver,
+      {} as ConditionEvaluator,
       undefined,
     );
     await vi.advanceTimersByTimeAsync(atMs);
@@ -69,7 +69,11 @@ class LateRecording {
         return { id: `n2/1/${atMs}`, event, text: '' };
       });
     const atNs = (shown.at(-1)?.atMs ?? 0) * 1e6;
-    this.live.take({ atNs, notable, state: { nodes: [], operations: { acknowledged } } } as unknown as Seen);
+    this.live.take({
+      atNs,
+      notable,
+      state: { nodes: [], operations: { acknowledged } },
+    } as unknown as ObservedSnapshot);
   }
 }
 

@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
-import { meet, type Outcome } from '../../../src-main/scenarios/expectations.ts';
-import { expectationForm } from '../../../src-main/scenarios/language/expectation.ts';
+import { evaluateExpectation, type RunOutcome } from '../../../src-main/scenarios/expectations.ts';
+import { expectationSchema } from '../../../src-main/scenarios/language/expectation.ts';
 
 const MB = 1e6;
 
 it('memory is expected of every process of a run, at its highest', () => {
-  const expectation = expectationForm.parse({ memoryUnder: '750 MB' });
+  const expectation = expectationSchema.parse({ memoryUnder: '750 MB' });
   const held = (...most: number[]) =>
     most.map((mb, at) => ({ process: `n${at + 1}`, firstBytes: MB, maxBytes: mb * MB, lastBytes: MB }));
-  const met = (...most: number[]) => meet(expectation, { memory: held(...most) } as unknown as Outcome);
+  const met = (...most: number[]) =>
+    evaluateExpectation(expectation, { memory: held(...most) } as unknown as RunOutcome);
   expect(met(120, 749)).toEqual({
     text: 'no process holds 750 MB of memory',
     met: true,
@@ -17,16 +18,16 @@ it('memory is expected of every process of a run, at its highest', () => {
   expect(met(751, 120)).toMatchObject({ met: false, measured: 'n1 held 751 MB' });
   // The simulation has none.
   expect(met()).toMatchObject({ met: true });
-  const { error } = expectationForm.safeParse({ memoryUnder: '750' });
+  const { error } = expectationSchema.safeParse({ memoryUnder: '750' });
   expect(error?.issues[0]?.message).toBe('"750" is no size; write 500 MB or 2 GB');
 });
 
 it('ballots outbid are counted over all proposers', () => {
-  const expectation = expectationForm.parse({ ballotsOutbid: { atLeast: 5 } });
+  const expectation = expectationSchema.parse({ ballotsOutbid: { atLeast: 5 } });
   const ballots = (...outbid: number[]) =>
     outbid.map((one, at) => ({ node: `n${at + 1}`, chosen: 1, outbid: one }));
   const met = (...outbid: number[]) =>
-    meet(expectation, { ballots: ballots(...outbid) } as unknown as Outcome);
+    evaluateExpectation(expectation, { ballots: ballots(...outbid) } as unknown as RunOutcome);
   expect(met(3, 2)).toEqual({ text: 'at least 5 ballots outbid', met: true, measured: '5' });
   expect(met(3, 1)).toMatchObject({ met: false, measured: '4' });
   expect(met()).toMatchObject({ met: false, measured: '0' });

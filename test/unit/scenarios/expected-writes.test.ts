@@ -2,17 +2,17 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { readCourse } from '../../../src-main/node/audit/course.ts';
-import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
-import { meet, type Outcome } from '../../../src-main/scenarios/expectations.ts';
-import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { readRunActivity } from '../../../src-main/node/audit/course.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { evaluateExpectation, type RunOutcome } from '../../../src-main/scenarios/expectations.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
-import { readKeptScenario } from '../../../src-main/scenarios/scenario.ts';
+import { readStoredScenario } from '../../../src-main/scenarios/scenario.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 
 /** Whether writesGoOn and writesStop are met with `for`, and then with `during`. */
 async function verdicts(readRatio: number): Promise<boolean[]> {
-  const scenario = readKeptScenario(
+  const scenario = readStoredScenario(
     'writes.yaml',
     `format: quorum-lab/scenario
 version: 1
@@ -28,15 +28,24 @@ expect: [{ writesGoOn: { during: paused, atLeast: 5 } }, { writesStop: { during:
   );
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const { protocol, options } = beginningOf(scenario);
-  const header = runHeader({ title: 'Writes', protocol, profile: 'raft-paper', options, nodes: 3, seed: 1 });
+  const { protocol, options } = resolveClusterSetup(scenario);
+  const header = createRunHeader({
+    title: 'Writes',
+    protocol,
+    profile: 'raft-paper',
+    options,
+    nodes: 3,
+    seed: 1,
+  });
   const traceFile = path.join(folder, 'run.qlab');
   const { performed } = await recordSimulated({ scenario, header, options, folder, traceFile });
   const trace = openTrace(traceFile);
   const { faults } = trace.query('faults', {});
   trace.close();
-  const outcome = { faults, named: performed.faults, mending: new Map(), audit: readCourse(traceFile) };
-  const atEnd = scenario.expect.map((expectation) => meet(expectation, outcome as unknown as Outcome));
+  const outcome = { faults, named: performed.faults, mending: new Map(), audit: readRunActivity(traceFile) };
+  const atEnd = scenario.expect.map((expectation) =>
+    evaluateExpectation(expectation, outcome as unknown as RunOutcome),
+  );
   return [...performed.met, ...atEnd].map(({ met }) => met);
 }
 

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { idleScenario } from '../../../src-main/scenarios/fork.ts';
-import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
@@ -35,7 +35,7 @@ beforeAll(async () => {
   const text = idleScenario('Nothing happens', { clients: 1 }, 2_000);
   const scenario = parseScenario('first', text);
   const { options } = readProfile('workshop');
-  const header = runHeader({
+  const header = createRunHeader({
     ...{ title: scenario.title, profile: 'workshop', options, nodes: 1, seed: 5 },
     scenario: text,
   });

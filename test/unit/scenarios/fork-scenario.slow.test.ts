@@ -3,13 +3,13 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { replayOf } from '../../../src-main/scenarios/fork.ts';
+import { readReplaySource } from '../../../src-main/scenarios/fork.ts';
 import { forkScenario } from '../../../src-main/scenarios/forking/fork-scenario.ts';
-import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { StagedRun, type StagedFork } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun, type VirtualFork } from '../../../src-main/scenarios/staged-run.ts';
 import { readActions } from '../../../src-main/simulation/schedule/read.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -27,16 +27,16 @@ const first = text(
   '  - { at: 1s, kill: leader }\n  - { at: 2s, restart: killed }\n  - at: 3s\n    heal: all\n',
 );
 const { options } = readProfile('raft-paper');
-const fork = (atNs: number, how: Partial<StagedFork> = {}): StagedFork => ({
+const fork = (atNs: number, how: Partial<VirtualFork> = {}): VirtualFork => ({
   kind: 'fork',
   from: { runId: 'r', title: 'first', atNs },
   ...how,
 });
 
-async function run(...forks: StagedFork[]): Promise<TraceEvent[]> {
+async function run(...forks: VirtualFork[]): Promise<TraceEvent[]> {
   const events: TraceEvent[] = [];
   const scenario = parseScenario('first', first);
-  const staged = new StagedRun({ scenario, nodes: ['n1', 'n2', 'n3'], options, seed: 5, forks }, (event) =>
+  const staged = new VirtualRun({ scenario, nodes: ['n1', 'n2', 'n3'], options, seed: 5, forks }, (event) =>
     events.push(event),
   );
   const { performed } = await staged.perform();
@@ -88,7 +88,7 @@ describe('its trace', () => {
 
   it('holds all that the fork takes, and so does that of the fork', async () => {
     const plan = { title: 'A leader dies', profile: 'raft-paper', options, nodes: 3, seed: 5 };
-    const header = runHeader({ ...plan, scenario: first });
+    const header = createRunHeader({ ...plan, scenario: first });
     const traceFile = path.join(folder, 'first.qlab');
     await recordSimulated({
       ...{ scenario: parseScenario('first', first), header, options },
@@ -124,10 +124,12 @@ describe('the page on forks', () => {
 });
 
 it('a run of processes is not replayed', () => {
-  const info = { title: 'A run', profile: 'raft-paper', scenario: first } as Parameters<typeof replayOf>[0];
-  expect(replayOf(info)).toBeUndefined();
-  expect(replayOf({ ...info, simulated: {} })).toMatchObject({ kind: 'scenario' });
-  expect(() => replayOf({ ...info, simulated: {}, scenario: '#1f' })).toThrow(
+  const info = { title: 'A run', profile: 'raft-paper', scenario: first } as Parameters<
+    typeof readReplaySource
+  >[0];
+  expect(readReplaySource(info)).toBeUndefined();
+  expect(readReplaySource({ ...info, simulated: {} })).toMatchObject({ kind: 'scenario' });
+  expect(() => readReplaySource({ ...info, simulated: {}, scenario: '#1f' })).toThrow(
     /^The run "A run" was simulated/,
   );
 });

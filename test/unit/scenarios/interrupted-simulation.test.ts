@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
 
 /** Longer than anybody lets a simulation run. */
 const TEXT = `format: quorum-lab/scenario
@@ -16,7 +16,7 @@ it('a simulated run can be ended while nobody in it waits for anything', async (
   const scenario = parseScenario('idle.yaml', TEXT);
   const ended = new AbortController();
   const plan = { scenario, nodes: ['n1', 'n2', 'n3'], seed: 1, signal: ended.signal };
-  const run = new StagedRun({ ...plan, options: beginningOf(scenario).options }, () => undefined);
+  const run = new VirtualRun({ ...plan, options: resolveClusterSetup(scenario).options }, () => undefined);
   // Comes to pass only if the simulation lets others work.
   setTimeout(() => ended.abort(), 10);
   const { performed, reason } = await run.perform();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CONDITION_EXAMPLES, readCondition } from '../../../src-main/scenarios/language/condition.ts';
+import { CONDITION_EXAMPLES, parseCondition } from '../../../src-main/scenarios/language/condition.ts';
 import { parseScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
 import { schemaInFile, schemaText } from '../../golden/schemas.ts';
 
@@ -113,23 +113,23 @@ describe('a fault in a step', () => {
 
 describe('a condition', () => {
   it.each(CONDITION_EXAMPLES)('"%s" is understood', (sentence) => {
-    expect(readCondition(sentence)).toBeDefined();
+    expect(parseCondition(sentence)).toBeDefined();
   });
 
   it('names nodes, roles and numbers', () => {
-    expect(readCondition('n2 is leader')).toEqual({ kind: 'role', node: 'n2', role: 'leader' });
-    expect(readCondition('entry 100 committed everywhere')).toEqual({
+    expect(parseCondition('n2 is leader')).toEqual({ kind: 'role', node: 'n2', role: 'leader' });
+    expect(parseCondition('entry 100 committed everywhere')).toEqual({
       kind: 'entry',
       index: 100,
       stage: 'committed',
       where: 'everywhere',
     });
-    expect(readCondition('slot 7 chosen on n2')).toEqual(readCondition('entry 7 committed on n2'));
-    expect(readCondition('slot 7 not chosen')).toEqual(readCondition('entry 7 not committed'));
-    expect(readCondition('slot 7 accepted')).toEqual(readCondition('entry 7 appended'));
-    expect(readCondition('ballot 201 reached on n1')).toEqual(readCondition('term 201 reached on n1'));
-    expect(readCondition('a node truncates')).toEqual({ kind: 'truncates' });
-    expect(readCondition('$old truncates')).toEqual({ kind: 'truncates', node: '$old' });
+    expect(parseCondition('slot 7 chosen on n2')).toEqual(parseCondition('entry 7 committed on n2'));
+    expect(parseCondition('slot 7 not chosen')).toEqual(parseCondition('entry 7 not committed'));
+    expect(parseCondition('slot 7 accepted')).toEqual(parseCondition('entry 7 appended'));
+    expect(parseCondition('ballot 201 reached on n1')).toEqual(parseCondition('term 201 reached on n1'));
+    expect(parseCondition('a node truncates')).toEqual({ kind: 'truncates' });
+    expect(parseCondition('$old truncates')).toEqual({ kind: 'truncates', node: '$old' });
   });
 });
 
@@ -142,8 +142,8 @@ describe('several conditions', () => {
         { kind: 'refuses', node: 'n2' },
       ],
     };
-    expect(readCondition('n3 is leader or n2 refuses')).toEqual(either);
-    expect(readCondition('n3 is leader or the sun shines')).toBeUndefined();
+    expect(parseCondition('n3 is leader or n2 refuses')).toEqual(either);
+    expect(parseCondition('n3 is leader or the sun shines')).toBeUndefined();
   });
 
   it('name nobody and no fault that is not there', () => {

@@ -1,8 +1,8 @@
 /** Every limit on a number in a user's file is named when a value breaks it. */
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { packForm } from '../../../src-main/exercises/course.ts';
-import { electionForm } from '../../../src-main/experiments/trials/expected-splits.ts';
+import { packFileSchema } from '../../../src-main/exercises/course.ts';
+import { closedFormSchema } from '../../../src-main/experiments/trials/expected-splits.ts';
 import { experimentFields } from '../../../src-main/experiments/trials/experiment-fields.ts';
 import { scenarioSchema } from '../../../src-main/scenarios/scenario.ts';
 import { faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
@@ -19,7 +19,13 @@ function numbersIn(value: unknown, seen = new Set<unknown>()): z.ZodNumber[] {
 }
 
 it('a number that is out of range is never refused with only a description of its type', () => {
-  const numbers = numbersIn([scenarioSchema, faultSchema, packForm, experimentFields, electionForm]);
+  const numbers = numbersIn([
+    scenarioSchema,
+    faultSchema,
+    packFileSchema,
+    experimentFields,
+    closedFormSchema,
+  ]);
   expect(numbers.length).toBeGreaterThan(50);
   const vague = numbers.flatMap((schema) => {
     const messageFor = (value: unknown): string | undefined =>

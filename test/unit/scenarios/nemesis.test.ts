@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { resolveRaftOptions } from '../../../src-main/consensus/raft/options.ts';
 import { NEMESIS_KINDS } from '../../../src-main/scenarios/language/nemesis.ts';
 import {
-  NemesisDice,
-  type Drawn,
+  NemesisActionGenerator,
+  type NemesisAction,
   type NemesisView,
 } from '../../../src-main/scenarios/performing/nemesis-draw.ts';
 import { Nemesis } from '../../../src-main/scenarios/performing/nemesis.ts';
-import { Performer, type Ask } from '../../../src-main/control/performer.ts';
-import { LiveState, type Seen } from '../../../src-main/control/live-state.ts';
+import { CommandExecutor, type ExecuteCommand } from '../../../src-main/control/performer.ts';
+import { LiveState, type ObservedSnapshot } from '../../../src-main/control/live-state.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import type { StagedCluster } from '../../../src-main/cluster/running-cluster.ts';
+import type { ControllableCluster } from '../../../src-main/cluster/running-cluster.ts';
 import { randomStream } from '../../../src-main/node/random.ts';
-import { isDown, isLinkFault } from '../../../src-main/trace/model/faults/fault.ts';
+import { takesNodeDown, isLinkFault } from '../../../src-main/trace/model/faults/fault.ts';
 import { faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -32,8 +32,8 @@ const view: NemesisView = {
   }),
 };
 
-function draws(seed: number, count: number): (Drawn | undefined)[] {
-  const dice = new NemesisDice(randomStream(seed), undefined, 'raft');
+function draws(seed: number, count: number): (NemesisAction | undefined)[] {
+  const dice = new NemesisActionGenerator(randomStream(seed), undefined, 'raft');
   return Array.from({ length: count }, () => dice.draw(dice.kind(), view));
 }
 
@@ -46,7 +46,7 @@ describe('what a nemesis draws', () => {
   });
 
   it('is of every kind, sooner or later', () => {
-    const dice = new NemesisDice(randomStream(2), undefined, 'raft');
+    const dice = new NemesisActionGenerator(randomStream(2), undefined, 'raft');
     const kinds = new Set(Array.from({ length: 3_000 }, () => dice.kind()));
     expect([...kinds].sort()).toEqual([...NEMESIS_KINDS].sort());
     for (const kind of NEMESIS_KINDS) expect(dice.draw(kind, view)).toBeDefined();
@@ -54,7 +54,7 @@ describe('what a nemesis draws', () => {
 
   it('takes down nobody whom a majority needs', () => {
     for (const fault of faults)
-      if (!isLinkFault(fault) && (isDown(fault) || ['pause', 'clock-freeze'].includes(fault.type)))
+      if (!isLinkFault(fault) && (takesNodeDown(fault) || ['pause', 'clock-freeze'].includes(fault.type)))
         expect(view.expendable).toContain(fault.node);
   });
 
@@ -65,7 +65,7 @@ describe('what a nemesis draws', () => {
   });
 
   it('leaves clocks to their bound where reads go by a lease', () => {
-    const dice = new NemesisDice(randomStream(4), undefined, 'raft');
+    const dice = new NemesisActionGenerator(randomStream(4), undefined, 'raft');
     const leased: NemesisView = { ...view, options: { ...view.options, reads: 'lease', checkQuorum: true } };
     for (const kind of ['clock-step', 'clock-strobe', 'clock-freeze'] as const)
       expect(dice.draw(kind, leased)).toBeUndefined();
@@ -76,7 +76,7 @@ describe('what a nemesis draws', () => {
     const exchanges = drawn.flatMap((one) => (one.kind === 'membership' ? [one] : []));
     expect(new Set(exchanges.map(({ node }) => node))).toEqual(new Set(view.exchangeable));
     expect(new Set(exchanges.map(({ successor }) => successor))).toEqual(new Set([undefined, ...view.free]));
-    const dice = new NemesisDice(randomStream(5), undefined, 'raft');
+    const dice = new NemesisActionGenerator(randomStream(5), undefined, 'raft');
     expect(dice.draw('membership', { ...view, exchangeable: [] })).toBeUndefined();
   });
 
@@ -86,7 +86,7 @@ describe('what a nemesis draws', () => {
   });
 
   it('is of the kinds alone that have a weight', () => {
-    const dice = new NemesisDice(randomStream(3), { kill: 1, clog: 2 }, 'raft');
+    const dice = new NemesisActionGenerator(randomStream(3), { kill: 1, clog: 2 }, 'raft');
     expect(new Set(Array.from({ length: 200 }, () => dice.kind()))).toEqual(new Set(['kill', 'clog']));
   });
 });
@@ -95,7 +95,7 @@ describe('a nemesis', () => {
   it('leaves a node alone that is still starting', async () => {
     const struck = new Set<string>();
     const staged = nodes.map((id) => ({ id, storageId: id, alive: true, ready: id !== 'n3', paused: false }));
-    const cluster: Partial<StagedCluster> = {
+    const cluster: Partial<ControllableCluster> = {
       protocol: 'raft',
       nodes: staged,
       faults: [],
@@ -104,7 +104,7 @@ describe('a nemesis', () => {
         if ('node' in fault) struck.add(fault.node);
         return Promise.resolve('f1');
       },
-      heal: () => Promise.resolve({ mended: [], refused: [] }),
+      heal: () => Promise.resolve({ healed: [], refused: [] }),
     };
     let nowMs = 0;
     const live = new LiveState({
@@ -118,11 +118,11 @@ describe('a nemesis', () => {
     const configuration = { voters: nodes, outgoing: [], learners: [], learnersNext: [] };
     const known = { configuration, index: 1, committed: true };
     const states = nodes.map((id) => ({ id, role: 'follower', status: 'running', configuration: known }));
-    live.take({ atNs: 1, notable: [], state: { nodes: states } } as unknown as Seen);
-    const stage = cluster as StagedCluster;
-    const performer = new Performer(stage, live);
-    const ask: Ask = (command, unsaid = {}, msMax = 1_000) =>
-      performer.ask(command, { origin: 'test', unsaid, msMax });
+    live.take({ atNs: 1, notable: [], state: { nodes: states } } as unknown as ObservedSnapshot);
+    const stage = cluster as ControllableCluster;
+    const performer = new CommandExecutor(stage, live);
+    const ask: ExecuteCommand = (command, unrecorded = {}, msMax = 1_000) =>
+      performer.execute(command, { origin: 'test', unrecorded, msMax });
     const nemesis = new Nemesis(stage, live, view.options, ask, undefined);
     const range = { min: 10, max: 20 };
     const weights = { kill: 1, 'kill-at-point': 1, 'power-loss': 1, pause: 1, 'cpu-stall': 1 };
@@ -139,7 +139,7 @@ describe('a nemesis', () => {
     );
     const events: TraceEvent[] = [];
     const { options } = readProfile('raft-paper');
-    const run = new StagedRun({ scenario, nodes, options, seed: 3 }, (event) => events.push(event));
+    const run = new VirtualRun({ scenario, nodes, options, seed: 3 }, (event) => events.push(event));
     expect((await run.perform()).performed.failure).toBeNull();
     const lost = events.flatMap((event) => (event.kind === 'fault-started' ? event.targets : []));
     expect(lost.length).toBeGreaterThan(0);

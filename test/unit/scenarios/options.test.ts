@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import {
-  optionsWithFlags,
+  applyOptionFlags,
   readBug,
   readOptionFlags,
-  readOptionFlagsForDrawing,
+  readRandomScheduleOptions,
 } from '../../../src-main/cli/option-flag.ts';
 import { RAFT_DEFAULTS } from '../../../src-main/consensus/raft/options.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
 import { BUG_CHOICES } from '../../../src-main/scenarios/with-bug.ts';
-import { flawOfOptions, withOverrides } from '../../../src-main/scenarios/options.ts';
+import { findOptionsProblem, withOverrides } from '../../../src-main/scenarios/options.ts';
 import { optionsSchema } from '../../../src-main/scenarios/options-schema.ts';
 import { listProfiles, readProfile, resolveOptions } from '../../../src-main/scenarios/profile.ts';
 
@@ -21,13 +21,13 @@ describe('options of a profile, a scenario and a command line', () => {
   });
 
   it('are refused where the protocol that runs has none of the name', () => {
-    expect(flawOfOptions('raft', withOverrides(paper, { windowSlots: 8 }))?.text).toBe(
+    expect(findOptionsProblem('raft', withOverrides(paper, { windowSlots: 8 }))?.text).toBe(
       'windowSlots is no option of Raft',
     );
-    expect(() => readOptionFlagsForDrawing('paxos', ['preVote=true'])).toThrow(
+    expect(() => readRandomScheduleOptions('paxos', ['preVote=true'])).toThrow(
       '--option: preVote is no option of Paxos.',
     );
-    expect(() => readOptionFlagsForDrawing('paxos', ['quorums.accept=1'], [5])).toThrow(
+    expect(() => readRandomScheduleOptions('paxos', ['quorums.accept=1'], [5])).toThrow(
       'quorums is unsafe: 3 of 5 voters could promise without any of the 1 that accepted',
     );
   });
@@ -48,11 +48,11 @@ describe('options of a profile, a scenario and a command line', () => {
   });
 
   it('are refused where together they are unsafe, whichever of them came last', () => {
-    expect(flawOfOptions('raft', withOverrides(paper, { reads: 'lease' }))).toMatchObject({
+    expect(findOptionsProblem('raft', withOverrides(paper, { reads: 'lease' }))).toMatchObject({
       option: 'reads',
     });
     const etcd = withOverrides(readProfile('etcd').options, { reads: 'lease' });
-    expect(flawOfOptions('raft', etcd)).toBeUndefined();
+    expect(findOptionsProblem('raft', etcd)).toBeUndefined();
     expect(() => resolveOptions({ protocol: 'raft', options: etcd }, { checkQuorum: false })).toThrow(
       /reads is lease, but checkQuorum is off.*Turn checkQuorum on/,
     );
@@ -71,7 +71,7 @@ describe('options of a profile, a scenario and a command line', () => {
       ...systems.flatMap((name) => [name, `${name}-documented`]),
     ]);
     for (const { name, options, source } of listProfiles()) {
-      expect(flawOfOptions('raft', options), name).toBeUndefined();
+      expect(findOptionsProblem('raft', options), name).toBeUndefined();
       expect(source === null, name).toBe(name === 'workshop');
     }
     expect(paper).toEqual({
@@ -113,11 +113,11 @@ describe('--option', () => {
   });
 
   it('is refused where the outcome is unsafe', () => {
-    expect(() => optionsWithFlags('raft', paper, readOptionFlags(['reads=lease']))).toThrow(
+    expect(() => applyOptionFlags('raft', paper, readOptionFlags(['reads=lease']))).toThrow(
       /^--option: reads is lease, but checkQuorum is off/,
     );
     expect(
-      optionsWithFlags('raft', paper, readOptionFlags(['reads=lease', 'checkQuorum=true'])),
+      applyOptionFlags('raft', paper, readOptionFlags(['reads=lease', 'checkQuorum=true'])),
     ).toHaveProperty('reads', 'lease');
   });
 });
@@ -125,14 +125,14 @@ describe('--option', () => {
 describe('--option where the rest is drawn', () => {
   it('takes what is said, and leaves the rest out', () => {
     const flags = ['preVote=false', 'reads=lease', 'electionTimeoutMs.min=100', 'electionTimeoutMs.max=200'];
-    expect(readOptionFlagsForDrawing('raft', [...flags, 'priorities.n1=2'])).toEqual({
+    expect(readRandomScheduleOptions('raft', [...flags, 'priorities.n1=2'])).toEqual({
       preVote: false,
       reads: 'lease',
       electionTimeoutMs: { min: 100, max: 200 },
       priorities: { n1: 2 },
     });
-    expect(readOptionFlagsForDrawing('raft', ['heartbeatMs=700'])).toEqual({ heartbeatMs: 700 });
-    expect(readOptionFlagsForDrawing('raft')).toEqual({});
+    expect(readRandomScheduleOptions('raft', ['heartbeatMs=700'])).toEqual({ heartbeatMs: 700 });
+    expect(readRandomScheduleOptions('raft')).toEqual({});
   });
 
   it.each([
@@ -144,7 +144,7 @@ describe('--option where the rest is drawn', () => {
     ],
     [['speed=9'], /there is no option "speed"/],
   ])('%s is refused with the reason', (flags, sentence) => {
-    expect(() => readOptionFlagsForDrawing('raft', flags)).toThrow(sentence);
+    expect(() => readRandomScheduleOptions('raft', flags)).toThrow(sentence);
   });
 });
 

@@ -1,9 +1,9 @@
 /** How long the clients of a scenario wait for an answer. */
 import { expect, it } from 'vitest';
 import { resolveOptions, readProfile } from '../../../src-main/scenarios/profile.ts';
-import { firstNodes } from '../../../src-main/scenarios/header.ts';
+import { initialNodeIds } from '../../../src-main/scenarios/header.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const TEXT = `format: quorum-lab/scenario
@@ -22,7 +22,7 @@ async function waitedMs(patience: string): Promise<number> {
   const scenario = parseScenario('a.yaml', TEXT.replace('PATIENCE', patience));
   const options = resolveOptions(readProfile('raft-paper'), {});
   const events: TraceEvent[] = [];
-  const run = new StagedRun({ scenario, nodes: firstNodes(3), options, seed: 2 }, (event) =>
+  const run = new VirtualRun({ scenario, nodes: initialNodeIds(3), options, seed: 2 }, (event) =>
     events.push(event),
   );
   await run.perform();

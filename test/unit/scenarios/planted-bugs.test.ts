@@ -3,8 +3,8 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { BASIC_PAXOS_BUGS } from '../../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { resourceFolder } from '../../../src-main/runtime/resources.ts';
-import { beginningOf, protocolsOf } from '../../../src-main/scenarios/beginning.ts';
-import { isExpectedUnder } from '../../../src-main/scenarios/language/expectation.ts';
+import { resolveClusterSetup, applicableProtocols } from '../../../src-main/scenarios/beginning.ts';
+import { appliesToProtocol } from '../../../src-main/scenarios/language/expectation.ts';
 import { bugScenarios, shippedScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
 import { withBug } from '../../../src-main/scenarios/with-bug.ts';
 import { PLANTED_BUGS } from '../../../src-main/node/planted-bugs.ts';
@@ -17,8 +17,8 @@ describe('Every planted bug', () => {
     );
     for (const { name, scenario, text } of bugScenarios()) {
       expect(`bugs/${scenario.bug}`).toBe(name.replace('basic-paxos-', ''));
-      for (const protocol of protocolsOf(scenario)) {
-        const expected = scenario.expect.filter((expectation) => isExpectedUnder(expectation, protocol));
+      for (const protocol of applicableProtocols(scenario)) {
+        const expected = scenario.expect.filter((expectation) => appliesToProtocol(expectation, protocol));
         expect(expected.map(({ finding }) => finding?.length)).toEqual([1]);
       }
       expect(text.split('\n')[0]).toBe('# yaml-language-server: $schema=../../schemas/scenario.schema.json');
@@ -27,12 +27,12 @@ describe('Every planted bug', () => {
 
   it('can be brought out by these steps with every protocol that can have it', () => {
     for (const { scenario } of bugScenarios())
-      for (const protocol of protocolsOf(scenario))
-        expect(beginningOf(scenario, { protocol }).protocol).toBe(protocol);
-    expect(protocolsOf(shippedScenario('bugs/stale-read').scenario)).toEqual(['raft', 'paxos']);
-    expect(protocolsOf(shippedScenario('bugs/ballot-reused').scenario)).toEqual(['paxos']);
+      for (const protocol of applicableProtocols(scenario))
+        expect(resolveClusterSetup(scenario, { protocol }).protocol).toBe(protocol);
+    expect(applicableProtocols(shippedScenario('bugs/stale-read').scenario)).toEqual(['raft', 'paxos']);
+    expect(applicableProtocols(shippedScenario('bugs/ballot-reused').scenario)).toEqual(['paxos']);
     const { scenario } = shippedScenario('bugs/ballot-reused', 'basic-paxos');
-    expect(protocolsOf(scenario)).toEqual(['basic-paxos']);
+    expect(applicableProtocols(scenario)).toEqual(['basic-paxos']);
   });
 
   it('has a chapter that names the rule', () => {

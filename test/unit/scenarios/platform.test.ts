@@ -7,7 +7,7 @@ import {
   withEngine,
 } from '../../../src-main/experiments/trials/experiment.ts';
 import { planOwnScenario, planScenario } from '../../../src-main/lab/run-plans.ts';
-import { flawOfPlatform } from '../../../src-main/scenarios/language/protocol-flaws.ts';
+import { findUnsupportedByPlatform } from '../../../src-main/scenarios/language/protocol-flaws.ts';
 import { bugScenarios, parseScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
 
 function textWith(steps: readonly string[]): string {
@@ -21,7 +21,9 @@ ${[...steps, 'end: run'].map((step) => `  - ${step}`).join('\n')}
 }
 
 function pathOfFlaw(steps: readonly string[], platform: NodeJS.Platform): string | undefined {
-  return flawOfPlatform(parseScenario('mine.yaml', textWith(steps)).steps, platform)?.path.join('.');
+  return findUnsupportedByPlatform(parseScenario('mine.yaml', textWith(steps)).steps, platform)?.path.join(
+    '.',
+  );
 }
 
 function pretendWindows(): void {
@@ -55,7 +57,9 @@ describe('the check of steps', () => {
 
   it('refuses only the shipped scenario that the manual names', () => {
     const all = [...shippedScenarios(), ...bugScenarios()];
-    const refused = all.filter(({ scenario }) => flawOfPlatform(scenario.steps, 'win32') !== undefined);
+    const refused = all.filter(
+      ({ scenario }) => findUnsupportedByPlatform(scenario.steps, 'win32') !== undefined,
+    );
     expect(refused.map(({ name }) => name)).toEqual(['membership-crashes']);
   });
 });

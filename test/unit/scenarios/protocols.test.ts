@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { beginningOf, leftOutWords } from '../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup, describeIgnoredOptions } from '../../../src-main/scenarios/beginning.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario, shippedScenario } from '../../../src-main/scenarios/scenario.ts';
-import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
 import { withBug } from '../../../src-main/scenarios/with-bug.ts';
 
 const paxos = (more: string, cluster = '') =>
@@ -14,9 +14,9 @@ const paxos = (more: string, cluster = '') =>
 describe('the protocol of a scenario', () => {
   it('is that of its profile unless it says another', () => {
     const { scenario } = shippedScenario('leader-crash');
-    expect(beginningOf(scenario).protocol).toBe('raft');
-    expect(beginningOf(scenario, { protocol: 'paxos' }).protocol).toBe('paxos');
-    expect(beginningOf(paxos('')).protocol).toBe('paxos');
+    expect(resolveClusterSetup(scenario).protocol).toBe('raft');
+    expect(resolveClusterSetup(scenario, { protocol: 'paxos' }).protocol).toBe('paxos');
+    expect(resolveClusterSetup(paxos('')).protocol).toBe('paxos');
   });
 
   it('takes the timers of the profile, and says which options it leaves out', () => {
@@ -25,8 +25,8 @@ describe('the protocol of a scenario', () => {
     expect(etcd.options).not.toHaveProperty('preVote');
     expect(etcd.leftOut).toContain('preVote');
     expect(readProfile('etcd').leftOut).toEqual([]);
-    const random = beginningOf(shippedScenario('random').scenario, { protocol: 'paxos' });
-    expect(leftOutWords(random)).toBe('Left out, because Paxos does not have it: preVote');
+    const random = resolveClusterSetup(shippedScenario('random').scenario, { protocol: 'paxos' });
+    expect(describeIgnoredOptions(random)).toBe('Left out, because Paxos does not have it: preVote');
     expect(random.options).toMatchObject({ snapshotEveryEntries: 1000, reads: 'read-index' });
   });
 
@@ -70,8 +70,8 @@ describe('the protocol of a scenario', () => {
 
   it('is not given a bug that only another protocol can have', () => {
     const scenario = withBug(shippedScenario('leader-crash').scenario, 'accept-below-promise');
-    expect(() => beginningOf(scenario)).toThrow('Raft cannot have the bug accept-below-promise');
-    expect(beginningOf(scenario, { protocol: 'paxos' }).protocol).toBe('paxos');
+    expect(() => resolveClusterSetup(scenario)).toThrow('Raft cannot have the bug accept-below-promise');
+    expect(resolveClusterSetup(scenario, { protocol: 'paxos' }).protocol).toBe('paxos');
   });
 
   it('counts a slot behind a hole as accepted, and the hole not', async () => {
@@ -83,16 +83,16 @@ describe('the protocol of a scenario', () => {
     const quiet =
       ', awaitLeader: false, options: { electionTimeoutMs: { min: 600000, max: 600000 }, heartbeatMs: 300000 }';
     const scenario = paxos(steps, quiet);
-    const { options } = beginningOf(scenario);
+    const { options } = resolveClusterSetup(scenario);
     const nodes = ['n1', 'n2', 'n3'];
-    const run = new StagedRun({ scenario, nodes, protocol: 'paxos', options, seed: 1 }, () => undefined);
+    const run = new VirtualRun({ scenario, nodes, protocol: 'paxos', options, seed: 1 }, () => undefined);
     const { performed } = await run.perform();
     expect(performed.failure).toMatch(/^Step 10 .*"slot 1 accepted on n3" did not come about/);
   });
 
   it('does not run a scenario of Raft with Paxos that changes who takes part', () => {
     const { scenario } = shippedScenario('membership');
-    expect(() => beginningOf(scenario, { protocol: 'paxos' })).toThrow(
+    expect(() => resolveClusterSetup(scenario, { protocol: 'paxos' })).toThrow(
       /^"[^"]+" cannot be run with Paxos: Paxos has no step "add"/,
     );
   });

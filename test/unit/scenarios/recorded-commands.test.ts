@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
-import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const SCENARIO = `{ format: quorum-lab/scenario, version: 1, title: Recorded, cluster: { nodes: 3, profile: raft-paper },
@@ -14,7 +14,7 @@ it('records what a scenario asks in the words of the first release: a fork perfo
   const events: TraceEvent[] = [];
   const { options } = readProfile('raft-paper');
   const scenario = parseScenario('recorded.yaml', SCENARIO);
-  const run = new StagedRun({ scenario, nodes: ['n1', 'n2', 'n3'], options, seed: 2 }, (event) =>
+  const run = new VirtualRun({ scenario, nodes: ['n1', 'n2', 'n3'], options, seed: 2 }, (event) =>
     events.push(event),
   );
   expect((await run.perform()).performed.failure).toBeNull();

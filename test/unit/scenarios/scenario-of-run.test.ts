@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { scenarioOfRun } from '../../../src-main/scenarios/scenario-of-run.ts';
+import { generateScenarioFromRun } from '../../../src-main/scenarios/scenario-of-run.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const SECOND = 1e9;
@@ -34,7 +34,7 @@ class Run {
   get text(): string {
     const nodes = ['n1', 'n2', 'n3'];
     const info = { title: 'By hand', nodes, profile: 'raft-paper', durationNs: 12 * SECOND, seed: 7 };
-    return scenarioOfRun({ info, options: { preVote: true }, events: this.events });
+    return generateScenarioFromRun({ info, options: { preVote: true }, events: this.events });
   }
 
   /** Behind the one that has the same node lead first. */
@@ -60,7 +60,7 @@ describe('a run written down as a scenario', () => {
       run.record({ kind: 'role', from: 'follower', to: 'proposer', term: 0, reason: '' }, 2 * SECOND, node);
     run.ask({ kind: 'kill', node: 'n3' }, 1.5);
     const info = { title: 'Basic', nodes, profile: 'raft-paper', durationNs: 12 * SECOND, seed: 7 };
-    const text = scenarioOfRun({ info, protocol: 'basic-paxos', options: {}, events: run.events });
+    const text = generateScenarioFromRun({ info, protocol: 'basic-paxos', options: {}, events: run.events });
     const { cluster, steps } = parseScenario('again.yaml', text);
     expect(cluster.awaitLeader).toBe(true);
     expect(steps).toMatchObject([{ at: 1_500, kill: { node: 'n3' } }, { at: 10_000 }]);
@@ -76,7 +76,12 @@ describe('a run written down as a scenario', () => {
       durationNs: 12 * SECOND,
       seed: 7,
     };
-    const text = scenarioOfRun({ info, protocol: 'paxos', options: { windowSlots: 8 }, events: run.events });
+    const text = generateScenarioFromRun({
+      info,
+      protocol: 'paxos',
+      options: { windowSlots: 8 },
+      events: run.events,
+    });
     const { cluster, steps } = parseScenario('again.yaml', text);
     expect(cluster).toMatchObject({ protocol: 'paxos', profile: 'etcd', options: { windowSlots: 8 } });
     expect(steps.slice(0, 2)).toMatchObject([{ campaign: 'n1', refused: 'allowed' }, { at: 1_500 }]);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { leaseMs } from '../../../src-main/consensus/log-options.ts';
+import { leaseDurationMs } from '../../../src-main/consensus/log-options.ts';
 import type { RaftOptions } from '../../../src-main/consensus/raft/options.ts';
 import { listProfiles, readProfile } from '../../../src-main/scenarios/profile.ts';
 
@@ -12,8 +12,8 @@ it('PreVote is on in every system that has it on, and off in the paper and in In
 });
 
 it('leases last as long as those of the systems: 2.5 s in Consul, 9 s in TiKV', () => {
-  expect(Math.round(leaseMs(shipped('consul')) / 100)).toBe(25);
-  expect(Math.round(leaseMs(shipped('tikv')) / 1_000)).toBe(9);
+  expect(Math.round(leaseDurationMs(shipped('consul')) / 100)).toBe(25);
+  expect(Math.round(leaseDurationMs(shipped('tikv')) / 1_000)).toBe(9);
 });
 
 it('snapshots come and keep entries as those of the systems', () => {

@@ -6,8 +6,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { beginningOf, protocolsOf } from '../../../src-main/scenarios/beginning.ts';
-import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { resolveClusterSetup, applicableProtocols } from '../../../src-main/scenarios/beginning.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
 import { complaints, paced } from '../../cluster/a-scenario.ts';
@@ -18,14 +18,16 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('shipped scenarios in the simulation', () => {
   const simulated = shippedScenarios().filter(({ scenario }) => scenario.engines.includes('simulation'));
-  it.each(simulated.flatMap((one) => protocolsOf(one.scenario).map((protocol) => ({ ...one, protocol }))))(
+  it.each(
+    simulated.flatMap((one) => applicableProtocols(one.scenario).map((protocol) => ({ ...one, protocol }))),
+  )(
     '$name with $protocol is as it says',
     async ({ name, protocol, text: written }) => {
       const text = paced(written.replace('nemesis: { for: 42s }', 'nemesis: { for: 12s }'));
       const scenario = parseScenario(name, text);
       const { profile, nodes } = scenario.cluster;
-      const { options } = beginningOf(scenario, { protocol });
-      const header = runHeader({
+      const { options } = resolveClusterSetup(scenario, { protocol });
+      const header = createRunHeader({
         title: scenario.title,
         protocol,
         profile,

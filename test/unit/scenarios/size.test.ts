@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseSize, SIZE_PATTERN } from '../../../src-main/scenarios/size.ts';
-import { shortSizeText, sizeText } from '../../../src-main/trace/model/amounts.ts';
+import { formatShortSize, formatSize } from '../../../src-main/trace/model/amounts.ts';
 
 it.each([
   ['20GB', 20e9],
@@ -16,9 +16,9 @@ it.each([
 
 it('a size is told as it was typed', () => {
   const typed = ['20 GB', '1.5 GB', '750 MB', '300 kB', '0.5 kB'];
-  expect(typed.map((text) => shortSizeText(parseSize(text) ?? 0))).toEqual([...typed.slice(0, 4), '500 B']);
-  expect([999_949, 999_950].map(shortSizeText)).toEqual(['999.9 kB', '1 MB']);
-  expect(sizeText(parseSize('20GB') ?? 0)).toBe('20.00 GB');
+  expect(typed.map((text) => formatShortSize(parseSize(text) ?? 0))).toEqual([...typed.slice(0, 4), '500 B']);
+  expect([999_949, 999_950].map(formatShortSize)).toEqual(['999.9 kB', '1 MB']);
+  expect(formatSize(parseSize('20GB') ?? 0)).toBe('20.00 GB');
 });
 
 it.each(['', '0 MB', '500', '500 M', '5 bytes', '-1 GB', '1,5 GB'])('"%s" is no size', (text) => {

@@ -1,7 +1,7 @@
 /** Keys and values are stored as they were typed, also where YAML reads a number, a truth or nothing. */
 import { describe, expect, it } from 'vitest';
 import { parseExperiment } from '../../../src-main/experiments/trials/experiment.ts';
-import { parseScenario, readKeptScenario, readScenarioText } from '../../../src-main/scenarios/scenario.ts';
+import { parseScenario, readStoredScenario, readScenarioText } from '../../../src-main/scenarios/scenario.ts';
 
 const scenario = (steps: string) => `format: quorum-lab/scenario
 version: 1
@@ -40,7 +40,7 @@ describe('a client call in a scenario', () => {
     const { text, scenario: written } = readScenarioText('typed.yaml', given);
     const { steps } = written;
     expect(steps.map(({ put, get }) => put?.key ?? get?.key)).toEqual(['007', '007', undefined]);
-    expect(readKeptScenario('kept', text).steps).toEqual(steps);
+    expect(readStoredScenario('kept', text).steps).toEqual(steps);
   });
 
   it('leaves a number what it is where another field takes it over', () => {
@@ -49,7 +49,7 @@ describe('a client call in a scenario', () => {
       .concat('cluster: { nodes: *three, profile: raft-paper }\n');
     const { text, scenario: written } = readScenarioText('typed.yaml', given);
     expect(written).toMatchObject({ cluster: { nodes: 3 }, steps: [{ put: { value: '3.0' } }, {}] });
-    expect(readKeptScenario('kept', text)).toEqual(written);
+    expect(readStoredScenario('kept', text)).toEqual(written);
   });
 
   it('tells nothing from the text null', () => {
@@ -70,11 +70,11 @@ describe('the text that a run keeps', () => {
     const steps = '  - put: { key: 007, value: 1.0 } # 007\n  - get: { value: 0x10, key: é }';
     const { text, scenario: written } = readScenarioText('typed.yaml', scenario(steps));
     expect(text).toContain('- put: { key: "007", value: "1.0" } # 007\n  - get: { value: "0x10", key: é }');
-    expect(readKeptScenario('kept', text)).toEqual(written);
+    expect(readStoredScenario('kept', text)).toEqual(written);
   });
 
   it('stays what it was where an earlier version kept it', () => {
-    const { steps } = readKeptScenario('kept', scenario('  - put: { key: 007, value: 1.0 }'));
+    const { steps } = readStoredScenario('kept', scenario('  - put: { key: 007, value: 1.0 }'));
     expect(steps[0]?.put).toEqual({ key: '7', value: '1' });
   });
 });
@@ -104,7 +104,7 @@ measures: [election]
     expect(points.map(({ scenario: { steps } }) => steps[0]?.put?.key)).toEqual(['0x10', '1e2', '25']);
     expect(points.map(({ scenario: { workload } }) => workload.perSecond)).toEqual([16, 100, 25]);
     expect(points.map(({ labels }) => labels['key'])).toEqual([16, 100, 25]);
-    expect(readKeptScenario('kept', points[0]?.text ?? '').steps[0]?.put?.key).toBe('0x10');
+    expect(readStoredScenario('kept', points[0]?.text ?? '').steps[0]?.put?.key).toBe('0x10');
   });
 
   it('is typed within a text as well, and tells points apart that are the same number', () => {

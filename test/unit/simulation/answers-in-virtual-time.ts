@@ -1,11 +1,11 @@
 import type { ClientSession } from '../../../src-main/node/client/session.ts';
 import type { Request } from '../../../src-main/node/host/ports.ts';
-import { Clients } from '../../../src-main/simulation/engine/clients.ts';
-import { Journal, joined } from '../../../src-main/simulation/engine/journal.ts';
-import { Links } from '../../../src-main/simulation/engine/links.ts';
-import { Streams } from '../../../src-main/simulation/engine/streams.ts';
-import { Timeline } from '../../../src-main/simulation/engine/timeline.ts';
-import type { Callee, Caller } from '../../../src-main/simulation/engine/virtual-line.ts';
+import { SimulatedClients } from '../../../src-main/simulation/engine/clients.ts';
+import { Journal, toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
+import { SimulatedLinks } from '../../../src-main/simulation/engine/links.ts';
+import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
+import { VirtualTimeline } from '../../../src-main/simulation/engine/timeline.ts';
+import type { ConnectionTarget, ProcessObserver } from '../../../src-main/simulation/engine/virtual-line.ts';
 import type { VirtualClientLink } from '../../../src-main/simulation/engine/virtual-network.ts';
 import type { LinkQuality } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
@@ -17,14 +17,14 @@ const MS = 1e6;
 const steady: LinkQuality = { delayNs: { min: MS, max: MS }, loss: 0, duplicate: 0, straggle: 0 };
 
 /** A simulated node of which there is nothing but what it says to clients. */
-export class ScriptedNode implements Callee {
+export class ScriptedNode implements ConnectionTarget {
   readonly id: string;
   alive = true;
-  readonly callers = new Set<Caller>();
+  readonly callers = new Set<ProcessObserver>();
   readonly #script: Script;
-  readonly #timeline: Timeline;
+  readonly #timeline: VirtualTimeline;
 
-  constructor(id: string, script: Script, timeline: Timeline) {
+  constructor(id: string, script: Script, timeline: VirtualTimeline) {
     this.id = id;
     this.#script = script;
     this.#timeline = timeline;
@@ -60,14 +60,14 @@ export function nodesInVirtualTime(
   changes: SessionChanges = {},
   quality: LinkQuality = steady,
 ) {
-  const timeline = new Timeline();
+  const timeline = new VirtualTimeline();
   const events: TraceEvent[] = [];
   const journal = new Journal(
     timeline,
-    joined((event) => events.push(event)),
+    toJournalListener((event) => events.push(event)),
   );
-  const streams = new Streams(1);
-  const links = new Links(timeline, streams, quality, quality);
+  const streams = new RandomStreams(1);
+  const links = new SimulatedLinks(timeline, streams, quality, quality);
   /** Every request that a node heard, and when. */
   const asked: { readonly what: string; readonly atMs: number }[] = [];
   const nodes = new Map<string, ScriptedNode>();
@@ -78,7 +78,7 @@ export function nodesInVirtualTime(
     };
     nodes.set(id, new ScriptedNode(id, heard, timeline));
   }
-  const clients = new Clients({ timeline, links, recorder: journal.source('load', 1), nodes });
+  const clients = new SimulatedClients({ timeline, links, recorder: journal.source('load', 1), nodes });
   const plan = { timeoutMs: 5000, reads: 'log', retries: false, ...changes } as const;
   const session: ClientSession = clients.connect('load', plan, () => 0);
   const begin = (id: string, what: ClientCall, node?: string): { ended?: Ended; endedMs?: number } => {

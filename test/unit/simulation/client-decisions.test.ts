@@ -1,7 +1,7 @@
 /** Decisions of the clients' session, to the millisecond, and the line that carries its requests in the simulation. */
 import { describe, expect, it } from 'vitest';
-import { Dice } from '../../../src-main/simulation/schedule/dice.ts';
-import { Streams } from '../../../src-main/simulation/engine/streams.ts';
+import { RandomChoices } from '../../../src-main/simulation/schedule/dice.ts';
+import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { ok, put, redirect, type Said, type SessionChanges } from '../node/scripted-answers.ts';
 import { nodesInVirtualTime } from './answers-in-virtual-time.ts';
 
@@ -106,7 +106,7 @@ describe('a line to a simulated node', () => {
 
 /** Nodes that take or refuse what they hear by chance, die and come back, on links that lose, double and delay. */
 function atRandom(seed: number, retries: boolean) {
-  const dice = new Dice(new Streams(seed).of('nodes'));
+  const dice = new RandomChoices(new RandomStreams(seed).of('nodes'));
   /** Some node has put it into its log. */
   const taken = new Set<string>();
   const nodes = ['n1', 'n2', 'n3'];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId, OperatorInput } from '../../../src-main/consensus/replica.ts';
-import { joined } from '../../../src-main/simulation/engine/journal.ts';
+import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { DEATH_POINTS } from '../../../src-main/trace/model/faults/death-points.ts';
+import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/death-points.ts';
 import { linksBetween } from '../../../src-main/trace/model/faults/links.ts';
 import { MS, plainSchedule, quiet, writer } from './plain-schedule.ts';
 
@@ -20,7 +20,7 @@ function started(): { simulation: Simulation; events: TraceEvent[]; advance: (ms
       options: { snapshotEveryEntries: 8, snapshotKeepEntries: 0 },
       clients: [writer('c1', 20_000, 10), writer('c2', 20_000, 10)],
     }),
-    joined((event) => events.push(event)),
+    toJournalListener((event) => events.push(event)),
     (node, error) => {
       throw new Error(`${node} failed`, { cause: error });
     },
@@ -68,7 +68,7 @@ function* storm(simulation: Simulation, advance: (ms: number) => void): Generato
 }
 
 describe('A simulated node that dies at a point of its work', () => {
-  it.each(DEATH_POINTS)('dies at %s and comes back, and the cluster agrees', (point) => {
+  it.each(FAILPOINT_NAMES)('dies at %s and comes back, and the cluster agrees', (point) => {
     const { simulation, events, advance } = started();
     for (const node of NODES) simulation.book.inject({ type: 'kill', node, point });
     const dead = (): NodeId[] => NODES.filter((node) => simulation.nodes.get(node)?.alive === false);

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
-import { Streams } from '../../../src-main/simulation/engine/streams.ts';
-import { faultAt, MS, plainSchedule, watch } from './plain-schedule.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
+import { createFaultAction, MS, plainSchedule, watch } from './plain-schedule.ts';
 
 describe('a schedule', () => {
   it('gives the same trace each time, event by event', () => {
     for (const seed of [7, 8, 9]) {
-      const [first, second] = [watch(drawSchedule(seed)), watch(drawSchedule(seed))];
+      const [first, second] = [watch(generateSchedule(seed)), watch(generateSchedule(seed))];
       expect(second.trace).toEqual(first.trace);
       expect(second.hash).toBe(first.hash);
     }
   });
 
   it('gives another hash when anything in it differs', () => {
-    const schedule = drawSchedule(7);
+    const schedule = generateSchedule(7);
     const { hash } = runSchedule(schedule);
     const { environment } = schedule;
     const slower = { ...schedule, environment: { ...environment, turnNs: environment.turnNs + 1 } };
@@ -24,12 +24,12 @@ describe('a schedule', () => {
   });
 
   it('has the same hash whether its trace is kept or not', () => {
-    expect(watch(drawSchedule(11)).hash).toBe(runSchedule(drawSchedule(11)).hash);
+    expect(watch(generateSchedule(11)).hash).toBe(runSchedule(generateSchedule(11)).hash);
   });
 
   it('goes as it did up to what is left out of it', () => {
-    const early = faultAt(700 * MS, { type: 'pause', node: 'n2' }, 100 * MS);
-    const late = faultAt(1_200 * MS, { type: 'kill', node: 'n1' }, 100 * MS);
+    const early = createFaultAction(700 * MS, { type: 'pause', node: 'n2' }, 100 * MS);
+    const late = createFaultAction(1_200 * MS, { type: 'kill', node: 'n1' }, 100 * MS);
     const both = watch(plainSchedule({ actions: [early, late] }));
     const one = watch(plainSchedule({ actions: [early] }));
     const before = (trace: typeof both.trace) => trace.filter(({ atNs }) => atNs < late.atNs);
@@ -41,7 +41,7 @@ describe('a schedule', () => {
 describe('random streams', () => {
   it('depend on seed, purpose and number, and on nothing else', () => {
     const first = (seed: number, purpose: string, number = 0): number =>
-      new Streams(seed).of(purpose, number)();
+      new RandomStreams(seed).of(purpose, number)();
     expect(first(1, 'link n1 n2')).toBe(first(1, 'link n1 n2'));
     const others = [first(2, 'link n1 n2'), first(1, 'link n2 n1'), first(1, 'link n1 n2', 1)];
     expect(new Set([first(1, 'link n1 n2'), ...others]).size).toBe(4);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { joined } from '../../../src-main/simulation/engine/journal.ts';
+import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
@@ -17,7 +17,7 @@ class Stage {
     const links = { ...quiet, delayNs: { min: 0.1 * MS, max: 0.2 * MS } };
     this.simulation = new Simulation(
       plainSchedule({ environment: { links }, ...plan }),
-      joined((event) => this.events.push(event)),
+      toJournalListener((event) => this.events.push(event)),
       (node, error) => {
         throw new Error(`${node} failed`, { cause: error });
       },

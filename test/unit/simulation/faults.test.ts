@@ -1,9 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
-import type { Action } from '../../../src-main/simulation/schedule/schedule.ts';
+import type { ScheduleAction } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
 import { linksBetween } from '../../../src-main/trace/model/faults/links.ts';
-import { eventsOf, faultAt, faultSpan, MS, plainSchedule, quiet, watch, writer } from './plain-schedule.ts';
+import {
+  eventsOf,
+  createFaultAction,
+  faultSpan,
+  MS,
+  plainSchedule,
+  quiet,
+  watch,
+  writer,
+} from './plain-schedule.ts';
 
 const AT = 800 * MS;
 const FOR = 400 * MS;
@@ -26,7 +35,7 @@ describe('a cluster in virtual time', () => {
   });
 
   it('numbers the events of every incarnation from 1 without gaps', () => {
-    const run = watch(plainSchedule({ actions: [faultAt(AT, { type: 'kill', node: '@0' }, FOR)] }));
+    const run = watch(plainSchedule({ actions: [createFaultAction(AT, { type: 'kill', node: '@0' }, FOR)] }));
     const last = new Map<string, number>();
     for (const { source, incarnation, seq } of run.trace) {
       const name = `${source}/${incarnation}`;
@@ -40,7 +49,7 @@ describe('a cluster in virtual time', () => {
 describe('faults of the network', () => {
   it('a partition lets nothing through between its sides, until it ends', () => {
     const links = [...linksBetween(['@0'], ['@1', '@2']), ...linksBetween(['@1', '@2'], ['@0'])];
-    const run = watch(plainSchedule({ actions: [faultAt(AT, { type: 'partition', links }, FOR)] }));
+    const run = watch(plainSchedule({ actions: [createFaultAction(AT, { type: 'partition', links }, FOR)] }));
     const span = faultSpan(run, 'partition');
     const [leader] = span.target.split('>');
     const heard = eventsOf(run, 'deliver').filter(
@@ -54,7 +63,7 @@ describe('faults of the network', () => {
   });
 
   it('a one-way cut stops one direction alone', () => {
-    const cut = faultAt(AT, { type: 'partition', links: ['@1>@0'] });
+    const cut = createFaultAction(AT, { type: 'partition', links: ['@1>@0'] });
     const run = watch(plainSchedule({ actions: [cut] }));
     const span = faultSpan(run, 'partition');
     const [from = '', to = ''] = span.target.split('>');
@@ -84,7 +93,7 @@ describe('faults of the network', () => {
 
 describe('faults of processes', () => {
   it('a killed node is gone until it is started again on its disk', () => {
-    const run = watch(plainSchedule({ actions: [faultAt(AT, { type: 'kill', node: '@0' }, FOR)] }));
+    const run = watch(plainSchedule({ actions: [createFaultAction(AT, { type: 'kill', node: '@0' }, FOR)] }));
     const span = faultSpan(run, 'kill');
     const [first, second] = eventsOf(run, 'node-started').filter(({ source }) => source === span.target);
     expect(second?.atNs).toBeCloseTo(span.toNs, SAME_INSTANT);
@@ -103,7 +112,9 @@ describe('faults of processes', () => {
   });
 
   it('a paused node does nothing, and takes in afterwards what came meanwhile', () => {
-    const run = watch(plainSchedule({ actions: [faultAt(AT, { type: 'pause', node: '@1' }, FOR)] }));
+    const run = watch(
+      plainSchedule({ actions: [createFaultAction(AT, { type: 'pause', node: '@1' }, FOR)] }),
+    );
     const span = faultSpan(run, 'pause');
     const paused = { ...span, toNs: eventsOf(run, 'process-resumed')[0]?.atNs ?? NaN };
     expect(paused.toNs).toBeCloseTo(span.toNs, SAME_INSTANT);
@@ -121,7 +132,7 @@ describe('faults of processes', () => {
     ['commit-before-apply', 'commit'],
     ['answer-before-send', 'answer'],
   ] as const)('a node can die at a point of its work: %s', (point, last) => {
-    const kill = faultAt(AT, { type: 'kill', node: '@0', point, nth: 2 }, FOR);
+    const kill = createFaultAction(AT, { type: 'kill', node: '@0', point, nth: 2 }, FOR);
     const run = watch(plainSchedule({ actions: [kill] }));
     const { fromNs, toNs, target } = faultSpan(run, 'kill');
     const [death] = eventsOf(run, 'process-exited');
@@ -136,7 +147,7 @@ describe('faults of processes', () => {
   });
 
   it('a power loss takes what was not synced: what the node answered before is there, what it was writing is not', () => {
-    const loss = faultAt(AT, { type: 'power-loss', node: '@1', kept: 0 }, FOR);
+    const loss = createFaultAction(AT, { type: 'power-loss', node: '@1', kept: 0 }, FOR);
     const run = watch(plainSchedule({ actions: [loss] }));
     const { target } = faultSpan(run, 'power-loss');
     const synced = eventsOf(run, 'persist-completed').filter(
@@ -151,12 +162,12 @@ describe('faults of processes', () => {
   });
 
   it('a wiped node comes back on an empty disk with another id, votes for nobody, and is let in again as a learner', () => {
-    const ask = (atMs: number, kind: 'add-learner' | 'remove'): Action => ({
+    const ask = (atMs: number, kind: 'add-learner' | 'remove'): ScheduleAction => ({
       atNs: atMs * MS,
       kind: 'operator',
       command: { kind: 'change-membership', changes: [{ kind, node: 'n2' }], transition: 'auto' },
     });
-    const wipe = faultAt(AT, { type: 'wiped-disk', node: 'n2' }, 50 * MS);
+    const wipe = createFaultAction(AT, { type: 'wiped-disk', node: 'n2' }, 50 * MS);
     const run = watch(plainSchedule({ actions: [wipe, ask(1_200, 'remove'), ask(1_400, 'add-learner')] }));
     const [first, second] = eventsOf(run, 'node-started').filter(({ source }) => source === 'n2');
     expect(second).toMatchObject({ incarnation: 2, lastIndex: 0, term: 0, applied: 0 });
@@ -171,8 +182,8 @@ describe('faults of processes', () => {
   });
 
   it('no disk is wiped that a majority needs', () => {
-    const wipe = (node: string, atMs: number): Action =>
-      faultAt(atMs * MS, { type: 'wiped-disk', node }, 50 * MS);
+    const wipe = (node: string, atMs: number): ScheduleAction =>
+      createFaultAction(atMs * MS, { type: 'wiped-disk', node }, 50 * MS);
     const run = watch(plainSchedule({ actions: [wipe('n1', 500), wipe('n2', 600), wipe('n3', 700)] }));
     const wiped = eventsOf(run, 'fault-started').filter(({ type }) => type === 'wiped-disk');
     expect(wiped.map(({ targets }) => targets)).toEqual([['n1']]);
@@ -183,7 +194,9 @@ describe('faults of processes', () => {
 
 describe('faults of machines', () => {
   it('apply that is held back lets commits go on and catches up afterwards', () => {
-    const run = watch(plainSchedule({ actions: [faultAt(AT, { type: 'slow-apply', node: '@1' }, FOR)] }));
+    const run = watch(
+      plainSchedule({ actions: [createFaultAction(AT, { type: 'slow-apply', node: '@1' }, FOR)] }),
+    );
     const span = faultSpan(run, 'slow-apply');
     const of = (kind: 'apply' | 'commit') =>
       eventsOf(run, kind).filter(({ source }) => source === span.target);
@@ -195,7 +208,7 @@ describe('faults of machines', () => {
   it('a slow disk takes its time', () => {
     const write = { kind: 'uniform', minMs: 40, maxMs: 60 } as const;
     const run = watch(
-      plainSchedule({ actions: [faultAt(AT, { type: 'slow-disk', node: '@1', write }, FOR)] }),
+      plainSchedule({ actions: [createFaultAction(AT, { type: 'slow-disk', node: '@1', write }, FOR)] }),
     );
     const span = faultSpan(run, 'slow-disk');
     const begun = new Map(
@@ -211,7 +224,7 @@ describe('faults of machines', () => {
 
   it('a fast clock fires its timers early, a frozen one not at all', () => {
     const beats = (fault: Fault): number => {
-      const run = watch(plainSchedule({ actions: [faultAt(AT, fault, FOR)], clients: [] }));
+      const run = watch(plainSchedule({ actions: [createFaultAction(AT, fault, FOR)], clients: [] }));
       const span = faultSpan(run, fault.type);
       return eventsOf(run, 'timer-fired').filter(
         (event) => event.source === span.target && during(span, event) && event.timer === 'heartbeat',
@@ -244,12 +257,16 @@ describe('faults of machines', () => {
 
 describe('what operators do', () => {
   it('a node joins, learns, is promoted, and another one is removed', () => {
-    const ask = (atMs: number, kind: 'add-learner' | 'add-voter' | 'remove', node: string): Action => ({
+    const ask = (
+      atMs: number,
+      kind: 'add-learner' | 'add-voter' | 'remove',
+      node: string,
+    ): ScheduleAction => ({
       atNs: atMs * MS,
       kind: 'operator',
       command: { kind: 'change-membership', changes: [{ kind, node }], transition: 'auto' },
     });
-    const actions: Action[] = [
+    const actions: ScheduleAction[] = [
       { atNs: 500 * MS, kind: 'join', node: 'n4' },
       ask(600, 'add-learner', 'n4'),
       ask(800, 'add-voter', 'n4'),
@@ -265,7 +282,7 @@ describe('what operators do', () => {
   });
 
   it('leadership is handed over, and a snapshot is saved when asked for', () => {
-    const actions: Action[] = [
+    const actions: ScheduleAction[] = [
       { atNs: 700 * MS, kind: 'operator', command: { kind: 'snapshot', node: '@0' } },
       { atNs: 900 * MS, kind: 'operator', command: { kind: 'transfer-leadership', to: '@1' } },
     ];

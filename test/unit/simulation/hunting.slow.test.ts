@@ -4,11 +4,11 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import type { Bug } from '../../../src-main/simulation/schedule/bias.ts';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import type { SimulatedBug } from '../../../src-main/simulation/schedule/bias.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
-import { scheduledEvents } from '../../../src-main/simulation/schedule/schedule.ts';
-import { shrink } from '../../../src-main/simulation/shrink.ts';
+import { countScheduledEvents } from '../../../src-main/simulation/schedule/schedule.ts';
+import { shrinkSchedule } from '../../../src-main/simulation/shrink.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { RunHeader } from '../../../src-main/trace/trace-messages.ts';
@@ -26,9 +26,9 @@ describe('random schedules', () => {
 });
 
 /** The first seed from `first` on that shows the bug, and what broke. */
-function find(bug: Bug, first: number, last: number) {
+function find(bug: SimulatedBug, first: number, last: number) {
   for (let seed = first; seed <= last; seed++) {
-    const schedule = drawSchedule(seed, { bug });
+    const schedule = generateSchedule(seed, { bug });
     const { finding } = runSchedule(schedule);
     if (finding !== undefined) return { schedule, finding };
   }
@@ -46,9 +46,9 @@ describe('a planted bug', () => {
   ] as const)('%s is found, and shrunk to what shows %s', (bug, rule) => {
     const { schedule, finding } = find(bug, 1, 200);
     expect(finding.rule).toBe(rule);
-    const shrunk = shrink(schedule, finding);
+    const shrunk = shrinkSchedule(schedule, finding);
     expect(shrunk.finding.rule).toBe(rule);
-    expect(scheduledEvents(shrunk.schedule)).toBeLessThan(scheduledEvents(schedule));
+    expect(countScheduledEvents(shrunk.schedule)).toBeLessThan(countScheduledEvents(schedule));
     // What is left is a schedule of its own, and without the bug it breaks nothing.
     const read = readSchedule(JSON.stringify(shrunk.schedule));
     expect(runSchedule(read).finding).toEqual(shrunk.finding);

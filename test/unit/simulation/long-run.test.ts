@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { longSchedule, runLong } from '../../../src-main/simulation/long-run.ts';
+import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
 import type { EventKind, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const EVENTS = 60_000;
@@ -8,7 +8,7 @@ function run(seed: number): { kinds: Map<EventKind, number>; last: TraceEvent | 
   const kinds = new Map<EventKind, number>();
   let last: TraceEvent | undefined;
   let events = 0;
-  runLong(longSchedule(seed, EVENTS), EVENTS, (event) => {
+  runLongSchedule(generateLongSchedule(seed, EVENTS), EVENTS, (event) => {
     kinds.set(event.kind, (kinds.get(event.kind) ?? 0) + 1);
     last = event;
     events++;

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { simulatedBugsOf, type Bug } from '../../../src-main/simulation/schedule/bias.ts';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { simulatedBugsOf, type SimulatedBug } from '../../../src-main/simulation/schedule/bias.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { sized } from '../../full-size.ts';
@@ -31,13 +31,13 @@ describe.each(PROTOCOLS)('random schedules of %s', (protocol) => {
   it('ask nobody for what the protocol does not have', () => {
     const asked = new Set<string>();
     for (let seed = 1; seed <= 200; seed++)
-      for (const action of drawSchedule(seed, { protocol }).actions)
+      for (const action of generateSchedule(seed, { protocol }).actions)
         asked.add(action.kind === 'operator' ? action.command.kind : action.kind);
     expect([...asked].sort()).toEqual(ASKED[protocol]);
   });
 });
 
-const SHOWN_BY: Readonly<Partial<Record<Bug, string>>> = {
+const SHOWN_BY: Readonly<Partial<Record<SimulatedBug, string>>> = {
   'accept-below-promise': 'promises-kept',
   'accept-keeps-promise': 'promises-kept',
   'promise-not-durable': 'promises-kept',
@@ -55,16 +55,16 @@ const SHOWN_BY: Readonly<Partial<Record<Bug, string>>> = {
   'retry-applies-twice': 'exactly-once',
 };
 
-function shownBy(protocol: ProtocolId, bug: Bug): string {
+function shownBy(protocol: ProtocolId, bug: SimulatedBug): string {
   // Where promises are for single slots, that of its own is missed before the ballot is used again.
   if (protocol === 'basic-paxos' && bug === 'ballot-reused') return 'promises-kept';
   return SHOWN_BY[bug] ?? 'named above';
 }
 
 /** The first schedule in which the bug breaks the rule. */
-function find(protocol: ProtocolId, bug: Bug, rule: string): Schedule {
+function find(protocol: ProtocolId, bug: SimulatedBug, rule: string): Schedule {
   for (let seed = 1; seed <= 400; seed++) {
-    const schedule = drawSchedule(seed, { protocol, bug });
+    const schedule = generateSchedule(seed, { protocol, bug });
     if (runSchedule(schedule).finding?.rule === rule) return schedule;
   }
   throw new Error(`${bug} does not break ${rule} in 400 schedules`);

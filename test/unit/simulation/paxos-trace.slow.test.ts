@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { createChecks } from '../../../src-main/checks/model/checks.ts';
 import { proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
-import { joined } from '../../../src-main/simulation/engine/journal.ts';
+import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { ElectionDetector } from '../../../src-main/trace/model/elections.ts';
 import { initialState, reduce } from '../../../src-main/trace/model/reducer.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
@@ -13,10 +13,10 @@ const SEEDS = Array.from({ length: 60 }, (_, at) => at + 1);
 /** Without the end in which liveness is asked for. */
 function run(seed: number): { readonly simulation: Simulation; readonly events: readonly TraceEvent[] } {
   const events: TraceEvent[] = [];
-  const schedule = drawSchedule(seed, { protocol: 'paxos' });
+  const schedule = generateSchedule(seed, { protocol: 'paxos' });
   const simulation = new Simulation(
     schedule,
-    joined((event) => events.push(event)),
+    toJournalListener((event) => events.push(event)),
     (_node, error) => {
       throw error instanceof Error ? error : new Error(String(error));
     },

@@ -1,15 +1,15 @@
 /** A schedule in which nothing happens, to which tests add what they are about. */
-import { resolveRaftOptions, type RaftOptionsGiven } from '../../../src-main/consensus/raft/options.ts';
+import { resolveRaftOptions, type RaftOptionsInput } from '../../../src-main/consensus/raft/options.ts';
 import { runSchedule, type RunResult } from '../../../src-main/simulation/run.ts';
 import type {
-  Action,
+  ScheduleAction,
   ClientPlan,
   LinkQuality,
   Schedule,
 } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
-export { faultAt } from '../../../src-main/simulation/schedule/draw-faults.ts';
+export { createFaultAction } from '../../../src-main/simulation/schedule/draw-faults.ts';
 
 export const MS = 1e6;
 
@@ -39,8 +39,8 @@ export function writer(id: string, calls: number, pauseMs = 20): ClientPlan {
 export interface Plan {
   readonly seed?: number;
   readonly nodes?: number;
-  readonly options?: Partial<RaftOptionsGiven>;
-  readonly actions?: readonly Action[];
+  readonly options?: Partial<RaftOptionsInput>;
+  readonly actions?: readonly ScheduleAction[];
   readonly clients?: readonly ClientPlan[];
   readonly environment?: Partial<Schedule['environment']>;
   readonly untilMs?: number;

@@ -1,12 +1,12 @@
 import type { RaftOptions } from '../../../src-main/consensus/raft/options.ts';
 import { describe, expect, it } from 'vitest';
-import { underLeader } from '../../../src-main/consensus/log-options.ts';
-import { BUGS } from '../../../src-main/simulation/schedule/bias.ts';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { withLeaderDefaults } from '../../../src-main/consensus/log-options.ts';
+import { SIMULATED_BUGS } from '../../../src-main/simulation/schedule/bias.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
-import { DEATH_POINTS } from '../../../src-main/trace/model/faults/death-points.ts';
+import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/death-points.ts';
 
-const drawn = Array.from({ length: 400 }, (_, at) => drawSchedule(at + 1));
+const drawn = Array.from({ length: 400 }, (_, at) => generateSchedule(at + 1));
 
 describe('drawn schedules', () => {
   it('use every fault, option and number of voters', () => {
@@ -30,7 +30,7 @@ describe('drawn schedules', () => {
       'wiped-disk',
     ]);
     const points = faults.flatMap((fault) => (fault.type === 'kill' ? (fault.point ?? []) : []));
-    expect(new Set(points)).toEqual(new Set(DEATH_POINTS));
+    expect(new Set(points)).toEqual(new Set(FAILPOINT_NAMES));
     expect(new Set(drawn.map(({ voters }) => voters.length))).toEqual(new Set([2, 3, 4, 5, 6, 7]));
     for (const name of [
       'termStartNoOp',
@@ -42,7 +42,7 @@ describe('drawn schedules', () => {
       expect(new Set(drawn.map(({ options }) => (options as RaftOptions)[name]))).toEqual(
         new Set([true, false]),
       );
-    expect(new Set(drawn.map(({ options }) => underLeader(options).reads))).toEqual(
+    expect(new Set(drawn.map(({ options }) => withLeaderDefaults(options).reads))).toEqual(
       new Set(['log', 'read-index', 'lease']),
     );
     expect(Math.min(...drawn.map(({ options }) => options.snapshotEveryEntries))).toBe(3);
@@ -50,9 +50,9 @@ describe('drawn schedules', () => {
   });
 
   it('keep clocks within the bound that leases rest on', () => {
-    const leases = drawn.filter(({ options }) => underLeader(options).reads === 'lease');
+    const leases = drawn.filter(({ options }) => withLeaderDefaults(options).reads === 'lease');
     for (const { options, actions, environment } of leases) {
-      const { clockDriftBound } = underLeader(options);
+      const { clockDriftBound } = withLeaderDefaults(options);
       expect(environment.drift).toBeLessThanOrEqual(clockDriftBound);
       for (const action of actions) {
         if (action.kind !== 'fault' || !action.fault.type.startsWith('clock')) continue;
@@ -64,25 +64,25 @@ describe('drawn schedules', () => {
 
   it('keep to the number of nodes and the options that are laid down', () => {
     for (let seed = 1; seed <= 50; seed++) {
-      const schedule = drawSchedule(seed, {
+      const schedule = generateSchedule(seed, {
         nodes: 4,
         options: { checkQuorum: false, maxEntriesPerMessage: 7 },
       });
       expect(schedule.voters).toHaveLength(4);
       expect(schedule.options).toMatchObject({ checkQuorum: false, maxEntriesPerMessage: 7 });
-      expect(underLeader(schedule.options).reads).not.toBe('lease');
+      expect(withLeaderDefaults(schedule.options).reads).not.toBe('lease');
     }
   });
 
   it('read back from JSON as they were, with every planted bug too', () => {
-    const some = [...drawn.slice(0, 50), ...BUGS.map((bug) => drawSchedule(3, { bug }))];
+    const some = [...drawn.slice(0, 50), ...SIMULATED_BUGS.map((bug) => generateSchedule(3, { bug }))];
     for (const schedule of some) expect(readSchedule(JSON.stringify(schedule))).toEqual(schedule);
   });
 });
 
 describe('a schedule file', () => {
   it('is refused with the place of what is wrong', () => {
-    const schedule = drawSchedule(1);
+    const schedule = generateSchedule(1);
     expect(() => readSchedule('{')).toThrow('it is no JSON');
     expect(() => readSchedule(JSON.stringify({ ...schedule, voters: [] }))).toThrow('voters');
     const actions = [{ atNs: 1, kind: 'explode' }];

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { Timeline } from '../../../src-main/simulation/engine/timeline.ts';
+import { VirtualTimeline } from '../../../src-main/simulation/engine/timeline.ts';
 import { VirtualClock } from '../../../src-main/simulation/engine/virtual-clock.ts';
 import { MS } from './plain-schedule.ts';
 
 it('an alarm whose moment was rounded a trifle too early goes off right after it', () => {
-  const timeline = new Timeline();
+  const timeline = new VirtualTimeline();
   let turns = 0;
   const machine = { now: () => timeline.nowNs / MS - 1e-7, whenShows: (at: number) => at * MS };
   const clock = new VirtualClock(timeline, machine, 0, () => turns++);

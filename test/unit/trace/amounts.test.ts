@@ -1,6 +1,6 @@
 /** Sizes and durations at the edges of their units. */
 import { expect, it } from 'vitest';
-import { sizeText } from '../../../src-main/trace/model/amounts.ts';
+import { formatSize } from '../../../src-main/trace/model/amounts.ts';
 import {
   formatDuration,
   formatEstimate,
@@ -12,7 +12,7 @@ it.each([
   ...[[99_949, '99.9 kB'] as const, [99_950, '0.1 MB'] as const, [999_949, '1.0 MB'] as const],
   ...[[999_949_999, '999.9 MB'] as const, [999_950_000, '1.00 GB'] as const, [20e9, '20.00 GB'] as const],
 ])('%d bytes are %s', (bytes, text) => {
-  expect(sizeText(bytes)).toBe(text);
+  expect(formatSize(bytes)).toBe(text);
 });
 
 it.each([

@@ -1,9 +1,9 @@
 /** Ballots where nobody leads, as a trace tells of them. */
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { resultInWords } from '../../../src-main/cli/result-words.ts';
-import { BallotFold } from '../../../src-main/trace/model/ballots.ts';
-import type { BallotCrowd, BallotRow } from '../../../src-main/trace/model/ballots.ts';
+import { formatScenarioResult } from '../../../src-main/cli/result-words.ts';
+import { BallotTracker } from '../../../src-main/trace/model/ballots.ts';
+import type { BallotBucket, BallotRow } from '../../../src-main/trace/model/ballots.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { duelTrace, type DuelTrace } from './duel-trace.ts';
@@ -23,7 +23,7 @@ afterAll(() => {
   rmSync(duel.folder, { recursive: true });
 });
 
-const sum = (crowds: readonly Pick<BallotCrowd, 'chosen' | 'outbid'>[], of: 'chosen' | 'outbid'): number =>
+const sum = (crowds: readonly Pick<BallotBucket, 'chosen' | 'outbid'>[], of: 'chosen' | 'outbid'): number =>
   crowds.reduce((total, one) => total + one[of], 0);
 
 describe('the ballots of a duel', () => {
@@ -120,14 +120,14 @@ describe('the ballots of a duel', () => {
 });
 
 it('a run without a leader ends with its ballots, not with elections that it cannot have', () => {
-  const told = resultInWords(duel.scenario, duel.result);
+  const told = formatScenarioResult(duel.scenario, duel.result);
   expect(told).toMatch(/^proposer {2}ballots chosen {2}ballots outbid\nn1 +2 +\d+\nn2 +0 +\d+$/m);
   expect(told).not.toMatch(/leader|detection|campaign/);
 });
 
 it('the result of a run says that a leader without a quorum could not commit', () => {
   const leaderless = [{ atMs: 210, leader: 'n3', ms: null, endedBy: null, term: null }];
-  expect(resultInWords(duel.scenario, { ...duel.result, protocol: 'raft', leaderless })).toContain(
+  expect(formatScenarioResult(duel.scenario, { ...duel.result, protocol: 'raft', leaderless })).toContain(
     'n3 could not commit from 0.210 s until the end',
   );
 });
@@ -136,7 +136,7 @@ describe('a ballot whose proposer dies', () => {
   const event = (atNs: number, payload: object): TraceEvent =>
     ({ source: 'n1', incarnation: 1, seq: atNs, step: 0, atNs, reason: '', ...payload }) as TraceEvent;
   const fold = (...events: readonly TraceEvent[]): BallotRow[] => {
-    const folded = new BallotFold(() => ({ from: 'n1', command: 'put x 1' }));
+    const folded = new BallotTracker(() => ({ from: 'n1', command: 'put x 1' }));
     for (const one of events) folded.feed(one);
     return folded.rows;
   };

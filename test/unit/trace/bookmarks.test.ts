@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { InvalidCall, parseCall } from '../../../src-main/api/schemas.ts';
+import { InvalidCallError, parseCall } from '../../../src-main/api/schemas.ts';
 import type { BookmarkRow } from '../../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -144,7 +144,7 @@ describe('the door of the API', () => {
       { ...bookmark, path: '/etc' },
     ];
     for (const bad of refused)
-      expect(() => parseCall('addBookmark', { runId, bookmark: bad })).toThrow(InvalidCall);
+      expect(() => parseCall('addBookmark', { runId, bookmark: bad })).toThrow(InvalidCallError);
     expect(() => parseCall('removeBookmark', { runId, id: '1; DROP TABLE bookmark' })).toThrow('is a UUID');
   });
 });

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
@@ -23,7 +23,7 @@ afterEach(() => {
 
 /** Opens the trace of a run, and returns its events as they happened. */
 async function record(seed: number): Promise<TraceEvent[]> {
-  const schedule = drawSchedule(seed, { protocol: 'paxos' });
+  const schedule = generateSchedule(seed, { protocol: 'paxos' });
   const file = path.join(folder, 'run.qlab');
   const { options, voters } = schedule;
   await writeSimulatedTrace(schedule, file, { ...sampleHeader([...voters]), protocol: 'paxos', options });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { inColumns, inRows } from '../../../src-main/trace/model/columns.ts';
+import { rowsToColumns, columnsToRows } from '../../../src-main/trace/model/columns.ts';
 
 describe('rows on their way to another process', () => {
   it('come back as they were, with what is null in them', () => {
@@ -7,12 +7,12 @@ describe('rows on their way to another process', () => {
       { id: 'n1/1/4', sentNs: 5, deliveredNs: null },
       { id: 'n2/1/9', sentNs: 7, deliveredNs: 8 },
     ];
-    const columns = inColumns(rows);
+    const columns = rowsToColumns(rows);
     expect(columns).toEqual({ id: ['n1/1/4', 'n2/1/9'], sentNs: [5, 7], deliveredNs: [null, 8] });
-    expect(inRows(columns)).toEqual(rows);
+    expect(columnsToRows(columns)).toEqual(rows);
   });
 
   it('are none where there were none', () => {
-    expect(inRows(inColumns([]))).toEqual([]);
+    expect(columnsToRows(rowsToColumns([]))).toEqual([]);
   });
 });

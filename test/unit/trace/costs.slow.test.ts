@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { resolveBasicPaxosOptions } from '../../../src-main/consensus/basic-paxos/options.ts';
 import { resolvePaxosOptions } from '../../../src-main/consensus/paxos/options.ts';
-import { readFromTrace } from '../../../src-main/experiments/measures/from-trace.ts';
+import { readMeasuresFromTrace } from '../../../src-main/experiments/measures/from-trace.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { RunCosts } from '../../../src-main/trace/model/figures.ts';
@@ -14,7 +14,7 @@ import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import {
   eventsOf,
-  faultAt,
+  createFaultAction,
   MS,
   plainSchedule,
   watch,
@@ -131,7 +131,7 @@ describe('What agreement costs', () => {
     async (protocol) => {
       const schedule = scheduleOf(protocol, {
         clients: ['c1', 'c2', 'c3'].map((id) => writer(id, 60, 15)),
-        actions: [faultAt(1_000 * MS, { type: 'kill', node: '@0' })],
+        actions: [createFaultAction(1_000 * MS, { type: 'kill', node: '@0' })],
         environment: {
           links: { delayNs: { min: 1 * MS, max: 9 * MS }, loss: 0.1, duplicate: 0, straggle: 0 },
         },
@@ -157,7 +157,7 @@ describe('What agreement costs', () => {
       if (protocol === 'paxos') expect(slots).toBeGreaterThan(0);
 
       const trace = openDatabase(file, { readonly: true });
-      const measured = readFromTrace(trace, [...Object.values(MEASURED), 'logGaps']);
+      const measured = readMeasuresFromTrace(trace, [...Object.values(MEASURED), 'logGaps']);
       trace.close();
       for (const [figure, measure] of Object.entries(MEASURED))
         expect(costs[figure as keyof RunCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
@@ -177,13 +177,13 @@ describe('What agreement cost without a leader', () => {
 
     const rivals = plainSchedule({
       clients: ['c1', 'c2', 'c3'].map((id) => writer(id, 60, 15)),
-      actions: [faultAt(1_000 * MS, { type: 'kill', node: 'n1' })],
+      actions: [createFaultAction(1_000 * MS, { type: 'kill', node: 'n1' })],
       untilMs: 3_000,
     });
     const { costs, file } = await costsOf({ ...rivals, protocol: 'basic-paxos', options });
     const { downtimeMs: _, changeMessages: __, changeBytes: ___, ...measures } = MEASURED;
     const trace = openDatabase(file, { readonly: true });
-    const measured = readFromTrace(trace, [...Object.values(measures), 'outage']);
+    const measured = readMeasuresFromTrace(trace, [...Object.values(measures), 'outage']);
     trace.close();
     for (const [figure, measure] of Object.entries({ ...measures, downtimeMs: 'outage' }))
       expect(costs[figure as keyof RunCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
@@ -214,7 +214,7 @@ describe('What agreement cost a run', () => {
   });
 
   it('is unknown where only windows of the run were kept, but for what its elections tell', async () => {
-    const schedule = plainSchedule({ actions: [faultAt(700 * MS, { type: 'kill', node: '@0' })] });
+    const schedule = plainSchedule({ actions: [createFaultAction(700 * MS, { type: 'kill', node: '@0' })] });
     const { costs, file } = await costsOf(schedule);
     expect(Object.values(costs)).not.toContain(null);
     const database = openDatabase(file);

@@ -4,15 +4,22 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
-import { CourseDigest, courseKey } from '../../../src-main/trace/model/course.ts';
-import type { CourseScope } from '../../../src-main/trace/model/course.ts';
-import { describeParting, findDivergence } from '../../../src-main/trace/model/divergence.ts';
-import type { AskCourse, ComparedRun } from '../../../src-main/trace/model/divergence.ts';
+import { OutlineDigest, outlineKey } from '../../../src-main/trace/model/course.ts';
+import type { OutlineScope } from '../../../src-main/trace/model/course.ts';
+import { describeSourceDifference, findDivergence } from '../../../src-main/trace/model/divergence.ts';
+import type { OutlineQuery, ComparedRun } from '../../../src-main/trace/model/divergence.ts';
 import { eventId } from '../../../src-main/trace/model/events.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
-import { faultAt, MS, plainSchedule, watch, writer, type Plan } from '../simulation/plain-schedule.ts';
+import {
+  createFaultAction,
+  MS,
+  plainSchedule,
+  watch,
+  writer,
+  type Plan,
+} from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
 
 /** A trace that is a list of keys a source, a nanosecond apart. */
@@ -26,7 +33,7 @@ function listed(courses: Record<string, readonly string[]>): ComparedRun & { ask
       const keys = courses[params.source] ?? [];
       const from = params.after === undefined ? 0 : Number(params.after.split('/')[2]);
       const part = keys.slice(from, from + params.limit);
-      const digest = new CourseDigest();
+      const digest = new OutlineDigest();
       for (const key of part) digest.add(key);
       const idOf = (at: number): string => `${params.source}/1/${from + at + 1}`;
       return Promise.resolve({
@@ -38,7 +45,7 @@ function listed(courses: Record<string, readonly string[]>): ComparedRun & { ask
           ? part.map((key, at) => ({ id: idOf(at), atNs: from + at, key, text: `does ${key}` }))
           : [],
       });
-    }) satisfies AskCourse,
+    }) satisfies OutlineQuery,
   };
   return run;
 }
@@ -86,7 +93,7 @@ describe('where two runs part', () => {
     const found = await findDivergence(a, b, search);
     expect(found?.partings.map(({ source }) => source)).toEqual(['n2', 'n1']);
     expect(found?.first).toMatchObject({ a: { key: 'y' }, b: null });
-    expect(found && describeParting(found.first, { a: 'A', b: 'B' })).toBe(
+    expect(found && describeSourceDifference(found.first, { a: 'A', b: 'B' })).toBe(
       'A: does y. B: nothing more of n2.',
     );
   });
@@ -102,7 +109,7 @@ describe('where two runs part', () => {
 describe('two traces of one schedule', () => {
   const plan = (changes: Plan = {}): Plan => ({
     clients: [writer('c1', 40, 30)],
-    actions: [faultAt(900 * MS, { type: 'kill', node: '@0' }, 400 * MS)],
+    actions: [createFaultAction(900 * MS, { type: 'kill', node: '@0' }, 400 * MS)],
     untilMs: 2_500,
     ...changes,
   });
@@ -134,14 +141,14 @@ describe('two traces of one schedule', () => {
   });
 
   /** Found the slow way: source by source, event by event. */
-  function expected(a: Plan, b: Plan, scope: CourseScope): { a?: TraceEvent; b?: TraceEvent } | undefined {
+  function expected(a: Plan, b: Plan, scope: OutlineScope): { a?: TraceEvent; b?: TraceEvent } | undefined {
     const pairs: { a?: TraceEvent; b?: TraceEvent; atNs: number }[] = [];
     const courseOf = (events: readonly TraceEvent[], source: string): TraceEvent[] =>
-      events.filter((event) => event.source === source && courseKey(event, scope) !== undefined);
+      events.filter((event) => event.source === source && outlineKey(event, scope) !== undefined);
     const [one, other] = [watch(plainSchedule(a)).trace, watch(plainSchedule(b)).trace];
     for (const source of sources) {
       const [x, y] = [courseOf(one, source), courseOf(other, source)];
-      const key = (event: TraceEvent | undefined): string | undefined => event && courseKey(event, scope);
+      const key = (event: TraceEvent | undefined): string | undefined => event && outlineKey(event, scope);
       for (let at = 0; at < Math.max(x.length, y.length); at++) {
         if (key(x[at]) === key(y[at])) continue;
         const [left, right] = [x[at], y[at]];

@@ -2,8 +2,8 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
-import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import type { ScenarioResult } from '../../../src-main/scenarios/judge.ts';
 import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { shippedScenarios, type Scenario } from '../../../src-main/scenarios/scenario.ts';
@@ -22,8 +22,8 @@ export async function duelTrace(): Promise<DuelTrace> {
   if (shipped === undefined) throw new Error('the scenario duel is not shipped');
   const { scenario, text } = shipped;
   const { title, cluster } = scenario;
-  const { protocol, options } = beginningOf(scenario, {});
-  const header = runHeader({
+  const { protocol, options } = resolveClusterSetup(scenario, {});
+  const header = createRunHeader({
     ...{ title, protocol, options, seed: 7, scenario: text },
     profile: cluster.profile,
     nodes: cluster.nodes,

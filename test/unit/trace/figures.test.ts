@@ -4,13 +4,20 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import { eventsOf, faultAt, MS, plainSchedule, watch, writer } from '../simulation/plain-schedule.ts';
+import {
+  eventsOf,
+  createFaultAction,
+  MS,
+  plainSchedule,
+  watch,
+  writer,
+} from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
 
 it('the figures of a run are what its events come to, counted one by one', async () => {
   const schedule = plainSchedule({
     clients: [writer('c1', 60, 20), writer('c2', 60, 20)],
-    actions: [faultAt(900 * MS, { type: 'kill', node: '@0' }, 400 * MS)],
+    actions: [createFaultAction(900 * MS, { type: 'kill', node: '@0' }, 400 * MS)],
     untilMs: 2_500,
   });
   const watched = watch(schedule);

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { MetStep, QueryAnswer, TimelineFilter } from '../../../src-main/trace/model/queries.ts';
+import type { StepResult, QueryResult, TimelineFilter } from '../../../src-main/trace/model/queries.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
@@ -25,7 +25,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-function messages(filter: TimelineFilter, limit = 100): QueryAnswer<'messages'> {
+function messages(filter: TimelineFilter, limit = 100): QueryResult<'messages'> {
   return trace.query('messages', { ...ALL, limit, heartbeats: false, filter });
 }
 
@@ -135,7 +135,8 @@ describe('a step through what passes a filter', () => {
     direction: 'next' | 'previous',
     filter: TimelineFilter,
     kind: 'event' | 'message' = 'event',
-  ): MetStep | null => trace.query('step', { kind, atNs: ms * MS, direction, filter }) as MetStep | null;
+  ): StepResult | null =>
+    trace.query('step', { kind, atNs: ms * MS, direction, filter }) as StepResult | null;
 
   it('meets nothing else, both ways', () => {
     expect(step(0, 'next', { types: ['truncate'] })).toMatchObject({ atNs: 720 * MS });

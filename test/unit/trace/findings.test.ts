@@ -6,7 +6,7 @@ import { writeFindings } from '../../../src-main/trace/findings.ts';
 import type { NewFinding } from '../../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
-import { writeTrace } from '../../../src-main/trace/writer/write-trace.ts';
+import { updateSavedTrace } from '../../../src-main/trace/writer/write-trace.ts';
 import { sampleHeader, writeSampleRun } from './sample-run.ts';
 
 let folder: string;
@@ -35,7 +35,7 @@ it('Findings stand in a live trace at once, and once, whoever finds them again',
   await recording.close('complete', 'over');
 
   const again = [...first, found(null, 'on another disk')];
-  writeTrace(file, sampleHeader().runId, 'findings', (database) => writeFindings(database, again));
+  updateSavedTrace(file, sampleHeader().runId, 'findings', (database) => writeFindings(database, again));
   const closed = openTrace(file);
   const texts = closed.query('findings', {}).findings.map(({ text }) => text);
   expect(texts).toEqual(['one', 'on a disk', 'another', 'on another disk']);

@@ -2,15 +2,15 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { QueryAnswer } from '../../../src-main/trace/model/queries.ts';
+import type { QueryResult } from '../../../src-main/trace/model/queries.ts';
 import type { NewFinding } from '../../../src-main/trace/model/rows.ts';
-import type { WindowsKept } from '../../../src-main/trace/trace-messages.ts';
+import type { RetentionPolicy } from '../../../src-main/trace/trace-messages.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { elect, MS, replicate, sampleHeader, writeSampleRun } from './sample-run.ts';
 
-const WINDOWS: WindowsKept = {
+const WINDOWS: RetentionPolicy = {
   beforeMs: 500,
   afterMs: 250,
   newestMs: 1_500,
@@ -72,7 +72,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-type Buckets = QueryAnswer<'density'>['buckets'];
+type Buckets = QueryResult<'density'>['buckets'];
 
 function eventsIn(trace: OpenTrace, fromMs: number, toMs: number): string[] {
   const window = { fromNs: fromMs * MS, toNs: toMs * MS };

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { Density } from '../../../src-main/trace/recorder/density.ts';
-import { Forgetting } from '../../../src-main/trace/recorder/forgetting.ts';
-import { MessageCopies } from '../../../src-main/trace/recorder/messages.ts';
+import { DensityWriter } from '../../../src-main/trace/recorder/density.ts';
+import { Retention } from '../../../src-main/trace/recorder/forgetting.ts';
+import { MessageTableWriter } from '../../../src-main/trace/recorder/messages.ts';
 import { openForRecording } from '../../../src-main/trace/recorder/trace-file.ts';
 import type { SqliteDatabase } from '../../../src-main/trace/sqlite.ts';
 import { MS, sampleHeader } from './sample-run.ts';
@@ -58,10 +58,10 @@ interface UnderWay {
  * @param look is called right before n3 goes on
  */
 function record(isTold: boolean, look: () => void = () => undefined): void {
-  const density = new Density(database);
-  const messages = new MessageCopies(database, density);
+  const density = new DensityWriter(database);
+  const messages = new MessageTableWriter(database, density);
   let seq = 0;
-  const forgetting = new Forgetting(database, WINDOWS, () => ++seq);
+  const forgetting = new Retention(database, WINDOWS, () => ++seq);
   const keyframe = database.prepare("INSERT INTO keyframe VALUES (?, 'lab', 1, 1, '{}')");
   let underWay: UnderWay[] = [];
   for (let ms = EVERY_MS; ms <= END_MS; ms += EVERY_MS) {

@@ -3,12 +3,12 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { longSchedule, runLong } from '../../../src-main/simulation/long-run.ts';
-import { Spools } from '../../../src-main/simulation/spools.ts';
+import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
+import { SimulatedSpools } from '../../../src-main/simulation/spools.ts';
 import { EVENT_KINDS } from '../../../src-main/trace/model/events.ts';
-import { TABLE_WORDS } from '../../../src-main/trace/schema-words.ts';
+import { TABLE_DOCS } from '../../../src-main/trace/schema-words.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
-import { APPLICATION_ID, SCHEMA_VERSION, expectedObjects } from '../../../src-main/trace/schema.ts';
+import { APPLICATION_ID, SCHEMA_VERSION, expectedSchemaObjects } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import type { SqliteDatabase } from '../../../src-main/trace/sqlite.ts';
 import { queriesIn, sqlIn } from '../../golden/docs/sql.ts';
@@ -98,8 +98,8 @@ describe('the ten queries of the page', () => {
     folderOfRun = mkdtempSync(join(tmpdir(), 'ten-queries-'));
     const spoolFolder = join(folderOfRun, 'spool');
     mkdirSync(spoolFolder);
-    const spools = new Spools(spoolFolder);
-    runLong(longSchedule(8, 80_000), 80_000, (event) => spools.take(event));
+    const spools = new SimulatedSpools(spoolFolder);
+    runLongSchedule(generateLongSchedule(8, 80_000), 80_000, (event) => spools.take(event));
     spools.close();
     const file = join(folderOfRun, 'run.qlab');
     await TraceRecording.make(file, spoolFolder, sampleHeader(NODES)).close('complete', null);
@@ -220,7 +220,7 @@ describe('the description of the trace format', () => {
   });
 
   it('says a word of every column that a trace has, and of no other', () => {
-    const columns = [...expectedObjects()]
+    const columns = [...expectedSchemaObjects()]
       .filter(([, statement]) => statement.startsWith('CREATE TABLE'))
       .map(([table]) => {
         const names = database
@@ -229,7 +229,7 @@ describe('the description of the trace format', () => {
           .all(table) as string[];
         return [table, names.filter((name) => name !== 'key' && !name.startsWith('slot')).sort()];
       });
-    const told = Object.entries(TABLE_WORDS).map(([table, words]) => [
+    const told = Object.entries(TABLE_DOCS).map(([table, words]) => [
       table,
       Object.keys(words.columns).sort(),
     ]);

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { sized } from '../../full-size.ts';
 import { expectSqlToAgree } from './independent-sql.ts';
@@ -21,7 +21,7 @@ it(`leaderless time and its parts are what SQL finds in the events, in ${RUNS} r
     for (const seed of [...Array.from({ length: RUNS + PAXOS_RUNS }, (_, at) => at + 1), AT_ONCE]) {
       const file = path.join(folder, `${seed}.qlab`);
       const protocol = seed > RUNS && seed !== AT_ONCE ? 'paxos' : 'raft';
-      const schedule = drawSchedule(seed, { protocol });
+      const schedule = generateSchedule(seed, { protocol });
       await writeSimulatedTrace(schedule, file, {
         ...sampleHeader([...schedule.voters]),
         protocol,

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Limits } from '../../../src-main/trace/recorder/limits.ts';
+import { TraceLimitChecker } from '../../../src-main/trace/recorder/limits.ts';
 
 const MB = 1e6;
 
@@ -19,11 +19,11 @@ afterEach(() => {
 
 describe('the limits of a trace', () => {
   it('are far away for a small one on an empty disk', () => {
-    expect(new Limits(file, {}, () => 1_000 * MB).reached()).toBeUndefined();
+    expect(new TraceLimitChecker(file, {}, () => 1_000 * MB).reached()).toBeUndefined();
   });
 
   it('count what its write-ahead log holds', () => {
-    const limits = new Limits(file, { traceBytesMax: 2_000 }, () => 1_000 * MB);
+    const limits = new TraceLimitChecker(file, { traceBytesMax: 2_000 }, () => 1_000 * MB);
     expect(limits.reached(0)).toBeUndefined();
     writeFileSync(`${file}-wal`, 'x'.repeat(1_000));
     expect(limits.reached(5_000)).toMatch(
@@ -34,7 +34,7 @@ describe('the limits of a trace', () => {
   it('keep some of the disk free, and say how much was left', () => {
     let free = 300 * MB;
     const asked: string[] = [];
-    const limits = new Limits(file, {}, (of) => {
+    const limits = new TraceLimitChecker(file, {}, (of) => {
       asked.push(of);
       return free;
     });
@@ -49,7 +49,7 @@ describe('the limits of a trace', () => {
 
   it('stay reached', () => {
     let free = 0;
-    const limits = new Limits(file, {}, () => free);
+    const limits = new TraceLimitChecker(file, {}, () => free);
     const reason = limits.reached(0);
     free = 1_000 * MB;
     expect(limits.reached(60_000)).toBe(reason);

@@ -11,17 +11,17 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { migrate, schemaOf } from '../../../src-main/trace/migrate/migrate.ts';
-import type { QueryAnswer, QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
+import { migrate, schemaForVersion } from '../../../src-main/trace/migrate/migrate.ts';
+import type { QueryResult, QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
 import type { LaneSegment } from '../../../src-main/trace/model/timeline-rows.ts';
 import type { ElectionRow } from '../../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import { isOfEarlierVersion } from '../../../src-main/trace/reader/refusal.ts';
+import { fileNeedsMigration } from '../../../src-main/trace/reader/refusal.ts';
 import { verifyTrace } from '../../../src-main/trace/reader/verify.ts';
 import { recorderToken } from '../../../src-main/runtime/liveness.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { migrateForeign } from '../../../src-main/trace/writer/migrate-foreign.ts';
+import { migrateExternalTrace } from '../../../src-main/trace/writer/migrate-foreign.ts';
 import { expectSqlToAgree } from './independent-sql.ts';
 
 const GOLDEN = resolve(import.meta.dirname, '../../golden/traces');
@@ -73,7 +73,7 @@ function comparable(query: QueryName, answer: unknown): unknown {
     );
   // Bucket bounds are powers, whose last digit depends on the system and the version of Node.
   if (query === 'latencies')
-    return (answer as QueryAnswer<'latencies'>).classes.map(({ toMs, count }) => [
+    return (answer as QueryResult<'latencies'>).classes.map(({ toMs, count }) => [
       toMs.toPrecision(12),
       count,
     ]);
@@ -109,7 +109,7 @@ describe.each([1, 2, 3, 4])('a trace of version %i', (version) => {
       .all();
     expect(database.pragma('user_version', { simple: true })).toBe(SCHEMA_VERSION);
     database.close();
-    expect(new Map(objects as [string, string][])).toEqual(schemaOf(SCHEMA_VERSION));
+    expect(new Map(objects as [string, string][])).toEqual(schemaForVersion(SCHEMA_VERSION));
     const made = { note: '', created_at: '2026-01-01T00:00:00.000Z' };
     expect(bookmarks).toMatchObject([
       { at_ns: 300_000_000, event: 'n2/1/4', title: 'Here it began', ...made },
@@ -283,9 +283,9 @@ describe('a trace of version 1', () => {
       expect(verifyTrace(file, part, () => undefined)).toEqual([]);
     expect(readdirSync(folder)).toEqual(['v1.qlab', 'v1.qlab-journal']);
     // Its head says that it is of this version already.
-    expect(isOfEarlierVersion(file)).toBe(true);
-    migrateForeign(file);
-    expect(isOfEarlierVersion(file)).toBe(false);
+    expect(fileNeedsMigration(file)).toBe(true);
+    migrateExternalTrace(file);
+    expect(fileNeedsMigration(file)).toBe(false);
     expect(verifyTrace(file, 'pages', () => undefined)).toEqual([]);
     expect(readdirSync(folder)).toEqual(['v1.qlab']);
   });
@@ -297,6 +297,6 @@ describe('a trace of version 1', () => {
     const refusal = /is damaged: its tables are not those of a trace/;
     expect(() => openTrace(file)).toThrow(refusal);
     expect(() => openTrace(file, { foreign: true })).toThrow(refusal);
-    expect(() => migrateForeign(file)).toThrow(refusal);
+    expect(() => migrateExternalTrace(file)).toThrow(refusal);
   });
 });

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { exportTrace } from '../../../src-main/trace/exchange/export.ts';
-import type { AnswerStage, BallotPhase, SlotSpan } from '../../../src-main/trace/model/ballot-answers.ts';
+import type { ReplyStage, BallotPhase, SlotSpan } from '../../../src-main/trace/model/ballot-answers.ts';
 import type { EntryStory } from '../../../src-main/trace/model/stories.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
@@ -22,7 +22,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 async function record(seed: number): Promise<void> {
-  const schedule = drawSchedule(seed, { protocol: 'paxos' });
+  const schedule = generateSchedule(seed, { protocol: 'paxos' });
   await writeSimulatedTrace(schedule, file, { ...sampleHeader([...schedule.voters]), protocol: 'paxos' });
 }
 
@@ -153,7 +153,7 @@ describe('a trace of Paxos', () => {
     const trace = openTrace(file);
     const { elections } = trace.query('elections', {});
     expect(elections.length).toBeGreaterThan(1);
-    const stages = new Set<AnswerStage>();
+    const stages = new Set<ReplyStage>();
     for (const { term, leader, electedNs, firstCommitNs, voters } of elections) {
       const at = (atNs: number) => trace.query('ballot', { ballot: term, atNs, slot: 'first' });
       const counted = (phase?: BallotPhase): string[] =>

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { factsOf, factsOfEvent } from '../../../src-main/trace/recorder/payload-facts.ts';
+import { columnsFromJson, columnsFromEvent } from '../../../src-main/trace/recorder/payload-facts.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
 import { SpoolReader } from '../../../src-main/trace/spool/reader.ts';
 import { writeSampleRun } from './sample-run.ts';
@@ -16,7 +16,7 @@ it('The text of every payload of a run tells the same as the payload', () => {
   for (const name of readdirSync(run.spoolFolder)) {
     const reader = new SpoolReader(join(run.spoolFolder, name));
     for (const { json } of reader.read().events) {
-      expect(factsOf(json), json).toEqual(factsOfEvent(JSON.parse(json) as EventPayload));
+      expect(columnsFromJson(json), json).toEqual(columnsFromEvent(JSON.parse(json) as EventPayload));
       looked++;
     }
     reader.close();
@@ -38,5 +38,5 @@ it.each([
   ['an id that is escaped', '{"kind":"drop","message":"n\\u0031/1/2","reason":""}', null, 'n1/1/2'],
 ])('%s is not mistaken', (_, json, term, cause) => {
   const { kind } = JSON.parse(json) as EventPayload;
-  expect(factsOf(json)).toEqual({ kind, term, cause });
+  expect(columnsFromJson(json)).toEqual({ kind, term, cause });
 });

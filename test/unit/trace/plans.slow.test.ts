@@ -3,13 +3,13 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { longSchedule, runLong } from '../../../src-main/simulation/long-run.ts';
-import { drawSchedule } from '../../../src-main/simulation/schedule/draw.ts';
-import { Spools } from '../../../src-main/simulation/spools.ts';
+import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { SimulatedSpools } from '../../../src-main/simulation/spools.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';
 import { TraceConnection } from '../../../src-main/trace/reader/connection.ts';
-import { answers } from '../../../src-main/trace/reader/queries/index.ts';
+import { queryHandlers } from '../../../src-main/trace/reader/queries/index.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import type { SqliteStatement } from '../../../src-main/trace/sqlite.ts';
 import { sampleHeader } from './sample-run.ts';
@@ -37,8 +37,8 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'plans-'));
   const spoolFolder = join(folder, 'spool');
   mkdirSync(spoolFolder);
-  const spools = new Spools(spoolFolder);
-  runLong(longSchedule(3, EVENTS), EVENTS, (event) => spools.take(event));
+  const spools = new SimulatedSpools(spoolFolder);
+  runLongSchedule(generateLongSchedule(3, EVENTS), EVENTS, (event) => spools.take(event));
   spools.close();
   const file = join(folder, 'run.qlab');
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -61,7 +61,7 @@ afterAll(() => {
 });
 
 function ask<Q extends QueryName>(query: Q, params: QueryParams<Q>): unknown {
-  return answers[query](trace, params);
+  return queryHandlers[query](trace, params);
 }
 
 /** Every query, over windows so wide that slots answer and so narrow that events do. */
@@ -71,7 +71,7 @@ function askEverything(): void {
   ask('elections', {});
   ask('keyMoments', {});
   ask('faults', {});
-  const { durationNs } = answers.info(trace, {});
+  const { durationNs } = queryHandlers.info(trace, {});
   const middle = Math.floor(durationNs / 2);
   for (const [fromNs, toNs] of [
     [0, durationNs + 1],
@@ -100,7 +100,7 @@ function askEverything(): void {
   }
   ask('stateAt', { atNs: middle });
   ask('logs', { atNs: middle, count: 20 });
-  const { rows } = answers.messages(trace, { fromNs: 0, toNs: middle, limit: 1, heartbeats: false });
+  const { rows } = queryHandlers.messages(trace, { fromNs: 0, toNs: middle, limit: 1, heartbeats: false });
   const id = rows[0]?.id ?? '';
   ask('message', { id });
   ask('event', { id });
@@ -110,7 +110,7 @@ function askEverything(): void {
 }
 
 async function traceOf(protocol: 'paxos' | 'basic-paxos'): Promise<TraceConnection> {
-  const schedule = drawSchedule(13, { protocol });
+  const schedule = generateSchedule(13, { protocol });
   const file = join(folder, `${protocol}.qlab`);
   await writeSimulatedTrace(schedule, file, { ...sampleHeader([...schedule.voters]), protocol });
   const paxos = new TraceConnection(file);
@@ -125,13 +125,13 @@ async function traceOf(protocol: 'paxos' | 'basic-paxos'): Promise<TraceConnecti
 /** Queries that only a run without a leader answers. */
 async function askOfProposers(): Promise<void> {
   const paxos = await traceOf('basic-paxos');
-  const { durationNs } = answers.info(paxos, {});
+  const { durationNs } = queryHandlers.info(paxos, {});
   const window = { fromNs: Math.floor(durationNs / 2), toNs: durationNs + 1 };
-  const { ballots } = answers.ballots(paxos, { ...window, limit: 1_000 });
-  for (const buckets of [10, 2_000]) answers.ballots(paxos, { ...window, limit: 1, buckets });
-  answers.totals(paxos, {});
-  answers.step(paxos, { atNs: window.fromNs, direction: 'next', kind: 'election' });
-  answers.ballot(paxos, { ballot: ballots[0]?.ballot ?? 0, atNs: durationNs });
+  const { ballots } = queryHandlers.ballots(paxos, { ...window, limit: 1_000 });
+  for (const buckets of [10, 2_000]) queryHandlers.ballots(paxos, { ...window, limit: 1, buckets });
+  queryHandlers.totals(paxos, {});
+  queryHandlers.step(paxos, { atNs: window.fromNs, direction: 'next', kind: 'election' });
+  queryHandlers.ballot(paxos, { ballot: ballots[0]?.ballot ?? 0, atNs: durationNs });
   paxos.close();
   expect(ballots.length).toBeGreaterThan(0);
 }
@@ -139,11 +139,11 @@ async function askOfProposers(): Promise<void> {
 /** Queries that only a run with ballots answers, at moments when slots are open and when they are compacted. */
 async function askOfPaxos(): Promise<void> {
   const paxos = await traceOf('paxos');
-  const { durationNs } = answers.info(paxos, {});
+  const { durationNs } = queryHandlers.info(paxos, {});
   for (let part = 1; part <= 20; part++)
-    answers.logs(paxos, { atNs: Math.floor((durationNs * part) / 20), firstIndex: 1, count: 100 });
-  for (const { term, electedNs } of answers.elections(paxos, {}).elections)
-    answers.ballot(paxos, { ballot: term, atNs: electedNs + 5e6 });
+    queryHandlers.logs(paxos, { atNs: Math.floor((durationNs * part) / 20), firstIndex: 1, count: 100 });
+  for (const { term, electedNs } of queryHandlers.elections(paxos, {}).elections)
+    queryHandlers.ballot(paxos, { ballot: term, atNs: electedNs + 5e6 });
   paxos.close();
   expect([...asked].some((sql) => /ballot IS NOT NULL/.test(sql))).toBe(true);
   expect([...asked].some((sql) => /'persist-completed'/.test(sql))).toBe(true);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { REASON_CODES } from '../../../src-main/consensus/reasons.ts';
 import { parseExercise } from '../../../src-main/exercises/exercise.ts';
-import { partsOf } from '../../../src-main/exercises/play.ts';
+import { listScripts } from '../../../src-main/exercises/play.ts';
 import { playRecorded } from '../../../src-main/exercises/play-recorded.ts';
 import { Journal } from '../../../src-main/simulation/engine/journal.ts';
 import { addReasonCodes } from '../../../src-main/trace/migrate/reason-codes.ts';
@@ -56,7 +56,7 @@ async function play(reword: (text: string) => string) {
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const traceFile = path.join(folder, 'run.qlab');
   const place = () => ({ folder, traceFile, started: () => undefined, cleanUp: () => undefined });
-  const [solution] = partsOf(EXERCISE, 'simulation');
+  const [solution] = listScripts(EXERCISE, 'simulation');
   const {
     runId: _id,
     trace: _trace,

@@ -1,20 +1,28 @@
 import { describe, expect, it } from 'vitest';
-import { restMs, UNWATCHED, WATCHED } from '../../../src-main/trace/recorder/pace.ts';
+import {
+  nextPollDelayMs,
+  UNWATCHED_POLLING,
+  WATCHED_POLLING,
+} from '../../../src-main/trace/recorder/pace.ts';
 
 describe('A recorder', () => {
   const behind = { recorded: 4_000, caughtUp: false, backlogBytes: 5e6 };
 
   it('does not rest while megabytes wait, whether somebody watches or not', () => {
-    expect([WATCHED, UNWATCHED].map((pace) => restMs(pace, behind, 250))).toEqual([0, 0]);
+    expect([WATCHED_POLLING, UNWATCHED_POLLING].map((pace) => nextPollDelayMs(pace, behind, 250))).toEqual([
+      0, 0,
+    ]);
   });
 
   it('rests when it keeps up, and when a reader keeps it from writing', () => {
-    expect(restMs(UNWATCHED, { ...behind, backlogBytes: 1_000 }, 0)).toBe(250);
-    expect(restMs(UNWATCHED, { ...behind, recorded: 0 }, 0)).toBe(250);
+    expect(nextPollDelayMs(UNWATCHED_POLLING, { ...behind, backlogBytes: 1_000 }, 0)).toBe(250);
+    expect(nextPollDelayMs(UNWATCHED_POLLING, { ...behind, recorded: 0 }, 0)).toBe(250);
   });
 
   it('rests longer and longer while nothing happens', () => {
     const quiet = { recorded: 0, caughtUp: true, backlogBytes: 0 };
-    expect([0, 40, 80, 160].map((rested) => restMs(WATCHED, quiet, rested))).toEqual([40, 80, 160, 160]);
+    expect([0, 40, 80, 160].map((rested) => nextPollDelayMs(WATCHED_POLLING, quiet, rested))).toEqual([
+      40, 80, 160, 160,
+    ]);
   });
 });

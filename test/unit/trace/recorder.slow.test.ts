@@ -11,9 +11,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import { openToMake } from '../../../src-main/trace/recorder/making.ts';
+import { openForBuild } from '../../../src-main/trace/recorder/making.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
-import { foldSpools } from '../../../src-main/trace/repair.ts';
+import { recoverFromSpools } from '../../../src-main/trace/repair.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { MS, SampleRun, replicate, sampleHeader, startNode, writeSampleRun } from './sample-run.ts';
 
@@ -181,7 +181,7 @@ describe('a recording', () => {
   );
 
   it('that is made at one go is written without a journal', () => {
-    const database = openToMake(join(folder, 'run.qlab'));
+    const database = openForBuild(join(folder, 'run.qlab'));
     expect(database.pragma('journal_mode', { simple: true })).toBe('off');
     database.close();
   });
@@ -295,7 +295,7 @@ describe('a recording that was cut off', () => {
     while (!recording.round().caughtUp);
     recording.abandon();
 
-    await foldSpools(file, run.spoolFolder);
+    await recoverFromSpools(file, run.spoolFolder);
     const trace = openTrace(file);
     expect(trace.query('info', {})).toMatchObject({
       status: 'truncated',
@@ -312,7 +312,7 @@ describe('a recording that was cut off', () => {
     const run = writeSampleRun(folder);
     run.close();
     const file = await recordAtOnce('run.qlab', run.spoolFolder);
-    await foldSpools(file, run.spoolFolder);
+    await recoverFromSpools(file, run.spoolFolder);
     const trace = openTrace(file);
     expect(trace.query('info', {}).status).toBe('complete');
     trace.close();

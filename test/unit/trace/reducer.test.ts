@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../../src-main/consensus/replica.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { countHeld, HELD_MAX } from '../../../src-main/trace/model/held.ts';
-import { initialState, reduce, revive } from '../../../src-main/trace/model/reducer.ts';
+import { countHeldMessages, LISTED_HELD_MESSAGES_MAX } from '../../../src-main/trace/model/held.ts';
+import { initialState, reduce, upgradeStoredState } from '../../../src-main/trace/model/reducer.ts';
 import type { ClusterState, NodeState } from '../../../src-main/trace/model/state.ts';
 
 /** Folds events of one source each; the n-th happens at n ms. */
@@ -107,20 +107,20 @@ describe('messages that doors hold', () => {
       'n1',
       { kind: 'release', message, how: 'deliver' },
     ];
-    const all = Array.from({ length: HELD_MAX + 3 }, (_, seq) => each(seq));
+    const all = Array.from({ length: LISTED_HELD_MESSAGES_MAX + 3 }, (_, seq) => each(seq));
     const full = n1(...all, each(0, 'n3'));
-    expect(full.held).toHaveLength(HELD_MAX);
+    expect(full.held).toHaveLength(LISTED_HELD_MESSAGES_MAX);
     expect(full.heldBehind).toEqual({ n2: 3, n3: 1 });
-    expect([countHeld(full), countHeld(full, 'n2'), countHeld(full, 'n3')]).toEqual([
-      HELD_MAX + 4,
-      HELD_MAX + 3,
+    expect([countHeldMessages(full), countHeldMessages(full, 'n2'), countHeldMessages(full, 'n3')]).toEqual([
+      LISTED_HELD_MESSAGES_MAX + 4,
+      LISTED_HELD_MESSAGES_MAX + 3,
       1,
     ]);
     // A newer one does not overtake those that are only counted.
-    const fewer = n1(...all, letPass('n2/1/0'), letPass(`n2/1/${HELD_MAX}`), each(900));
-    expect(fewer.held).toHaveLength(HELD_MAX - 1);
+    const fewer = n1(...all, letPass('n2/1/0'), letPass(`n2/1/${LISTED_HELD_MESSAGES_MAX}`), each(900));
+    expect(fewer.held).toHaveLength(LISTED_HELD_MESSAGES_MAX - 1);
     expect(fewer.heldBehind).toEqual({ n2: 3 });
-    const last = [0, 1, 2].map((at) => letPass(`n2/1/${HELD_MAX + at}`));
+    const last = [0, 1, 2].map((at) => letPass(`n2/1/${LISTED_HELD_MESSAGES_MAX + at}`));
     expect(n1(...all, ...last).heldBehind).toEqual({});
   });
 });
@@ -195,7 +195,7 @@ describe('the state of a node', () => {
     };
     const removed = { ...n1(started), configuration: { configuration, index: 4, committed: false } };
     const state = { ...initialState([]), nodes: [{ ...removed, role: 'candidate' as const }] };
-    expect(revive(state).nodes[0]?.votes).toEqual([]);
+    expect(upgradeStoredState(state).nodes[0]?.votes).toEqual([]);
   });
 
   it('gives up its vote with its term, and counts votes as a candidate', () => {
@@ -206,7 +206,7 @@ describe('the state of a node', () => {
     );
     expect(node).toMatchObject({ term: 3, votedFor: null, role: 'candidate', leader: null, votes: ['n1'] });
     const keyframe = { ...initialState([]), nodes: [{ ...node, votes: [] }] };
-    expect(revive(keyframe).nodes[0]?.votes).toEqual(['n1']);
+    expect(upgradeStoredState(keyframe).nodes[0]?.votes).toEqual(['n1']);
     const voted = n1(
       started,
       ['n1', { kind: 'term', from: 2, to: 3, reason: '' }],

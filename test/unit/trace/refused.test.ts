@@ -10,7 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { TraceRefused } from '../../../src-main/trace/reader/trace-refused.ts';
+import { TraceOpenError } from '../../../src-main/trace/reader/trace-refused.ts';
 import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
@@ -48,7 +48,7 @@ function refusal(path = file): string {
   try {
     openTrace(path).close();
   } catch (error) {
-    expect(error).toBeInstanceOf(TraceRefused);
+    expect(error).toBeInstanceOf(TraceOpenError);
     return (error as Error).message;
   }
   throw new Error('the file was opened');
@@ -177,7 +177,7 @@ describe('a trace', () => {
         }
         trace.close();
       } catch (error) {
-        expect(error).toBeInstanceOf(TraceRefused);
+        expect(error).toBeInstanceOf(TraceOpenError);
         expect((error as Error).message).toMatch(/run\.qlab is damaged: .*\. Copy it again/);
       }
     }

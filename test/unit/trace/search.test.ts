@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { longSchedule, runLong } from '../../../src-main/simulation/long-run.ts';
-import { Spools } from '../../../src-main/simulation/spools.ts';
-import type { QueryAnswer } from '../../../src-main/trace/model/queries.ts';
+import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
+import { SimulatedSpools } from '../../../src-main/simulation/spools.ts';
+import type { QueryResult } from '../../../src-main/trace/model/queries.ts';
 import type { EventDetail } from '../../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
@@ -22,8 +22,8 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'search-'));
   const spoolFolder = join(folder, 'spool');
   mkdirSync(spoolFolder);
-  const spools = new Spools(spoolFolder);
-  runLong(longSchedule(5, EVENTS), EVENTS, (event) => spools.take(event));
+  const spools = new SimulatedSpools(spoolFolder);
+  runLongSchedule(generateLongSchedule(5, EVENTS), EVENTS, (event) => spools.take(event));
   spools.close();
   const file = join(folder, 'run.qlab');
   const header = sampleHeader(['n1', 'n2', 'n3', 'n4', 'n5']);
@@ -71,7 +71,7 @@ describe('a search for a text that is not through in good time', () => {
     // An operation of the other end: only what has to do with it says its name.
     const { operations } = trace.query('operations', { ...ALL, limit: 5_000 });
     const text = `"${operations.at(direction === 'next' ? -1 : 0)?.id}"`;
-    const step = (atNs: number): QueryAnswer<'step'> =>
+    const step = (atNs: number): QueryResult<'step'> =>
       trace.query('step', { atNs, direction, kind: 'event', filter: { text } });
     let atNs = direction === 'next' ? 0 : trace.query('info', {}).durationNs + 1;
     const expected = step(atNs);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { EventKind } from '../../../src-main/trace/model/events.ts';
-import { operationBucket } from '../../../src-main/trace/model/latency.ts';
+import { summarizeOperations } from '../../../src-main/trace/model/latency.ts';
 import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { MS, plainSchedule, writer } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
@@ -43,7 +43,7 @@ describe('what slots tell of a busy window', () => {
         failed: ended.filter(({ outcome }) => outcome === 'fail').length,
         unknown: ended.filter(({ outcome }) => outcome === 'unknown').length,
       };
-      const { p50Ms, p99Ms, ...exact } = operationBucket(bucket, counts, tookNs);
+      const { p50Ms, p99Ms, ...exact } = summarizeOperations(bucket, counts, tookNs);
       expect(bucket).toMatchObject(exact);
       if (p50Ms === null || p99Ms === null) continue;
       expect(Math.abs((bucket.p50Ms ?? 0) / p50Ms - 1)).toBeLessThan(0.023);

@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { compareEvents, SpoolFolder } from '../../../src-main/trace/recorder/spool-folder.ts';
-import { spoolOwner } from '../../../src-main/trace/spool/reader.ts';
+import { parseSpoolFileName } from '../../../src-main/trace/spool/reader.ts';
 import type { SpooledEvent } from '../../../src-main/trace/spool/reader.ts';
 import { SpoolWriter } from '../../../src-main/trace/spool/writer.ts';
 
@@ -234,5 +234,5 @@ describe('a spool in parts', () => {
 });
 
 function byPart(one: string, other: string): number {
-  return (spoolOwner(one)?.part ?? 0) - (spoolOwner(other)?.part ?? 0);
+  return (parseSpoolFileName(one)?.part ?? 0) - (parseSpoolFileName(other)?.part ?? 0);
 }

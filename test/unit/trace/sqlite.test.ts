@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { openDatabase, syncToPlatter } from '../../../src-main/trace/sqlite.ts';
+import { openDatabase, enableFullSync } from '../../../src-main/trace/sqlite.ts';
 
 it('what must outlast a power loss is synced through the cache of the drive, also where that is not the default', () => {
   const folder = mkdtempSync(join(tmpdir(), 'sqlite-'));
@@ -11,7 +11,7 @@ it('what must outlast a power loss is synced through the cache of the drive, als
     ['synchronous', 'fullfsync'].map((name) => database.pragma(name, { simple: true }));
   database.pragma('synchronous = OFF');
   expect(settings()).toEqual([0, 0]);
-  syncToPlatter(database);
+  enableFullSync(database);
   expect(settings()).toEqual([2, 1]);
   database.close();
   rmSync(folder, { recursive: true });

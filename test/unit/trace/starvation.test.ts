@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { Starvation } from '../../../src-main/trace/recorder/starvation.ts';
+import { StarvationDetector } from '../../../src-main/trace/recorder/starvation.ts';
 
 /** A process whose clocks this test moves. */
 class FakeProcess {
   nowMs = 0;
   usedMs = 0;
-  readonly starvation = new Starvation(
+  readonly starvation = new StarvationDetector(
     () => this.nowMs,
     () => this.usedMs,
   );

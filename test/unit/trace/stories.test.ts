@@ -7,7 +7,7 @@ import type { Fault } from '../../../src-main/trace/model/faults/fault.ts';
 import type { EntryStory, StoryStage } from '../../../src-main/trace/model/stories.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import type { OpenTrace } from '../../../src-main/trace/reader/open.ts';
-import { faultAt, MS, plainSchedule, writer } from '../simulation/plain-schedule.ts';
+import { createFaultAction, MS, plainSchedule, writer } from '../simulation/plain-schedule.ts';
 import type { Plan } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
 
@@ -109,7 +109,7 @@ describe('the story of an entry that a cut-off leader took', () => {
     trace = await traceOf('cut', {
       clients: [writer('c1', 40), writer('c2', 40)],
       options: { checkQuorum: false, preVote: false },
-      actions: [faultAt(800 * MS, CUT_LEADER, 900 * MS)],
+      actions: [createFaultAction(800 * MS, CUT_LEADER, 900 * MS)],
       untilMs: 4_000,
     });
     const { events } = trace.query('events', {
@@ -167,7 +167,7 @@ describe('the story of an entry that a node was down for', () => {
     const trace = await traceOf('snapshot', {
       clients: [writer('c1', 80)],
       options: { snapshotEveryEntries: 10, snapshotKeepEntries: 2 },
-      actions: [faultAt(800 * MS, { type: 'kill', node: '@1' }, 1_200 * MS)],
+      actions: [createFaultAction(800 * MS, { type: 'kill', node: '@1' }, 1_200 * MS)],
       untilMs: 4_000,
     });
     const { events } = trace.query('events', {
@@ -187,7 +187,7 @@ describe('the story of an entry that a node was down for', () => {
   it('is found on the disk of a node that comes back to it', async () => {
     const trace = await traceOf('restart', {
       clients: [writer('c1', 30)],
-      actions: [faultAt(800 * MS, { type: 'kill', node: '@1' }, 300 * MS)],
+      actions: [createFaultAction(800 * MS, { type: 'kill', node: '@1' }, 300 * MS)],
     });
     const started = trace
       .query('events', { fromNs: 0, toNs: 2_000 * MS, limit: 9, filter: { kinds: ['node-started'] } })

@@ -1,6 +1,6 @@
 /** Bytes of files as people save them, read as text or refused by name. */
 import { expect, it } from 'vitest';
-import { NotText, textOf } from '../../../src-main/trace/model/text.ts';
+import { TextDecodingError, decodeTextFile } from '../../../src-main/trace/model/text.ts';
 
 const TEXT = 'key: é\nother: 選挙 🗳\n';
 
@@ -16,17 +16,17 @@ it.each([
   ['big-endian UTF-16 with a mark', bigEndian(`\ufeff${TEXT}`)],
   ['big-endian UTF-16 without a mark', bigEndian(TEXT)],
 ])('%s is read as it was written', (_, bytes) => {
-  expect(textOf(bytes)).toBe(TEXT);
+  expect(decodeTextFile(bytes)).toBe(TEXT);
 });
 
 it('lines that end as on old Macs are lines', () => {
-  expect(textOf(Buffer.from('a: 1\rb: 2\r'))).toBe('a: 1\nb: 2\n');
-  expect(textOf(Buffer.from('a: 1\r\nb: "\r"'))).toBe('a: 1\r\nb: "\r"');
+  expect(decodeTextFile(Buffer.from('a: 1\rb: 2\r'))).toBe('a: 1\nb: 2\n');
+  expect(decodeTextFile(Buffer.from('a: 1\r\nb: "\r"'))).toBe('a: 1\r\nb: "\r"');
 });
 
 it('a text without a character is a text', () => {
-  expect(textOf(new Uint8Array(0))).toBe('');
-  expect(textOf(Buffer.from('\ufeff'))).toBe('');
+  expect(decodeTextFile(new Uint8Array(0))).toBe('');
+  expect(decodeTextFile(Buffer.from('\ufeff'))).toBe('');
 });
 
 it('of a long line the place is told that is not UTF-8', () => {
@@ -35,7 +35,7 @@ it('of a long line the place is told that is not UTF-8', () => {
     Buffer.from(' key é ', 'latin1'),
     Buffer.alloc(500, 'b'),
   ]);
-  expect(() => textOf(line)).toThrow(/reads "…a+ key é b+…"/);
+  expect(() => decodeTextFile(line)).toThrow(/reads "…a+ key é b+…"/);
 });
 
 it.each([
@@ -54,10 +54,10 @@ it.each([
 ])('%s is refused by name', (_, bytes, line, sentence) => {
   let refusal: unknown;
   try {
-    textOf(bytes);
+    decodeTextFile(bytes);
   } catch (error) {
     refusal = error;
   }
-  expect(refusal).toBeInstanceOf(NotText);
+  expect(refusal).toBeInstanceOf(TextDecodingError);
   expect(refusal).toMatchObject({ line, message: expect.stringMatching(sentence) as string });
 });

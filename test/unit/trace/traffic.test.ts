@@ -2,7 +2,7 @@ import { copyFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { inRows } from '../../../src-main/trace/model/columns.ts';
+import { columnsToRows } from '../../../src-main/trace/model/columns.ts';
 import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { simulatedTrace } from '../../e2e/harness/simulated-trace.ts';
@@ -32,7 +32,7 @@ describe('the messages that a drawing can tell apart', () => {
     const { total } = trace.query('messages', { fromNs, toNs, limit: 1, heartbeats: true });
     expect(answer.crowded).toEqual([]);
     expect(answer.haze).toEqual([]);
-    expect(inRows(answer.rows)).toHaveLength(total);
+    expect(columnsToRows(answer.rows)).toHaveLength(total);
   });
 
   it('are counted on their links, none left out, where they do not', () => {
@@ -40,7 +40,7 @@ describe('the messages that a drawing can tell apart', () => {
     const all = trace.query('messages', { fromNs, toNs, limit: 50_000, heartbeats: true }).rows;
     const answer = trace.query('traffic', { fromNs, toNs, buckets, limit: 1, heartbeats: true });
     expect(answer.crowded.length).toBeGreaterThan(0);
-    const alone = new Set(inRows(answer.rows).map(({ id }) => id));
+    const alone = new Set(columnsToRows(answer.rows).map(({ id }) => id));
     const sent = new Map<string, number>();
     const add = (into: Map<string, number>, place: string, count: number) =>
       into.set(place, (into.get(place) ?? 0) + count);
@@ -64,7 +64,7 @@ describe('the messages that a drawing can tell apart', () => {
     const window = { fromNs, toNs: fromNs + 20_000_000, buckets: 20 };
     const answer = trace.query('traffic', { ...window, limit: 1, heartbeats: true });
     const links = new Set(answer.haze.map(({ from, to }) => `${from}>${to}`));
-    for (const row of inRows(answer.rows)) links.add(`${row.from}>${row.to}`);
+    for (const row of columnsToRows(answer.rows)) links.add(`${row.from}>${row.to}`);
     expect(links).toContain(`${busiest.from}>${busiest.to}`);
   });
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { parseAnswer } from '../../../src-renderer/bridge/answer.ts';
+import { parseLabResponse } from '../../../src-renderer/bridge/answer.ts';
 
 it('what turns the direction of text does not reach the sentences of the window', () => {
   const answer = { title: 'a\u202egnp.exe', key: '\u05d0\u200f 12', plain: '\u05d0\u05d1 é' };
-  expect(parseAnswer(JSON.stringify(answer))).toEqual({
+  expect(parseLabResponse(JSON.stringify(answer))).toEqual({
     title: 'a\ufffdgnp.exe',
     key: '\u05d0 12',
     plain: '\u05d0\u05d1 é',

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { effectScope } from 'vue';
 import type { EffectScope } from 'vue';
-import { useAskedAtCursor } from '../../../src-renderer/stores/asked-at-cursor.ts';
+import { useQueryAtCursor } from '../../../src-renderer/stores/asked-at-cursor.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from './fake-lab.ts';
 
 const asked: { atNs: number; answer(): void }[] = [];
 let scope: EffectScope;
-let found: ReturnType<typeof useAskedAtCursor<'stateAt'>>;
+let found: ReturnType<typeof useQueryAtCursor<'stateAt'>>;
 beforeEach(async () => {
   const { lab } = openWindow();
   lab.setRuns(summary(), summary({ runId: OTHER_RUN }));
@@ -22,7 +22,7 @@ beforeEach(async () => {
   });
   useCursorStore().seek(1_000);
   scope = effectScope();
-  scope.run(() => (found = useAskedAtCursor('stateAt', () => ({ atNs: useCursorStore().atNs }), 400)));
+  scope.run(() => (found = useQueryAtCursor('stateAt', () => ({ atNs: useCursorStore().atNs }), 400)));
   await vi.waitFor(() => expect(asked).toHaveLength(1));
 });
 afterEach(() => {

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { effectScope, ref } from 'vue';
 import type { EffectScope } from 'vue';
-import { useAsked } from '../../../src-renderer/stores/asked.ts';
+import { useTraceQuery } from '../../../src-renderer/stores/asked.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from './fake-lab.ts';
 
 const asked: { id: string; answer(): Promise<void> }[] = [];
 const id = ref('a');
 let scope: EffectScope;
-let found: ReturnType<typeof useAsked<'event'>>;
+let found: ReturnType<typeof useTraceQuery<'event'>>;
 beforeEach(async () => {
   const { lab } = openWindow();
   lab.setRuns(summary(), summary({ runId: OTHER_RUN }));
@@ -24,7 +24,7 @@ beforeEach(async () => {
   await useRunStore().open(RUN);
   id.value = 'a';
   scope = effectScope();
-  scope.run(() => (found = useAsked('event', () => ({ id: id.value }))));
+  scope.run(() => (found = useTraceQuery('event', () => ({ id: id.value }))));
   await settle();
 });
 afterEach(() => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { phaseInWords } from '../../../src-renderer/features/inspector/ballot-words.ts';
+import { describeBallotPhase } from '../../../src-renderer/features/inspector/ballot-words.ts';
 
 it('says of a phase of a ballot whether it has a quorum, and how far each nodeâ€™s answer has come', () => {
   const answers = [
@@ -9,10 +9,10 @@ it('says of a phase of a ballot whether it has a quorum, and how far each nodeâ€
     { node: 'n4', stage: 'awaited' },
     { node: 'n5', stage: 'awaited' },
   ] as const;
-  expect(phaseInWords({ needed: 3, answers: [...answers] })).toBe(
+  expect(describeBallotPhase({ needed: 3, answers: [...answers] })).toBe(
     '2 more needed. Counted: n3. Answered, not heard yet: n1. Refused: n2. Awaited: n4, n5.',
   );
-  expect(phaseInWords({ needed: 1, answers: [...answers.slice(0, 1)] })).toBe(
+  expect(describeBallotPhase({ needed: 1, answers: [...answers.slice(0, 1)] })).toBe(
     'A quorum has answered. Counted: n3.',
   );
 });

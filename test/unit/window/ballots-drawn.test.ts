@@ -1,31 +1,31 @@
 /** Ballots on the Timeline where nobody leads: what is drawn, and what is said of it. */
 import { describe, expect, it } from 'vitest';
-import { wordsOf } from '../../../src-main/api/index.ts';
+import { getVocabulary } from '../../../src-main/api/index.ts';
 import type { BallotRow, NodeBallot } from '../../../src-main/api/index.ts';
-import { timeAxis } from '../../../src-renderer/drawing/axis.ts';
+import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
 import { makePalette } from '../../../src-renderer/drawing/palette.ts';
-import { ballotAt, placeBallots } from '../../../src-renderer/features/timeline/picture/ballots.ts';
+import { findBallotAt, placeBallots } from '../../../src-renderer/features/timeline/picture/ballots.ts';
 import {
   drawBallotLabels,
   drawBallots,
-  drawOutbids,
+  drawPreemptions,
 } from '../../../src-renderer/features/timeline/picture/draw-ballots.ts';
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
 import {
-  ballotSentence,
-  contendersIn,
-  contestsOf,
-  contestTitles,
+  describeBallotHistory,
+  findCompetingProposers,
+  groupBallotsBySlot,
+  slotContestTitles,
 } from '../../../src-renderer/wording/ballots.ts';
 import { colour } from './plain-colours.ts';
 import { recordedCanvas } from './recorded-canvas.ts';
 
-const WORDS = wordsOf('basic-paxos');
+const WORDS = getVocabulary('basic-paxos');
 const hueOf = (hue: number): string => (hue === 1 ? '#0000a0' : '#a0a000');
 const palette = makePalette({ colour, term: hueOf, curve: hueOf, rem: 16 }, WORDS);
 const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: ['n1', 'n2', 'n3'], faultRows: 1 });
 /** A pixel is a millisecond. */
-const axis = timeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
+const axis = createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
 
 function ballot(given: Partial<BallotRow>): BallotRow {
   const { ballot: number = 101 } = given;
@@ -59,7 +59,7 @@ function drawn(ballots: readonly BallotRow[]) {
   const placed = placeBallots({ ballots, crowds: [] }, layout, axis, 1e9);
   const { context, drawn: calls } = recordedCanvas();
   drawBallots(context, placed, palette);
-  drawOutbids(context, placed, palette);
+  drawPreemptions(context, placed, palette);
   drawBallotLabels(context, placed, layout.plotPx, palette);
   const texts = calls.filter(({ call }) => call === 'fillText').map(({ args }) => args[0]);
   return { placed, calls, texts };
@@ -87,8 +87,8 @@ describe('a ballot on its lane', () => {
 
   it('is met by the pointer', () => {
     const { placed } = drawn([lost, won]);
-    expect(ballotAt(placed, 'n1', 400)).toMatchObject({ row: { ballot: 201 } });
-    expect(ballotAt(placed, 'n2', 400)).toBeUndefined();
+    expect(findBallotAt(placed, 'n1', 400)).toMatchObject({ row: { ballot: 201 } });
+    expect(findBallotAt(placed, 'n2', 400)).toBeUndefined();
   });
 });
 
@@ -120,17 +120,17 @@ describe('thousands of ballots', () => {
 
 describe('a ballot in words', () => {
   it('tells who outbid whom, and what was chosen and why', () => {
-    expect(ballotSentence(lost, WORDS)).toBe(
+    expect(describeBallotHistory(lost, WORDS)).toBe(
       'n2 asked for promises for slot 1; it was outbid by 2.n1 after 300 ms (n1 asks for promises) and waited 400 ms.',
     );
-    expect(ballotSentence(won, WORDS)).toBe(
+    expect(describeBallotHistory(won, WORDS)).toBe(
       'n1 proposed put lamp on for slot 1 (that of ballot 1.n2, which n2 accepted); it was chosen after 310 ms: accepted by n1, n2.',
     );
   });
 
   it('tells of a slot who began its value and who had to finish it', () => {
-    const [contest] = contestsOf([lost, won]);
-    expect(contest && contestTitles(contest, WORDS)[0]).toBe(
+    const [contest] = groupBallotsBySlot([lost, won]);
+    expect(contest && slotContestTitles(contest, WORDS)[0]).toBe(
       'slot 1: put lamp on; n2 had begun it, so n1 had to finish it, after 1 outbid ballot',
     );
   });
@@ -141,7 +141,7 @@ describe('a ballot in words', () => {
       ownBallot: { ballot: 101, slot: 5, stage: 'begun' as const, begunNs: 0, atNs: 0, ...own },
     });
     const nodes = [node('n1', {}), node('n2', { ballot: 102, stage: 'outbid' }), node('n3', { slot: 4 })];
-    expect(contendersIn(nodes)).toEqual({ slot: 5, nodes: ['n1', 'n2'], highest: 102 });
-    expect(contendersIn(nodes.slice(1))).toBeNull();
+    expect(findCompetingProposers(nodes)).toEqual({ slot: 5, nodes: ['n1', 'n2'], highest: 102 });
+    expect(findCompetingProposers(nodes.slice(1))).toBeNull();
   });
 });

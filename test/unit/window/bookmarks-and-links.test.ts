@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { BookmarkRow } from '../../../src-main/api/index.ts';
 import { formatLink, parseLink } from '../../../src-main/api/links.ts';
 import { useBookmarksStore } from '../../../src-renderer/features/bookmarks/bookmarks-store.ts';
-import { usePlaceStore } from '../../../src-renderer/features/places/place-store.ts';
+import { useLocationStore } from '../../../src-renderer/features/places/place-store.ts';
 import { useSteppingStore } from '../../../src-renderer/features/playback/stepping-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
@@ -167,7 +167,7 @@ describe('links', () => {
 
   it('lead to the very view, moment, selection, stretch and filter', async () => {
     lab.onQuery('entryStory', () => null);
-    const place = usePlaceStore();
+    const place = useLocationStore();
     expect(await place.goToLink(formatLink(full))).toBe(true);
     await settle();
     expect(useViewStore().name).toBe('timeline');
@@ -181,17 +181,17 @@ describe('links', () => {
 
   it('leave who chooses a view while the run opens in that view, be it the one that was shown', async () => {
     const view = useViewStore();
-    const going = usePlaceStore().go({ runId: RUN, view: 'timeline' });
+    const going = useLocationStore().go({ runId: RUN, view: 'timeline' });
     view.show('home');
     await going;
     expect(view.name).toBe('home');
     expect(useRunStore().runId).toBe(RUN);
-    await usePlaceStore().go({ runId: RUN, view: 'timeline' });
+    await useLocationStore().go({ runId: RUN, view: 'timeline' });
     expect(view.name).toBe('timeline');
   });
 
   it('to a run that is not here wait until its file is opened', async () => {
-    const place = usePlaceStore();
+    const place = useLocationStore();
     await place.goToLink(formatLink({ ...full, runId: OTHER_RUN }));
     expect(useRunStore().error).toBe('There is no run of this id.');
     expect(place.awaited).not.toBeNull();

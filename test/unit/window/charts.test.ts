@@ -1,77 +1,77 @@
 import { describe, expect, it } from 'vitest';
-import { boxOf } from '../../../src-renderer/components/charts/boxes.ts';
-import { boxOfBrush, brushBetween } from '../../../src-renderer/components/charts/brush.ts';
-import type { PlotPlace } from '../../../src-renderer/components/charts/brush.ts';
-import { vectorOf } from '../../../src-renderer/components/charts/chart-picture.ts';
+import { computeBoxPlot } from '../../../src-renderer/components/charts/boxes.ts';
+import { brushToRect, brushFromCorners } from '../../../src-renderer/components/charts/brush.ts';
+import type { PlotBounds } from '../../../src-renderer/components/charts/brush.ts';
+import { renderChartSvg } from '../../../src-renderer/components/charts/chart-picture.ts';
 import { placeLabel } from '../../../src-renderer/components/charts/curve-labels.ts';
-import { tableCsv } from '../../../src-renderer/components/charts/chart-table.ts';
+import { tableToCsv } from '../../../src-renderer/components/charts/chart-table.ts';
 import {
-  bandOf,
-  binsOf,
-  curveOfClasses,
-  curveOfValues,
-  distanceBetween,
-  distanceTo,
-  logarithmicEdges,
-  logarithmicEnds,
-  nearest,
-  quantileOf,
-  shareAt,
-  thinned,
+  confidenceBandEdge,
+  curveToBins,
+  cdfFromBuckets,
+  cdfFromValues,
+  ksDistance,
+  ksDistanceAtPoints,
+  logBinEdges,
+  logAxisRange,
+  findNearestIndex,
+  curveQuantile,
+  cumulativeFractionAt,
+  downsampleCurve,
 } from '../../../src-renderer/components/charts/curves.ts';
 import { SvgContext } from '../../../src-renderer/components/charts/svg-context.ts';
 import { selectedTrials, togglePoint, trialRows } from '../../../src-renderer/features/experiments/points.ts';
 
 describe('the curve of a distribution', () => {
   it('tells which share of the values is at most so large', () => {
-    const curve = curveOfValues([40, 10, 30, 20]);
+    const curve = cdfFromValues([40, 10, 30, 20]);
     expect(curve).toEqual([
       { value: 10, share: 0.25 },
       { value: 20, share: 0.5 },
       { value: 30, share: 0.75 },
       { value: 40, share: 1 },
     ]);
-    expect([9, 10, 25, 99].map((value) => shareAt(curve, value))).toEqual([0, 0.25, 0.5, 1]);
-    expect(quantileOf(curve, 0.5)).toBe(20);
+    expect([9, 10, 25, 99].map((value) => cumulativeFractionAt(curve, value))).toEqual([0, 0.25, 0.5, 1]);
+    expect(curveQuantile(curve, 0.5)).toBe(20);
   });
 
   it('counts values that were given up as larger than all others', () => {
-    const curve = curveOfValues([10, 20], 2);
+    const curve = cdfFromValues([10, 20], 2);
     expect(curve.at(-1)).toEqual({ value: 20, share: 0.5 });
-    expect(quantileOf(curve, 0.9)).toBeNull();
+    expect(curveQuantile(curve, 0.9)).toBeNull();
   });
 
   it('is drawn with its ends and its middle where many values become few points', () => {
-    const curve = thinned(curveOfValues(Array.from({ length: 10_000 }, (_, at) => at + 1)));
+    const curve = downsampleCurve(cdfFromValues(Array.from({ length: 10_000 }, (_, at) => at + 1)));
     expect(curve.length).toBeLessThanOrEqual(400);
     expect([curve[0]?.value, curve.at(-1)?.value]).toEqual([1, 10_000]);
-    expect(quantileOf(curve, 0.5)).toBeGreaterThan(4_900);
-    expect(quantileOf(curve, 0.5)).toBeLessThan(5_100);
+    expect(curveQuantile(curve, 0.5)).toBeGreaterThan(4_900);
+    expect(curveQuantile(curve, 0.5)).toBeLessThan(5_100);
   });
 
   it('is made of counted classes as well, and differs from another by the largest distance', () => {
-    const curve = curveOfClasses([
+    const curve = cdfFromBuckets([
       { toMs: 1, count: 3 },
       { toMs: 2, count: 1 },
     ]);
     expect(curve.map(({ share }) => share)).toEqual([0.75, 1]);
-    expect(distanceTo(curve, [{ value: 1, share: 0.5 }])).toBe(0.25);
-    expect(distanceTo(curve, [])).toBeNull();
+    expect(ksDistanceAtPoints(curve, [{ value: 1, share: 0.5 }])).toBe(0.25);
+    expect(ksDistanceAtPoints(curve, [])).toBeNull();
   });
 
   it('is as far from that of another run as that one from it, at the values of both', () => {
-    const [one, other] = [curveOfValues([150]), curveOfValues([300])];
-    expect([distanceBetween(one, other), distanceBetween(other, one)]).toEqual([1, 1]);
-    expect(distanceBetween(curveOfValues([1, 2, 3, 4]), curveOfValues([2, 2, 3]))).toBeCloseTo(0.25, 12);
-    expect(distanceBetween(curveOfValues([2, 2]), curveOfValues([2, 2, 2]))).toBe(0);
-    expect(distanceBetween(one, [])).toBeNull();
+    const [one, other] = [cdfFromValues([150]), cdfFromValues([300])];
+    expect([ksDistance(one, other), ksDistance(other, one)]).toEqual([1, 1]);
+    expect(ksDistance(cdfFromValues([1, 2, 3, 4]), cdfFromValues([2, 2, 3]))).toBeCloseTo(0.25, 12);
+    expect(ksDistance(cdfFromValues([2, 2]), cdfFromValues([2, 2, 2]))).toBe(0);
+    expect(ksDistance(one, [])).toBeNull();
   });
 });
 
 describe('bins', () => {
   it('hold every value once, the ones on both ends included', () => {
-    const curve = curveOfValues([1, 1.5, 3, 9.9, 10]);
-    const bins = binsOf(curve, logarithmicEdges(logarithmicEnds([curve]), 7));
+    const curve = cdfFromValues([1, 1.5, 3, 9.9, 10]);
+    const bins = curveToBins(curve, logBinEdges(logAxisRange([curve]), 7));
     expect(bins).toHaveLength(7);
     expect(bins[0]?.from).toBe(1);
     expect(bins.at(-1)?.to).toBeCloseTo(10, 9);
@@ -79,47 +79,50 @@ describe('bins', () => {
   });
 
   it('count each of very many values', () => {
-    const curve = curveOfValues([
+    const curve = cdfFromValues([
       ...Array.from({ length: 9_990 }, () => 2),
       ...Array.from({ length: 10 }, () => 50),
     ]);
-    expect(binsOf(curve, [1, 10, 100]).map(({ share }) => share)).toEqual([0.999, expect.closeTo(0.001, 9)]);
+    expect(curveToBins(curve, [1, 10, 100]).map(({ share }) => share)).toEqual([
+      0.999,
+      expect.closeTo(0.001, 9),
+    ]);
   });
 
   it('lie between round ends', () => {
-    const ends = (...values: number[]) => logarithmicEnds([curveOfValues(values)]);
+    const ends = (...values: number[]) => logAxisRange([cdfFromValues(values)]);
     expect(ends(83, 1_240)).toEqual({ min: 50, max: 2_000 });
     expect(ends(100, 500)).toEqual({ min: 100, max: 500 });
     expect(ends(20)).toEqual({ min: 10, max: 20 });
-    expect(logarithmicEnds([])).toEqual({ min: 1, max: 1_000 });
+    expect(logAxisRange([])).toEqual({ min: 1, max: 1_000 });
   });
 });
 
 describe('a box', () => {
   it('reaches as far as one and a half times its width, and names what lies beyond, the largest first', () => {
-    const box = boxOf([100, null, 12, 10, 11, 13, 14, 40]);
+    const box = computeBoxPlot([100, null, 12, 10, 11, 13, 14, 40]);
     expect(box).toEqual({ low: 10, quarter: 11, median: 13, threeQuarters: 40, high: 40, outliers: [0] });
-    expect(boxOf([1, 2, 3, 4, 90, 5, 6, 7, 80])?.outliers).toEqual([4, 8]);
-    expect(boxOf([null])).toBeNull();
+    expect(computeBoxPlot([1, 2, 3, 4, 90, 5, 6, 7, 80])?.outliers).toEqual([4, 8]);
+    expect(computeBoxPlot([null])).toBeNull();
   });
 });
 
 describe('a box over trials of which some were given up', () => {
   it('has them behind all others, and no end where its quarters fall on them', () => {
-    expect(boxOf([10, Infinity, 12, Infinity])).toMatchObject({
+    expect(computeBoxPlot([10, Infinity, 12, Infinity])).toMatchObject({
       quarter: 10,
       median: 12,
       threeQuarters: Infinity,
     });
-    expect(boxOf([10, Infinity, Infinity, Infinity, Infinity])).toMatchObject({
+    expect(computeBoxPlot([10, Infinity, Infinity, Infinity, Infinity])).toMatchObject({
       ...{ low: 10, quarter: Infinity, median: Infinity, high: Infinity, outliers: [] },
     });
-    expect(boxOf([10, 11, 12, 13, Infinity])).toMatchObject({ median: 12, high: 13, outliers: [4] });
+    expect(computeBoxPlot([10, 11, 12, 13, Infinity])).toMatchObject({ median: 12, high: 13, outliers: [4] });
   });
 });
 
 describe('the brush over trials', () => {
-  const plot: PlotPlace = {
+  const plot: PlotBounds = {
     left: 50,
     top: 10,
     width: 100,
@@ -129,12 +132,12 @@ describe('the brush over trials', () => {
   };
 
   it('selects what lies between two corners, whichever was first', () => {
-    const brush = brushBetween([100, 110], [200, 0], plot);
+    const brush = brushFromCorners([100, 110], [200, 0], plot);
     expect(brush.trials).toEqual([5, 10]);
     expect(brush.values[0]).toBeCloseTo(100, 6);
     expect(brush.values[1]).toBeCloseTo(1_000, 6);
-    expect(brushBetween([200, 0], [100, 110], plot)).toEqual(brush);
-    const box = boxOfBrush(brush, plot);
+    expect(brushFromCorners([200, 0], [100, 110], plot)).toEqual(brush);
+    const box = brushToRect(brush, plot);
     expect(box.left).toBeCloseTo(100, 6);
     expect(box.height).toBeCloseTo(100, 6);
   });
@@ -170,9 +173,9 @@ describe('points that are shown', () => {
 
 describe('the value pressed on a chart', () => {
   it('is that of the nearest one, as a logarithmic axis has it', () => {
-    expect(nearest([10, null, 1_000], 90)).toBe(0);
-    expect(nearest([10, null, 1_000], 110)).toBe(2);
-    expect(nearest([], 5)).toBe(-1);
+    expect(findNearestIndex([10, null, 1_000], 90)).toBe(0);
+    expect(findNearestIndex([10, null, 1_000], 110)).toBe(2);
+    expect(findNearestIndex([], 5)).toBe(-1);
   });
 });
 
@@ -211,7 +214,7 @@ describe('a chart that leaves the window', () => {
     const hostile = 'bell\u0007 esc\u001b[31m \uffff \ud800 😀';
     const pen = context();
     pen.fillText(hostile, 1, 2);
-    const svg = vectorOf(
+    const svg = renderChartSvg(
       { title: hostile, legend: [{ name: hostile, colour: '#000' }], source: hostile },
       { drawing: { width: 100, height: 50, markup: pen.markup } },
       { ground: '#fff', ink: '#000' },
@@ -222,7 +225,7 @@ describe('a chart that leaves the window', () => {
   });
 
   it('stands under its title, with its legend', () => {
-    const svg = vectorOf(
+    const svg = renderChartSvg(
       {
         title: 'R&D',
         legend: [
@@ -248,7 +251,7 @@ describe('a chart that leaves the window', () => {
       columns: [{ name: 'range' }, { name: 'p50 ms' }],
       rows: [{ cells: ['150, 300', 171.123456] }, { cells: ['12-24', null] }],
     };
-    expect(tableCsv(table)).toBe('range,p50 ms\r\n"150, 300",171.123456\r\n12-24,\r\n');
+    expect(tableToCsv(table)).toBe('range,p50 ms\r\n"150, 300",171.123456\r\n12-24,\r\n');
   });
 });
 
@@ -269,8 +272,8 @@ describe('a name on a curve', () => {
 
 describe('the band of a distribution', () => {
   it('is as wide as the number of its values leaves it open, and within 0 and 1', () => {
-    const curve = curveOfValues(Array.from({ length: 100 }, (_, at) => at + 1));
-    const [low, high] = [bandOf(curve, 100, -1), bandOf(curve, 100, 1)];
+    const curve = cdfFromValues(Array.from({ length: 100 }, (_, at) => at + 1));
+    const [low, high] = [confidenceBandEdge(curve, 100, -1), confidenceBandEdge(curve, 100, 1)];
     expect((high[49]?.share ?? 0) - (low[49]?.share ?? 0)).toBeCloseTo(0.2716, 3);
     expect(low[0]?.share).toBe(0);
     expect(high.at(-1)?.share).toBe(1);

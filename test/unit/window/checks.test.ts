@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { FindingRow } from '../../../src-main/api/index.ts';
 import { useChecksStore } from '../../../src-renderer/features/checks/checks-store.ts';
 import { layoutContradiction } from '../../../src-renderer/features/checks/contradiction-layout.ts';
-import { allFindings, ruleRows } from '../../../src-renderer/features/checks/known-checks.ts';
+import { mergeFindings, buildRuleRows } from '../../../src-renderer/features/checks/known-checks.ts';
 import { useSteppingStore } from '../../../src-renderer/features/playback/stepping-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
@@ -26,7 +26,7 @@ describe('the list of rules', () => {
       rule('log-matching', { verdict: 'unknown', reason: 'event 4 of n1 is missing' }),
       rule('monotonic', { verdict: 'violated', violations: 3 }),
     ];
-    const rows = ruleRows(traceCheck(staleRead(), rules), null);
+    const rows = buildRuleRows(traceCheck(staleRead(), rules), null);
     expect(rows.map(({ id }) => id)).toEqual([
       'monotonic',
       'linearizability',
@@ -39,7 +39,7 @@ describe('the list of rules', () => {
   it('tells beside stale reads how old their answers were', () => {
     const staleness = { answers: 3, medianMs: 0, worstMs: 1_204.5, medianEntries: 0, worstEntries: 17 };
     const check = { ...traceCheck(null, [rule('monotonic'), rule('stale-reads')]), staleness };
-    expect(ruleRows(check, null).map(({ measured }) => measured)).toEqual([
+    expect(buildRuleRows(check, null).map(({ measured }) => measured)).toEqual([
       undefined,
       'Half of 3 answers were at most 0.0 ms and 0 entries behind the newest commit, the worst one 1204.5 ms and 17 entries.',
       undefined,
@@ -54,7 +54,7 @@ describe('the list of rules', () => {
       stopsAtFinding: false,
       frozenAt: null,
     };
-    expect(ruleRows(traceCheck(), live)).toEqual([{ ...live.rules[0], reason: null }]);
+    expect(buildRuleRows(traceCheck(), live)).toEqual([{ ...live.rules[0], reason: null }]);
   });
 });
 
@@ -67,7 +67,7 @@ describe('the findings', () => {
       evidence: [],
     };
     const check = traceCheck(staleRead(), [rule('monotonic', { findings: [found] })]);
-    const all = allFindings(check, [recorded('monotonic', 3e9), recorded('replica-failed', 1e9)]);
+    const all = mergeFindings(check, [recorded('monotonic', 3e9), recorded('replica-failed', 1e9)]);
     expect(all.map((one) => [one.rule, one.atNs])).toEqual([
       ['replica-failed', 1e9],
       ['monotonic', 3e9],

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { ClaimFigure, ClaimReport } from '../../../src-main/api/index.ts';
+import type { ClaimMetric, ClaimReport } from '../../../src-main/api/index.ts';
 import {
-  claimDemand,
-  claimValue,
-  tallyOf,
-  verdictDoubt,
-  verdictReason,
-  verdictWords,
+  formatClaimExpectation,
+  formatClaimValue,
+  countClaimVerdicts,
+  getVerdictWarning,
+  explainClaimVerdict,
+  describeClaimVerdict,
 } from '../../../src-renderer/wording/claims.ts';
 
-const figure: ClaimFigure = {
+const figure: ClaimMetric = {
   text: 'Downtime, median',
   at: '',
   value: 1_174,
@@ -46,31 +46,33 @@ const unmeasured: ClaimReport = {
 
 describe('a claim in words', () => {
   it('has counts without decimals, and factors as such', () => {
-    expect(claimValue(figure)).toBe('1,174 ms');
-    expect(claimValue({ value: 1.0000000000000002, unit: '' })).toBe('1');
-    expect(claimValue({ value: 1.083, unit: 'times' })).toBe('1.08×');
-    expect(claimValue({ value: null, unit: 'ms' })).toBe('–');
-    expect(claimDemand('at most 1500 ms')).toBe('should be at most 1,500 ms');
-    expect(claimDemand('at most 1.2 times')).toBe('should be at most 1.2×');
+    expect(formatClaimValue(figure)).toBe('1,174 ms');
+    expect(formatClaimValue({ value: 1.0000000000000002, unit: '' })).toBe('1');
+    expect(formatClaimValue({ value: 1.083, unit: 'times' })).toBe('1.08×');
+    expect(formatClaimValue({ value: null, unit: 'ms' })).toBe('–');
+    expect(formatClaimExpectation('at most 1500 ms')).toBe('should be at most 1,500 ms');
+    expect(formatClaimExpectation('at most 1.2 times')).toBe('should be at most 1.2×');
   });
 
   it('says what it waits for, and whether the rest is so', () => {
-    expect(verdictWords(waiting)).toBe('waits for Paxos; the rest holds');
-    expect(verdictReason(waiting)).toMatch(/needs Paxos.* is as the document says/);
+    expect(describeClaimVerdict(waiting)).toBe('waits for Paxos; the rest holds');
+    expect(explainClaimVerdict(waiting)).toMatch(/needs Paxos.* is as the document says/);
     const missed = { ...waiting, measured: [{ ...figure, met: false }] };
-    expect(verdictWords(missed)).toBe('waits for Paxos');
-    expect(verdictReason(missed)).not.toMatch(/is as the document says/);
+    expect(describeClaimVerdict(missed)).toBe('waits for Paxos');
+    expect(explainClaimVerdict(missed)).not.toMatch(/is as the document says/);
   });
 
   it('is doubtful where what speaks against it was spoilt by the machine', () => {
     const warning = 'timers ran 30 % too long';
-    expect(verdictDoubt({ ...holding, measured: [{ ...figure, warning }] })).toBeNull();
-    expect(verdictDoubt({ ...holding, measured: [{ ...figure, warning, met: false }] })).toMatch(/spoilt/);
+    expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning }] })).toBeNull();
+    expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning, met: false }] })).toMatch(
+      /spoilt/,
+    );
   });
 
   it('is counted by its verdict, or as not measured', () => {
-    expect(verdictWords(unmeasured)).toBe('not measured yet');
-    expect(tallyOf([holding, unmeasured, waiting, holding]).map(({ text }) => text)).toEqual([
+    expect(describeClaimVerdict(unmeasured)).toBe('not measured yet');
+    expect(countClaimVerdicts([holding, unmeasured, waiting, holding]).map(({ text }) => text)).toEqual([
       '2 hold',
       '1 waits',
       '1 not measured yet',

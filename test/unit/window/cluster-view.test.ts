@@ -5,21 +5,24 @@ import {
   formatMilliseconds,
   formatTimestamp,
 } from '../../../src-main/trace/model/time-format.ts';
-import { parseLine } from '../../../src-renderer/features/cluster/console-line.ts';
+import { parseConsoleLine } from '../../../src-renderer/features/cluster/console-line.ts';
 import {
   flightLabel,
-  flightsAt,
-  flightsOfPlan,
-  planFlights,
+  messagesInFlightAt,
+  animatedMessagesAt,
+  planMessageAnimations,
 } from '../../../src-renderer/features/cluster/topology/flights.ts';
 import { layoutTopology, linkLine } from '../../../src-renderer/features/cluster/topology/layout.ts';
-import { LiveVotes } from '../../../src-renderer/features/cluster/topology/live-votes.ts';
-import { readPlace, writePlace } from '../../../src-renderer/features/places/place-store.ts';
+import { LiveVoteAnimator } from '../../../src-renderer/features/cluster/topology/live-votes.ts';
+import {
+  parseLocationQuery,
+  formatLocationQuery,
+} from '../../../src-renderer/features/places/place-store.ts';
 import { parseSelection } from '../../../src-renderer/stores/selection.ts';
 import { defaultSettings, readSettings, writeSettings } from '../../../src-renderer/stores/settings.ts';
-import { breakages } from '../../../src-renderer/wording/faults.ts';
+import { listActiveProblems } from '../../../src-renderer/wording/faults.ts';
 import { bytes } from '../../../src-renderer/wording/figures.ts';
-import { nodeDetail, nodeSentence } from '../../../src-renderer/wording/nodes.ts';
+import { nodeDetail, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
 import { node, RUN } from './fake-lab.ts';
 
 function vote(changes: Partial<MessageRow> = {}): MessageRow {
@@ -53,7 +56,7 @@ const REPLY = vote({
 
 describe('messages under way', () => {
   it('are, while time stands, those sent and not yet delivered, both ends included', () => {
-    const at = (ns: number): number[] => flightsAt([vote()], ns).map((flight) => flight.progress);
+    const at = (ns: number): number[] => messagesInFlightAt([vote()], ns).map((flight) => flight.progress);
     expect(at(999_999)).toEqual([]);
     expect(at(1_000_000)).toEqual([0]);
     expect(at(1_050_000)).toEqual([0.5]);
@@ -62,23 +65,23 @@ describe('messages under way', () => {
   });
 
   it('take at least 400 ms of the watcher’s time when they are votes, and an answer waits for its request', () => {
-    const plan = planFlights([REPLY, vote()], 1 / 200);
+    const plan = planMessageAnimations([REPLY, vote()], 1 / 200);
     const least = 400e6 / 200;
     expect(plan.map(({ row, startNs, endNs }) => [row.id, startNs, endNs])).toEqual([
       ['n1/1/7', 1_000_000, 1_000_000 + least],
       ['n2/1/9', 1_000_000 + least, 1_000_000 + 2 * least],
     ]);
-    expect(flightsOfPlan(plan, 1_000_000 + least / 2).map((flight) => flight.progress)).toEqual([0.5]);
+    expect(animatedMessagesAt(plan, 1_000_000 + least / 2).map((flight) => flight.progress)).toEqual([0.5]);
   });
 
   it('keep their true length where that can be seen', () => {
     const slow = vote({ deliveredNs: 51_000_000 });
-    expect(planFlights([slow], 1 / 200)[0]?.endNs).toBe(51_000_000);
+    expect(planMessageAnimations([slow], 1 / 200)[0]?.endNs).toBe(51_000_000);
   });
 
   it('end on the way when they were lost', () => {
     const lost = vote({ fate: 'dropped', deliveredNs: null, arrivedNs: null });
-    const [flight] = flightsOfPlan(planFlights([lost], 1 / 200), 1_000_000 + 2_000_000);
+    const [flight] = animatedMessagesAt(planMessageAnimations([lost], 1 / 200), 1_000_000 + 2_000_000);
     expect(flight).toMatchObject({ lost: true, progress: 0.6 });
   });
 
@@ -92,7 +95,7 @@ describe('messages under way', () => {
 
 describe('votes of a live run', () => {
   it('are drawn once, from when they were first seen, although snapshots repeat them', () => {
-    const votes = new LiveVotes();
+    const votes = new LiveVoteAnimator();
     expect(votes.take([vote()], 1_200_000, 5_000)).toBe(true);
     expect(votes.flights(5_200).map((flight) => flight.progress)).toEqual([0.5]);
     expect(votes.take([vote()], 1_300_000, 5_210)).toBe(false);
@@ -102,7 +105,7 @@ describe('votes of a live run', () => {
   });
 
   it('let an answer of a later snapshot wait until its request was drawn to arrive', () => {
-    const votes = new LiveVotes();
+    const votes = new LiveVoteAnimator();
     votes.take([vote()], 1_200_000, 5_000);
     votes.take([vote(), REPLY], 1_500_000, 5_033);
     expect(votes.flights(5_350).map((flight) => flight.id)).toEqual(['n1/1/7']);
@@ -110,7 +113,7 @@ describe('votes of a live run', () => {
   });
 
   it('are left out when they are older than the window', () => {
-    expect(new LiveVotes().take([vote()], 60e9, 5_000)).toBe(false);
+    expect(new LiveVoteAnimator().take([vote()], 60e9, 5_000)).toBe(false);
   });
 });
 
@@ -147,23 +150,23 @@ describe('the layout of nodes', () => {
 describe('the key-value console', () => {
   const nodes = ['n1', 'n2', 'n3'];
   it('reads commands as people type them', () => {
-    expect(parseLine('put greeting hello world', nodes)).toEqual({
+    expect(parseConsoleLine('put greeting hello world', nodes)).toEqual({
       kind: 'command',
       command: { kind: 'put', key: 'greeting', value: 'hello world' },
     });
-    expect(parseLine('  get   lamp ', nodes)).toEqual({
+    expect(parseConsoleLine('  get   lamp ', nodes)).toEqual({
       kind: 'command',
       command: { kind: 'get', key: 'lamp' },
     });
-    expect(parseLine('get lamp --stale n2', nodes)).toEqual({
+    expect(parseConsoleLine('get lamp --stale n2', nodes)).toEqual({
       kind: 'command',
       command: { kind: 'get', key: 'lamp', stale: true, node: 'n2' },
     });
-    expect(parseLine('cas lamp "off now" ""', nodes)).toEqual({
+    expect(parseConsoleLine('cas lamp "off now" ""', nodes)).toEqual({
       kind: 'command',
       command: { kind: 'cas', key: 'lamp', expected: 'off now', value: '' },
     });
-    expect(parseLine('delete lamp', nodes)).toEqual({
+    expect(parseConsoleLine('delete lamp', nodes)).toEqual({
       kind: 'command',
       command: { kind: 'delete', key: 'lamp' },
     });
@@ -176,11 +179,13 @@ describe('the key-value console', () => {
     ['cas lamp off on --to n2', { kind: 'cas', key: 'lamp', expected: 'off', value: 'on' }],
   ])('asks one node and no other: %s', (line, asked) => {
     const command = { ...asked, node: 'n2', only: true };
-    expect(parseLine(line, nodes)).toEqual({ kind: 'command', command });
+    expect(parseConsoleLine(line, nodes)).toEqual({ kind: 'command', command });
   });
 
   it('writes --to as a text where it stands in quotes, and wants a node that is there', () => {
-    expect(parseLine('put way "go --to n2"', nodes)).toMatchObject({ command: { value: 'go --to n2' } });
+    expect(parseConsoleLine('put way "go --to n2"', nodes)).toMatchObject({
+      command: { value: 'go --to n2' },
+    });
     const said = [
       'put a b --to n9',
       'put a b --to',
@@ -188,7 +193,7 @@ describe('the key-value console', () => {
       'put a --to n1',
       'help me --to n1',
     ];
-    expect(said.map((line) => parseLine(line, nodes))).toMatchObject([
+    expect(said.map((line) => parseConsoleLine(line, nodes))).toMatchObject([
       { text: 'There is no node n9; this cluster has n1, n2, n3.' },
       { text: '“--to” needs a node: n1, n2, n3.' },
       { text: 'The line names two nodes. Leave one of them out.' },
@@ -204,7 +209,7 @@ describe('the key-value console', () => {
     ['put "two words" "  "', 'two words', '  '],
     ['put é null', 'é', 'null'],
   ])('stores what is typed: %s', (line, key, value) => {
-    expect(parseLine(line, nodes)).toEqual({ kind: 'command', command: { kind: 'put', key, value } });
+    expect(parseConsoleLine(line, nodes)).toEqual({ kind: 'command', command: { kind: 'put', key, value } });
   });
 
   it('says how a command is used when it is not', () => {
@@ -216,7 +221,7 @@ describe('the key-value console', () => {
       'cas a b',
       'fly',
       'put "a b',
-    ].map((line) => parseLine(line, nodes));
+    ].map((line) => parseConsoleLine(line, nodes));
     expect(errors.map((parsed) => (parsed.kind === 'error' ? parsed.text : parsed.kind))).toEqual([
       'Usage: put KEY VALUE',
       'Usage: get KEY [--log | --read-index | --lease | --stale [NODE]]',
@@ -232,7 +237,9 @@ describe('the key-value console', () => {
 describe('what is broken', () => {
   const kill = { id: 'f1', type: 'kill', targets: ['n1'], parameters: {}, startedNs: 0 };
   it('is said once, with the command that mends it', () => {
-    expect(breakages([node('n1', { status: 'killed' }), node('n2', { status: 'paused' })], [kill])).toEqual([
+    expect(
+      listActiveProblems([node('n1', { status: 'killed' }), node('n2', { status: 'paused' })], [kill]),
+    ).toEqual([
       {
         key: 'n1',
         text: 'n1 killed',
@@ -250,11 +257,14 @@ describe('what is broken', () => {
     ]);
   });
   it('is not a node that was stopped in order', () => {
-    expect(breakages([node('n1', { status: 'stopped' })], [])).toEqual([]);
+    expect(listActiveProblems([node('n1', { status: 'stopped' })], [])).toEqual([]);
   });
   it('is also a fault of a kind that this window does not know', () => {
     expect(
-      breakages([], [{ id: 'f2', type: 'gremlin', targets: ['n1>n2'], parameters: {}, startedNs: 0 }]),
+      listActiveProblems(
+        [],
+        [{ id: 'f2', type: 'gremlin', targets: ['n1>n2'], parameters: {}, startedNs: 0 }],
+      ),
     ).toEqual([
       {
         key: 'f2',
@@ -289,7 +299,7 @@ describe('words and figures', () => {
     expect(nodeDetail(node('n1', { votedFor: 'n3', lastIndex: 10 }), 10, 0)).toBe('vote n3');
     expect(nodeDetail(node('n1', { lastIndex: 1_152 }), 1_366, 0)).toBe('behind by 214');
     expect(nodeDetail(node('n1', { status: 'killed', statusSinceNs: 1e9 }), 0, 1.9e9)).toBe('0.9 s ago');
-    expect(nodeSentence(node('n1', { role: 'leader', term: 5, roleSinceNs: 1e9 }), 1.4e9)).toBe(
+    expect(describeNodeStatus(node('n1', { role: 'leader', term: 5, roleSinceNs: 1e9 }), 1.4e9)).toBe(
       'leader of term 5 for 0.4 s',
     );
   });
@@ -298,11 +308,11 @@ describe('words and figures', () => {
 describe('the window’s address', () => {
   it('says run, view, moment and selection, and reads them back', () => {
     const place = { runId: RUN, view: 'timeline', atNs: 2_460_112_000, select: 'node:n3' };
-    expect(readPlace(writePlace(place))).toEqual(place);
-    expect(writePlace({ runId: null, view: 'home' })).toBe('');
+    expect(parseLocationQuery(formatLocationQuery(place))).toEqual(place);
+    expect(formatLocationQuery({ runId: null, view: 'home' })).toBe('');
   });
   it('ignores a moment or a selection that is none', () => {
-    expect(readPlace('?run=x&at=-5').atNs).toBeUndefined();
+    expect(parseLocationQuery('?run=x&at=-5').atNs).toBeUndefined();
     expect(parseSelection('node:n3')).toEqual({ kind: 'node', id: 'n3' });
     expect(parseSelection('planet:mars')).toBeNull();
   });

@@ -1,7 +1,12 @@
 /** The tokens as the style sheet has them: what can be read on them, and how far apart they stay, for colour-blind people too. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { contrast, legible, mix, parseColour } from '../../../src-renderer/drawing/colour.ts';
+import {
+  contrastRatio,
+  ensureReadable,
+  mixColours,
+  parseColour,
+} from '../../../src-renderer/drawing/colour.ts';
 import type { Rgb } from '../../../src-renderer/drawing/colour.ts';
 
 const CSS = readFileSync(new URL('../../../src-renderer/styles/tokens.css', import.meta.url), 'utf8');
@@ -72,17 +77,17 @@ describe.each(['dark', 'light'] as const)('the colours of terms in the %s theme'
   it('carry readable text, solid and as a tint', () => {
     const [s0, t1, ink] = [token(theme, 's0'), token(theme, 't1'), token(theme, 'on-term')];
     for (const colour of terms(theme)) {
-      const solid = legible(colour, [ink, t1]);
-      expect(contrast(solid.fill, solid.ink)).toBeGreaterThanOrEqual(4.5);
-      const tint = legible(mix(colour, s0, 0.44), [t1]);
-      expect(contrast(tint.fill, tint.ink)).toBeGreaterThanOrEqual(4.5);
+      const solid = ensureReadable(colour, [ink, t1]);
+      expect(contrastRatio(solid.fill, solid.ink)).toBeGreaterThanOrEqual(4.5);
+      const tint = ensureReadable(mixColours(colour, s0, 0.44), [t1]);
+      expect(contrastRatio(tint.fill, tint.ink)).toBeGreaterThanOrEqual(4.5);
     }
   });
 
   it('are seen as marks on every surface', () => {
     for (const colour of terms(theme))
       for (const surface of ['s0', 's1', 's2'])
-        expect(contrast(colour, token(theme, surface))).toBeGreaterThanOrEqual(3);
+        expect(contrastRatio(colour, token(theme, surface))).toBeGreaterThanOrEqual(3);
   });
 
   it.each(Object.entries(SIGHTS))('stay apart from each other and from the leader: %s', (name, sight) => {

@@ -5,32 +5,36 @@ import type {
   FaultRow,
   LeaderlessRow,
   RunCosts,
-  RunFigures,
+  RunMetrics,
 } from '../../../src-main/api/index.ts';
 import { formatLink, parseLink } from '../../../src-main/api/links.ts';
 import type { Viewport } from '../../../src-renderer/drawing/viewport.ts';
 import {
-  alignedAt,
+  alignmentTime,
   alignmentChoices,
-  choiceText,
-  usualAlignment,
+  formatAlignmentChoice,
+  defaultAlignment,
 } from '../../../src-renderer/features/compare/alignment.ts';
 import type { AlignableRun } from '../../../src-renderer/features/compare/alignment.ts';
 import { useCompareStore } from '../../../src-renderer/features/compare/compare-store.ts';
 import { useComparedRuns } from '../../../src-renderer/features/compare/compared-runs.ts';
 import {
-  differenceText,
-  figuresTable,
-  figureText,
-  ratioText,
-  rowName,
-  sideText,
+  formatDifference,
+  buildMetricsTable,
+  formatMetricValue,
+  formatRatio,
+  metricRowLabel,
+  formatSideValue,
 } from '../../../src-renderer/features/compare/figures-table.ts';
-import type { FiguresRow, RunInFigures } from '../../../src-renderer/features/compare/figures-table.ts';
+import type { MetricRow, RunMetricsInput } from '../../../src-renderer/features/compare/figures-table.ts';
 import { linkSides } from '../../../src-renderer/features/compare/linked-sides.ts';
-import type { Side } from '../../../src-renderer/features/compare/linked-sides.ts';
+import type { ComparisonSide } from '../../../src-renderer/features/compare/linked-sides.ts';
 import { setupWarning } from '../../../src-renderer/features/compare/setup-warning.ts';
-import { readPlace, usePlaceStore, writePlace } from '../../../src-renderer/features/places/place-store.ts';
+import {
+  parseLocationQuery,
+  useLocationStore,
+  formatLocationQuery,
+} from '../../../src-renderer/features/places/place-store.ts';
 import { useOtherRunStore } from '../../../src-renderer/stores/other-run.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
@@ -75,8 +79,8 @@ describe('the moments that runs are aligned at', () => {
   it('are by themselves the first fault that took the leader away, in each', () => {
     const a = alignmentChoices(killed);
     const b = alignmentChoices({ ...killed, faults: [fault('f1', 'kill', 'n1', 2e9)] });
-    expect(usualAlignment(a, b)).toEqual({ a: 'fault:f2', b: 'fault:f1' });
-    expect(a.map(choiceText)).toContain('kill n1, the leader – 2.0000 s');
+    expect(defaultAlignment(a, b)).toEqual({ a: 'fault:f2', b: 'fault:f1' });
+    expect(a.map(formatAlignmentChoice)).toContain('kill n1, the leader – 2.0000 s');
   });
 
   it('are of the same kind in both: a fault where none took a leader, the first leader, else the start', () => {
@@ -84,7 +88,7 @@ describe('the moments that runs are aligned at', () => {
     const follower = { ...killed, faults: [fault('f1', 'kill', 'n3', 1.5e9)] };
     const none = { ...killed, elections: [], faults: [], bookmarks: [] };
     const usual = (a: AlignableRun, b: AlignableRun) =>
-      usualAlignment(alignmentChoices(a), alignmentChoices(b));
+      defaultAlignment(alignmentChoices(a), alignmentChoices(b));
     expect(usual(killed, follower)).toEqual({ a: 'fault:f1', b: 'fault:f1' });
     expect(usual(killed, quiet)).toEqual({ a: 'leader', b: 'leader' });
     expect(usual(killed, none)).toEqual({ a: 'start', b: 'start' });
@@ -92,18 +96,18 @@ describe('the moments that runs are aligned at', () => {
 
   it('are found by their key, a free moment too; one that is gone is the start', () => {
     const choices = alignmentChoices(killed);
-    expect(alignedAt(choices, 'election:2')).toBe(2e9);
-    expect(alignedAt(choices, 'at:1234')).toBe(1_234);
-    expect(alignedAt(choices, 'bookmark:gone')).toBe(0);
+    expect(alignmentTime(choices, 'election:2')).toBe(2e9);
+    expect(alignmentTime(choices, 'at:1234')).toBe(1_234);
+    expect(alignmentTime(choices, 'bookmark:gone')).toBe(0);
   });
 });
 
 describe('figures side by side', () => {
   const run = (
     elections: ElectionRow[],
-    figures: Partial<RunFigures> = {},
+    figures: Partial<RunMetrics> = {},
     leaderless: LeaderlessRow[] = [],
-  ): RunInFigures => ({
+  ): RunMetricsInput => ({
     info: {
       protocol: 'raft',
       coverage: FULL_COVERAGE,
@@ -112,15 +116,15 @@ describe('figures side by side', () => {
       faults: 1,
       findings: 0,
       gaps: 0,
-    } as unknown as RunInFigures['info'],
+    } as unknown as RunMetricsInput['info'],
     elections,
     leaderless,
     figures: { termMax: 3, messages: [], operations: [], ...figures },
     costs: null,
   });
-  const rows = (a: RunInFigures, b: RunInFigures, title: RegExp): Record<string, FiguresRow> =>
+  const rows = (a: RunMetricsInput, b: RunMetricsInput, title: RegExp): Record<string, MetricRow> =>
     Object.fromEntries(
-      figuresTable(a, b)
+      buildMetricsTable(a, b)
         .filter((group) => title.test(group.title))
         .flatMap((group) => group.rows.map((row) => [row.name, row])),
     );
@@ -130,7 +134,7 @@ describe('figures side by side', () => {
     const logs = { ...own, info: { ...own.info, coverage: formatCoverage('server-logs', true) } };
     const shown = (title: RegExp, name: string): string[] => {
       const row = rows(own, logs, title)[name];
-      return row ? [sideText(row, 'a'), sideText(row, 'b'), differenceText(row)] : [];
+      return row ? [formatSideValue(row, 'a'), formatSideValue(row, 'b'), formatDifference(row)] : [];
     };
     expect(shown(/^Election 1/, 'detection')).toEqual(['150', '≥ 150', '–']);
     expect(shown(/^Run$/, 'faults')).toEqual(['1', 'unknown', '–']);
@@ -166,17 +170,17 @@ describe('figures side by side', () => {
       ...{ changeMessages: 3, changeBytes: 192, slotsRecovered: 0, noOps: 2 },
     };
     const raft = { ...run([election(1)]), costs };
-    const paxos: RunInFigures = {
+    const paxos: RunMetricsInput = {
       ...run([election(1, { leader: 'n3', term: 103 })], { termMax: 503 }),
       info: { ...raft.info, protocol: 'paxos' },
       costs: { ...costs, messages: 3.987, slotsRecovered: 2, noOps: 0 },
     };
-    const [first] = figuresTable(raft, paxos);
+    const [first] = buildMetricsTable(raft, paxos);
     expect(first?.title).toBe('Cost');
     const texts = first?.rows.map((row) => [
-      rowName(row),
-      figureText(row.a, row.unit),
-      figureText(row.b, row.unit),
+      metricRowLabel(row),
+      formatMetricValue(row.a, row.unit),
+      formatMetricValue(row.b, row.unit),
     ]);
     expect(texts).toContainEqual(['messages a command', '4', '3.99']);
     expect(texts).toContainEqual(['bytes a command', '380', '380']);
@@ -202,23 +206,23 @@ describe('figures side by side', () => {
   });
 
   it('says difference and ratio only where there are any', () => {
-    const row = (a: number | null, b: number | null, unit: FiguresRow['unit'] = 'ms'): FiguresRow => ({
+    const row = (a: number | null, b: number | null, unit: MetricRow['unit'] = 'ms'): MetricRow => ({
       name: '',
       a,
       b,
       unit,
     });
-    const texts = (given: FiguresRow) => [differenceText(given), ratioText(given)];
+    const texts = (given: MetricRow) => [formatDifference(given), formatRatio(given)];
     expect(texts(row(100, 125))).toEqual(['+25.0', '×1.25']);
     expect(texts(row(100, 50, 'count'))).toEqual(['−50', '×0.5']);
     expect(texts(row(0, 5, 'count'))).toEqual(['+5', '']);
     expect(texts(row(7, 7))).toEqual(['same', '']);
     expect(texts(row(null, 7))).toEqual(['–', '']);
-    expect([figureText(0.163, 'ms'), figureText(1_204.4, 'ms'), figureText(9.1384, 's')]).toEqual([
-      '0.16',
-      '1,204',
-      '9.138',
-    ]);
+    expect([
+      formatMetricValue(0.163, 'ms'),
+      formatMetricValue(1_204.4, 'ms'),
+      formatMetricValue(9.1384, 's'),
+    ]).toEqual(['0.16', '1,204', '9.138']);
   });
 });
 
@@ -237,7 +241,7 @@ describe('two timelines that are linked', () => {
 
   it('keep their views and cursors at the same distance from what they are aligned at', async () => {
     const both = sides();
-    const active = ref<Side>('a');
+    const active = ref<ComparisonSide>('a');
     const alignNs = shallowRef({ a: 300, b: 100 });
     const scope = effectScope();
     scope.run(() => linkSides(both, { now: () => ({ active: active.value, alignNs: alignNs.value }) }));
@@ -303,7 +307,7 @@ describe('a comparison in the address', () => {
       alignB: 'at:12',
     } as const;
     expect(parseLink(formatLink(link))).toEqual(link);
-    expect(readPlace(writePlace(link))).toEqual(link);
+    expect(parseLocationQuery(formatLocationQuery(link))).toEqual(link);
     expect(parseLink(formatLink({ ...link, with: 'no run' }))).not.toHaveProperty('with');
   });
 
@@ -311,7 +315,7 @@ describe('a comparison in the address', () => {
     const { lab } = openWindow();
     lab.setRuns(summary(), summary({ runId: OTHER_RUN, title: 'Another' }));
     lab.onQuery('bookmarks', () => ({ bookmarks: [] }));
-    const [place, other, view] = [usePlaceStore(), useOtherRunStore(), useViewStore()];
+    const [place, other, view] = [useLocationStore(), useOtherRunStore(), useViewStore()];
     await place.goToLink(formatLink({ runId: RUN, view: 'compare', with: OTHER_RUN, alignB: 'at:12' }));
     await settle();
     expect(view.name).toBe('compare');

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { electionBanner } from '../../../src-renderer/stores/elections.ts';
 import {
   electionHeadline,
-  electionParts,
-  electionSum,
+  formatElectionPhases,
+  formatElectionBreakdown,
 } from '../../../src-renderer/wording/election-times.ts';
 import { election } from './timeline-rows.ts';
 
@@ -20,17 +20,17 @@ describe('the headline number of an election', () => {
       `n1 is lost and n5 will take over, ${headline} without a leader`,
     );
     expect(electionHeadline(row)).toBe(`${headline} without a leader`);
-    expect(electionSum(row).split(' = ')[0]).toBe(headline);
+    expect(formatElectionBreakdown(row).split(' = ')[0]).toBe(headline);
   });
 
   it('is the sum of its rounded parts', () => {
     const row = election({ detectionMs: 2_137.4, campaignMs: 152.3, firstCommitMs: 293.3 });
-    expect(electionParts(row)).toEqual({ detection: '2,138', campaign: '152', commit: '293' });
+    expect(formatElectionPhases(row)).toEqual({ detection: '2,138', campaign: '152', commit: '293' });
     expect(electionHeadline(row)).toBe('2,583 ms without a leader');
   });
 
   it('has parts with their own unit when it is in seconds', () => {
     const row = election({ detectionMs: 58_900, campaignMs: 300, firstCommitMs: 96 });
-    expect(electionSum(row)).toBe('59.3 s = 58,900 ms detect + 300 ms campaign + 96 ms commit');
+    expect(formatElectionBreakdown(row)).toBe('59.3 s = 58,900 ms detect + 300 ms campaign + 96 ms commit');
   });
 });

@@ -1,10 +1,10 @@
 /** What a window says of a run that is over, and where its cursor stands then. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { KeyMoments, ScenarioVerdict } from '../../../src-main/api/index.ts';
-import { wordsOf } from '../../../src-main/api/index.ts';
-import { useEndingStore } from '../../../src-renderer/features/ending/ending-store.ts';
-import { toldMoments } from '../../../src-renderer/features/ending/moment-words.ts';
-import { usePlaceStore } from '../../../src-renderer/features/places/place-store.ts';
+import { getVocabulary } from '../../../src-main/api/index.ts';
+import { useRunOutcomeStore } from '../../../src-renderer/features/ending/ending-store.ts';
+import { describeKeyMoments } from '../../../src-renderer/features/ending/moment-words.ts';
+import { useLocationStore } from '../../../src-renderer/features/places/place-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { wordsOfRaft } from '../trace/words-of-raft.ts';
@@ -32,7 +32,7 @@ const UNMET: ScenarioVerdict = {
 
 describe('the key moments in words', () => {
   const texts = (moments: KeyMoments, verdict?: ScenarioVerdict, protocol = 'raft'): string[] =>
-    toldMoments(moments, verdict, wordsOf(protocol)).map(({ text }) => text);
+    describeKeyMoments(moments, verdict, getVocabulary(protocol)).map(({ text }) => text);
 
   it('are at most five, in order of time, and who waited for a lost leader comes after its loss', () => {
     expect(texts(CRASH, UNMET)).toEqual([
@@ -56,7 +56,7 @@ describe('the key moments in words', () => {
       ({ fromNs: election * 1e9, toNs: null, leader, endedBy: null, election }) as const;
     const later = Array.from({ length: 10 }, (_, at) => loss(`n${(at % 3) + 1}`, at + 3));
     const lost = { ...CRASH, unanswered: null, firstFinding: null };
-    const told = toldMoments(lost, undefined, wordsOf('raft'), later);
+    const told = describeKeyMoments(lost, undefined, getVocabulary('raft'), later);
     expect(told.map(({ text }) => text)).toEqual([
       ...['leader n3 lost', 'next commit, n2 leads', 'leader n1 lost', 'leader n2 lost', 'leader n3 lost'],
       ...['leader n1 lost', 'leader n2 lost', 'leader n3 lost', 'leader n1 lost'],
@@ -66,7 +66,7 @@ describe('the key moments in words', () => {
   });
 
   it('lead to what explains them', () => {
-    const items = toldMoments(CRASH, undefined, wordsOf('raft')).map(
+    const items = describeKeyMoments(CRASH, undefined, getVocabulary('raft')).map(
       ({ item }) => `${item?.kind} ${item?.id}`,
     );
     expect(items).toEqual(['election 2', 'operation c1/7', 'election 2', 'event n1/1/7']);
@@ -91,7 +91,7 @@ describe('the cursor', () => {
   beforeEach(() => {
     ({ lab } = openWindow());
     lab.onQuery('keyMoments', () => CRASH);
-    useEndingStore();
+    useRunOutcomeStore();
   });
 
   it('of a trace that is opened stands at the first key moment, or where the cluster is up', async () => {
@@ -109,9 +109,9 @@ describe('the cursor', () => {
 
   it('stands where a link says, be it the beginning', async () => {
     lab.setRuns(summary());
-    await usePlaceStore().go({ runId: RUN, view: 'cluster', atNs: 0 });
+    await useLocationStore().go({ runId: RUN, view: 'cluster', atNs: 0 });
     await settle();
-    expect(useEndingStore().moments).toHaveLength(4);
+    expect(useRunOutcomeStore().moments).toHaveLength(4);
     expect(useCursorStore().atNs).toBe(0);
   });
 
@@ -126,7 +126,7 @@ describe('the cursor', () => {
       lab.push(snapshotAt(6e9));
       await settle();
       expect(useCursorStore().atNs).toBe(6e9);
-      expect(useEndingStore().moments).toEqual([]);
+      expect(useRunOutcomeStore().moments).toEqual([]);
       if (chosenNs !== null) useCursorStore().seek(chosenNs);
       lab.setRuns(summary());
       await settle();

@@ -6,8 +6,8 @@ import type {
   ResultsOutcome,
   ResultsSummary,
 } from '../../../src-main/api/index.ts';
-import { conclusionOf } from '../../../src-renderer/features/experiments/conclusion.ts';
-import { everyTrial } from '../../../src-renderer/features/experiments/every-trial.ts';
+import { describeComparison } from '../../../src-renderer/features/experiments/conclusion.ts';
+import { buildTrialsTable } from '../../../src-renderer/features/experiments/every-trial.ts';
 import { useClaimsStore } from '../../../src-renderer/features/experiments/claims-store.ts';
 import { useExperimentsStore } from '../../../src-renderer/features/experiments/experiments-store.ts';
 import { useOutcomeStore } from '../../../src-renderer/features/experiments/outcome-store.ts';
@@ -323,19 +323,21 @@ describe('what came out of two points', () => {
   });
 
   it('states the size of the effect, the number of trials and the significance', () => {
-    expect(conclusionOf([point, compared(252, 0.0001)], 'election', 'ms')).toBe(
+    expect(describeComparison([point, compared(252, 0.0001)], 'election', 'ms')).toBe(
       'The median is 170 ms with 150–300 ms and 252 ms with 150–155 ms, a difference of +82 ms (+48 %). In 3 trials each, times tend to be longer with 150–155 ms (p < 0.001).',
     );
-    expect(conclusionOf([point, compared(171.7, 0.0001)], 'election', 'ms')).toContain('+1.7 ms (+1 %)');
-    expect(conclusionOf([{ ...compared(165, 0.4), trials: 8 }, point], 'election', 'ms')).toContain(
+    expect(describeComparison([point, compared(171.7, 0.0001)], 'election', 'ms')).toContain(
+      '+1.7 ms (+1 %)',
+    );
+    expect(describeComparison([{ ...compared(165, 0.4), trials: 8 }, point], 'election', 'ms')).toContain(
       '-5 ms (-2.9 %). In 3 and 8 trials, the difference is not statistically significant (p = 0.400).',
     );
-    expect(conclusionOf([point], 'election', 'ms')).toBeNull();
-    expect(conclusionOf([point, { ...point, point: 1 }], 'election', 'ms')).toBeNull();
+    expect(describeComparison([point], 'election', 'ms')).toBeNull();
+    expect(describeComparison([point, { ...point, point: 1 }], 'election', 'ms')).toBeNull();
   });
 
   it('can be taken along trial by trial, or says why not', async () => {
-    const table = await everyTrial(useBridge(), outcome);
+    const table = await buildTrialsTable(useBridge(), outcome);
     expect(table.columns.map(({ name }) => name)).toEqual(['range', 'trial', 'given up', 'election ms']);
     expect(table.rows.map(({ cells }) => cells)).toEqual([
       ['150-300', 1, 'no', 120],
@@ -344,6 +346,6 @@ describe('what came out of two points', () => {
     ]);
     const [first] = (await lab.call('experimentTrials', { resultsId: ID, measures: ['election'] })).points;
     lab.on('experimentTrials', () => ({ points: first ? [{ ...first, total: 9 }] : [] }));
-    await expect(everyTrial(useBridge(), outcome)).rejects.toThrow('Only the first 3 of 9 trials');
+    await expect(buildTrialsTable(useBridge(), outcome)).rejects.toThrow('Only the first 3 of 9 trials');
   });
 });

@@ -1,14 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { wordsOf } from '../../../src-main/api/index.ts';
-import type { EntryStory, OperationStory, StoryMoment, StoryStage } from '../../../src-main/api/index.ts';
-import { entryFate, operationFate } from '../../../src-renderer/features/following/entry-fate.ts';
-import { missingLines } from '../../../src-renderer/features/following/missing-lines.ts';
+import { getVocabulary } from '../../../src-main/api/index.ts';
+import type { EntryStory, OperationStory, StoryStep, StoryStage } from '../../../src-main/api/index.ts';
+import {
+  summarizeEntryOutcome,
+  summarizeOperationOutcome,
+} from '../../../src-renderer/features/following/entry-fate.ts';
+import { formatMissingSteps } from '../../../src-renderer/features/following/missing-lines.ts';
 
-function moment(where: string, stage: StoryStage, atMs: number): StoryMoment {
+function moment(where: string, stage: StoryStage, atMs: number): StoryStep {
   const text = `${where} ${stage} it`;
   return { where, stage, atNs: atMs * 1e6, event: `${where}/1/${atMs}`, message: null, outcome: null, text };
 }
-function story(moments: StoryMoment[], never: string[] = [], index = 7): EntryStory {
+function story(moments: StoryStep[], never: string[] = [], index = 7): EntryStory {
   return {
     ...{
       index,
@@ -23,7 +26,7 @@ function story(moments: StoryMoment[], never: string[] = [], index = 7): EntrySt
     missing: never.map((node) => ({ node, text: `never replicated to ${node}: it was down` })),
   };
 }
-const raft = wordsOf('raft');
+const raft = getVocabulary('raft');
 const committed = story(
   [
     moment('n1', 'created', 1_000),
@@ -35,26 +38,28 @@ const committed = story(
 );
 const removed = story([moment('n1', 'created', 1_000), moment('n1', 'truncated', 4_000)], ['n2', 'n3']);
 const held = (of: EntryStory): string =>
-  entryFate(of, raft)
+  summarizeEntryOutcome(of, raft)
     .nodes.map(({ node, holding }) => `${node} ${holding}`)
     .join(', ');
 
 describe('the fate of an entry', () => {
   it('is when it was committed, and who has it', () => {
-    expect(entryFate(committed, raft)).toMatchObject({
+    expect(summarizeEntryOutcome(committed, raft)).toMatchObject({
       ...{ isCommitted: true, tone: 'ok' },
       sentence: 'Committed at 1.014 s, 14.0 ms after n1 wrote it.',
     });
     expect(held(committed)).toBe('n1 has, n2 has, n3 never');
-    expect(entryFate(committed, wordsOf('paxos')).sentence).toBe(
+    expect(summarizeEntryOutcome(committed, getVocabulary('paxos')).sentence).toBe(
       'Chosen at 1.014 s, 14.0 ms after n1 proposed it.',
     );
   });
 
   it('is who removed it, once nobody has it', () => {
-    expect(entryFate(removed, raft).sentence).toBe('Never committed, and nobody has it. n1 truncated it.');
+    expect(summarizeEntryOutcome(removed, raft).sentence).toBe(
+      'Never committed, and nobody has it. n1 truncated it.',
+    );
     expect(held(removed)).toBe('n1 removed, n2 never, n3 never');
-    expect(entryFate(story([moment('n1', 'created', 1_000)]), raft).sentence).toBe(
+    expect(summarizeEntryOutcome(story([moment('n1', 'created', 1_000)]), raft).sentence).toBe(
       'Not committed: 1 node has it.',
     );
   });
@@ -66,9 +71,9 @@ describe('the fate of a client’s write', () => {
       operation: { call, outcome, invokedNs: 0, completedNs: 36.1e6 },
       entries,
     } as unknown as OperationStory;
-    return operationFate(
+    return summarizeOperationOutcome(
       of,
-      entries.map((entry) => entryFate(entry, raft)),
+      entries.map((entry) => summarizeEntryOutcome(entry, raft)),
       raft,
     )?.sentence;
   };
@@ -91,7 +96,7 @@ describe('the fate of a client’s write', () => {
 describe('steps that were never taken', () => {
   it('are said once of several nodes', () => {
     const { missing } = story([], ['n1', 'n3', 'n4']);
-    expect(missingLines([{ node: null, text: 'never committed' }, ...missing])).toEqual([
+    expect(formatMissingSteps([{ node: null, text: 'never committed' }, ...missing])).toEqual([
       'never committed',
       'never replicated to n1, n3 and n4: it was down',
     ]);

@@ -5,11 +5,11 @@ import page from '../../../resources/docs/faults.md?raw';
 import {
   FAULT_CATALOGUE,
   FAULT_GROUPS,
-  fullTitle,
-  hasLength,
-  scopeOf,
+  fullFaultTitle,
+  acceptsDuration,
+  getFaultScope,
 } from '../../../src-renderer/features/faults/catalogue.ts';
-import { defaultParameters, draftFault } from '../../../src-renderer/features/faults/draft.ts';
+import { defaultFaultParameters, draftFault } from '../../../src-renderer/features/faults/draft.ts';
 
 const sections = new Map(
   page
@@ -43,11 +43,14 @@ describe('the catalogue of the window', () => {
     expect(new Set(FAULT_CATALOGUE.map(({ key }) => key)).size).toBe(FAULT_CATALOGUE.length);
   });
   it.each(FAULT_CATALOGUE)('offers $type with parameters that can be injected as they stand', (entry) => {
-    const targets = scopeOf(entry) === 'node' ? ['n1'] : ['n1>n2', 'n2>n1'];
-    expect(draftFault(entry, targets, defaultParameters(entry))).toHaveProperty('fault.type', entry.type);
+    const targets = getFaultScope(entry) === 'node' ? ['n1'] : ['n1>n2', 'n2>n1'];
+    expect(draftFault(entry, targets, defaultFaultParameters(entry))).toHaveProperty(
+      'fault.type',
+      entry.type,
+    );
   });
   it('calls each by a name that no other has', () => {
-    expect(new Set(FAULT_CATALOGUE.map(fullTitle)).size).toBe(FAULT_CATALOGUE.length);
+    expect(new Set(FAULT_CATALOGUE.map(fullFaultTitle)).size).toBe(FAULT_CATALOGUE.length);
     expect(FAULT_GROUPS.every((group) => FAULT_CATALOGUE.some((one) => one.group === group))).toBe(true);
   });
   it('says which parameter is wrong in the words of the model', () => {
@@ -58,10 +61,12 @@ describe('the catalogue of the window', () => {
       flaw: 'A delay is not negative.',
       asked: { type: 'delay', links: ['n1>n2'], ...parameters },
     });
-    expect(draftFault(delay, [], defaultParameters(delay))).toEqual({ flaw: 'Choose at least one link.' });
+    expect(draftFault(delay, [], defaultFaultParameters(delay))).toEqual({
+      flaw: 'Choose at least one link.',
+    });
   });
   it('asks for a length only where a fault has one', () => {
-    const without = FAULT_CATALOGUE.filter(({ type }) => !hasLength(type)).map(({ type }) => type);
+    const without = FAULT_CATALOGUE.filter(({ type }) => !acceptsDuration(type)).map(({ type }) => type);
     expect(without).toContain('kill');
     expect(without).toContain('clock-step');
     expect(without).not.toContain('pause');

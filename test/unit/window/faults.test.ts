@@ -2,17 +2,26 @@
 import { describe, expect, it } from 'vitest';
 import { allLinks } from '../../../src-main/api/index.ts';
 import { layoutTopology } from '../../../src-renderer/features/cluster/topology/layout.ts';
-import { linkAt, placeLinks, troubles } from '../../../src-renderer/features/cluster/topology/links.ts';
 import {
-  cutLinks,
-  cutOf,
-  cutOfGroups,
-  cutSentence,
-  groupsLeft,
-  groupWords,
+  linkAt,
+  placeLinks,
+  collectLinkFaults,
+} from '../../../src-renderer/features/cluster/topology/links.ts';
+import {
+  partitionedLinks,
+  partitionFromPreset,
+  partitionFromGroups,
+  describePartition,
+  findConnectedGroups,
+  formatGroups,
   regroup,
 } from '../../../src-renderer/features/faults/partitions.ts';
-import { breakages, faultTitle, faultWhat, isFrozen } from '../../../src-renderer/wording/faults.ts';
+import {
+  listActiveProblems,
+  faultTitle,
+  describeFaultEffect,
+  isClusterFrozen,
+} from '../../../src-renderer/wording/faults.ts';
 import { node } from './fake-lab.ts';
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -20,15 +29,15 @@ const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 describe('dragging a node', () => {
   it('away from a whole cluster leaves it alone', () => {
     const after = regroup([FIVE], 'n1', { kind: 'alone' });
-    expect(groupWords(after)).toBe('n1 | n2 n3 n4 n5');
-    expect(cutOfGroups(after, FIVE).links).toHaveLength(8);
+    expect(formatGroups(after)).toBe('n1 | n2 n3 n4 n5');
+    expect(partitionFromGroups(after, FIVE).links).toHaveLength(8);
   });
   it('onto another of its group takes both apart', () => {
-    expect(groupWords(regroup([FIVE], 'n1', { kind: 'apart', with: 'n4' }))).toBe('n1 n4 | n2 n3 n5');
+    expect(formatGroups(regroup([FIVE], 'n1', { kind: 'apart', with: 'n4' }))).toBe('n1 n4 | n2 n3 n5');
   });
   it('into another group joins it, and out of the last one makes the cluster whole', () => {
     const divided = [['n1'], ['n2', 'n3', 'n4', 'n5']];
-    expect(groupWords(regroup(divided, 'n2', { kind: 'group', with: 'n1' }))).toBe('n1 n2 | n3 n4 n5');
+    expect(formatGroups(regroup(divided, 'n2', { kind: 'group', with: 'n1' }))).toBe('n1 n2 | n3 n4 n5');
     expect(regroup(divided, 'n1', { kind: 'group', with: 'n3' })).toEqual([FIVE]);
   });
   it('into the group where it is changes nothing', () => {
@@ -38,36 +47,38 @@ describe('dragging a node', () => {
 
 describe('a partition', () => {
   it('is read back from the links that it cuts', () => {
-    const cut = cutOfGroups(
+    const cut = partitionFromGroups(
       [
         ['n1', 'n2'],
         ['n3', 'n4', 'n5'],
       ],
       FIVE,
     );
-    const acting = cutLinks([{ type: 'partition', targets: cut.links }]);
-    expect(groupsLeft(FIVE, acting)).toEqual([
+    const acting = partitionedLinks([{ type: 'partition', targets: cut.links }]);
+    expect(findConnectedGroups(FIVE, acting)).toEqual([
       ['n1', 'n2'],
       ['n3', 'n4', 'n5'],
     ]);
   });
   it('says before it is made who can still decide', () => {
-    const say = (links: string[]): string => cutSentence({ links, shape: '' }, FIVE, FIVE);
-    expect(say(cutOf('halves', FIVE, 'n4').links)).toBe('Cuts 12 links; n2, n3, n5 keep the quorum.');
-    expect(say(cutOf('isolate-leader', FIVE, 'n4').links)).toBe(
+    const say = (links: string[]): string => describePartition({ links, shape: '' }, FIVE, FIVE);
+    expect(say(partitionFromPreset('halves', FIVE, 'n4').links)).toBe(
+      'Cuts 12 links; n2, n3, n5 keep the quorum.',
+    );
+    expect(say(partitionFromPreset('isolate-leader', FIVE, 'n4').links)).toBe(
       'Cuts 8 links; n1, n2, n3, n5 keep the quorum.',
     );
-    expect(say(cutOf('bridge', FIVE, 'n4').links)).toBe(
+    expect(say(partitionFromPreset('bridge', FIVE, 'n4').links)).toBe(
       'Cuts 8 links; every node can still be reached through others.',
     );
     expect(say(allLinks(FIVE))).toBe('Cuts 20 links; no side has a quorum.');
-    expect(say(cutOf('one-way', FIVE, 'n4').links)).toBe(
+    expect(say(partitionFromPreset('one-way', FIVE, 'n4').links)).toBe(
       'Cuts 4 links; every node can still be reached through others.',
     );
   });
   it('halves with the leader in the minority, a ring in which each hears a majority', () => {
-    expect(cutOf('halves', FIVE, 'n4').shape).toBe('n1 n4 | n2 n3 n5');
-    const ring = new Set(cutOf('majority-ring', FIVE, 'n1').links);
+    expect(partitionFromPreset('halves', FIVE, 'n4').shape).toBe('n1 n4 | n2 n3 n5');
+    const ring = new Set(partitionFromPreset('majority-ring', FIVE, 'n1').links);
     for (const to of FIVE)
       expect(
         FIVE.filter((from) => from !== to && !ring.has(`${from}>${to}`)),
@@ -94,7 +105,7 @@ describe('a fault', () => {
   });
   it('of a foreign trace is named by what is understood of it', () => {
     expect(title('partition', ['n1>n2'])).toBe('partition n1 → n2');
-    expect(faultWhat({ type: 'delay', parameters: { delay: 7, share: 'x' } })).toBe('delay');
+    expect(describeFaultEffect({ type: 'delay', parameters: { delay: 7, share: 'x' } })).toBe('delay');
   });
 });
 
@@ -110,7 +121,7 @@ describe('a link on the topology', () => {
   });
   it('shows what acts on it and what it holds', () => {
     const held = { id: 'n1/1/9', from: 'n1', type: 'AppendEntries', term: 2, sinceNs: 5 };
-    const found = troubles(
+    const found = collectLinkFaults(
       [
         { id: 'f1', type: 'partition', targets: ['n1>n2'], parameters: {}, startedNs: 0 },
         { id: 'f2', type: 'loss', targets: ['n2>n1'], parameters: { share: 0.5 }, startedNs: 0 },
@@ -135,19 +146,24 @@ describe('a cluster that is frozen', () => {
   const nodes = [node('n1'), node('n2'), node('n3', { status: 'killed' })];
 
   it('is one in which every clock that runs stands still and messages are held', () => {
-    expect(isFrozen(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2'), hold])).toBe(true);
-    expect(isFrozen(nodes, [freeze('f1', 'n1'), hold])).toBe(false);
-    expect(isFrozen(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2')])).toBe(false);
+    expect(isClusterFrozen(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2'), hold])).toBe(true);
+    expect(isClusterFrozen(nodes, [freeze('f1', 'n1'), hold])).toBe(false);
+    expect(isClusterFrozen(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2')])).toBe(false);
   });
   it('is none while only some messages are held, or some links are open', () => {
     const frozen = [freeze('f1', 'n1'), freeze('f2', 'n2')];
     const votes = { ...hold, parameters: { messages: ['RequestVote'] } };
-    expect(isFrozen(nodes, [...frozen, votes])).toBe(false);
-    expect(isFrozen(nodes, [...frozen, { ...hold, targets: ['n1>n2'] }])).toBe(false);
-    expect(breakages(nodes, [...frozen, votes]).map(({ fault }) => fault)).toEqual([null, 'f1', 'f2', 'f3']);
+    expect(isClusterFrozen(nodes, [...frozen, votes])).toBe(false);
+    expect(isClusterFrozen(nodes, [...frozen, { ...hold, targets: ['n1>n2'] }])).toBe(false);
+    expect(listActiveProblems(nodes, [...frozen, votes]).map(({ fault }) => fault)).toEqual([
+      null,
+      'f1',
+      'f2',
+      'f3',
+    ]);
   });
   it('is one thing to mend, beside what else is broken', () => {
-    const list = breakages(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2'), hold]);
+    const list = listActiveProblems(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2'), hold]);
     expect(list.map(({ text, remedy }) => [text, remedy?.command])).toEqual([
       ['n3 killed', { kind: 'restart', node: 'n3' }],
       ['frozen, step by step', { kind: 'stepping', on: false }],
@@ -164,6 +180,6 @@ describe('a fault that lasts for a time', () => {
       parameters: { share: 1, forMs: 250 },
       startedNs: 5e9,
     };
-    expect(breakages([], [loss])).toMatchObject([{ text: 'loss 100 % n1 → n2', untilNs: 5.25e9 }]);
+    expect(listActiveProblems([], [loss])).toMatchObject([{ text: 'loss 100 % n1 → n2', untilNs: 5.25e9 }]);
   });
 });

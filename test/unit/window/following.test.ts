@@ -1,18 +1,18 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { wordsOf } from '../../../src-main/api/index.ts';
+import { getVocabulary } from '../../../src-main/api/index.ts';
 import type {
   EntryStory,
   EventDetail,
   MessageRow,
-  StoryMoment,
+  StoryStep,
   TraceEvent,
 } from '../../../src-main/api/index.ts';
 import {
-  formatTarget,
-  parseEntry,
-  parseTarget,
+  formatFollowTarget,
+  parseEntryTarget,
+  parseFollowTarget,
 } from '../../../src-renderer/features/following/follow-target.ts';
-import { followedEntry } from '../../../src-renderer/features/following/followed-story.ts';
+import { buildFollowedEntry } from '../../../src-renderer/features/following/followed-story.ts';
 import { followingCommands } from '../../../src-renderer/features/following/following-commands.ts';
 import { useFollowingStore } from '../../../src-renderer/features/following/following-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
@@ -38,7 +38,7 @@ const SENT: MessageRow = {
   granted: null,
 };
 
-function moment(where: string, stage: StoryMoment['stage'], atNs: number, seq: number): StoryMoment {
+function moment(where: string, stage: StoryStep['stage'], atNs: number, seq: number): StoryStep {
   return {
     where,
     stage,
@@ -147,7 +147,11 @@ describe('an entry that is followed', () => {
         { ...moment('n3', 'taught', 6_000, 12), ballot: 201 },
       ],
     };
-    const { title, moments } = followedEntry({ kind: 'entry', index: 7, term: 103 }, story, wordsOf('paxos'));
+    const { title, moments } = buildFollowedEntry(
+      { kind: 'entry', index: 7, term: 103 },
+      story,
+      getVocabulary('paxos'),
+    );
     expect(title).toBe('Slot 7 of ballot 1.n3');
     expect(moments.map(({ node, label, tone }) => `${node} ${label} (${tone})`)).toEqual([
       'n3 proposed in 1.n3 (begun)',
@@ -269,12 +273,12 @@ describe('cause and effects', () => {
 describe('what is followed, in words', () => {
   it('is read back from how links name it', () => {
     for (const text of ['entry:1353@5', 'entry:7', 'operation:c1/7', 'message:n3/1/204']) {
-      const target = parseTarget(text);
-      expect(target && formatTarget(target)).toBe(text);
+      const target = parseFollowTarget(text);
+      expect(target && formatFollowTarget(target)).toBe(text);
     }
-    expect(parseTarget('entry:0')).toBeNull();
-    expect(parseTarget('planet:mars')).toBeNull();
-    expect(parseEntry('1,353@5')).toEqual({ kind: 'entry', index: 1_353, term: 5 });
-    expect(parseEntry('five')).toBeNull();
+    expect(parseFollowTarget('entry:0')).toBeNull();
+    expect(parseFollowTarget('planet:mars')).toBeNull();
+    expect(parseEntryTarget('1,353@5')).toEqual({ kind: 'entry', index: 1_353, term: 5 });
+    expect(parseEntryTarget('five')).toBeNull();
   });
 });

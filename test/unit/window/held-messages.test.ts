@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageDetail } from '../../../src-main/api/index.ts';
 import {
-  GONE_MS,
-  heldLinks,
-  inPlace,
+  PLACEHOLDER_MS,
+  groupHeldByLink,
+  mergeRowsInPlace,
   type HeldLink,
-  type Waiting,
+  type AddressedHeldMessage,
 } from '../../../src-renderer/features/faults/held-rows.ts';
-import { wouldDo, type Receiver } from '../../../src-renderer/wording/held-message.ts';
-import { bodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
+import { predictDeliveryEffect, type ReceiverState } from '../../../src-renderer/wording/held-message.ts';
+import { messageBodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
 
 function message(type: string, body: object, given: Partial<MessageDetail> = {}): MessageDetail {
   return {
@@ -27,7 +27,7 @@ function message(type: string, body: object, given: Partial<MessageDetail> = {})
     ...given,
   };
 }
-const receiver: Receiver = {
+const receiver: ReceiverState = {
   ...{ id: 'n2', term: 3, votedFor: null, lastIndex: 6, commit: 4, snapshot: null },
   log: [
     { first: 1, last: 4, term: 1 },
@@ -65,18 +65,18 @@ describe('what a held message would do', () => {
     ['AppendEntries', { ...heartbeat, leaderCommit: 9 }, {}, 'n2 learns that all up to entry 6 is committed'],
     ['AppendEntriesReply', { success: true, matchIndex: 9 }, {}, 'n2 learns that n1 has all up to entry 9'],
   ])('is said of %s %j', (type, body, changed, words) => {
-    expect(wouldDo(message(type, body), { ...receiver, ...changed })).toBe(words);
+    expect(predictDeliveryEffect(message(type, body), { ...receiver, ...changed })).toBe(words);
   });
 
   it.each(['paxos', 'basic-paxos'])('is said in the words of %s', (protocol) => {
     const to = { ...receiver, term: 302 };
     const said = (type: string, body: object, term: number): string =>
-      wouldDo(message(type, body, { term }), to, protocol);
+      predictDeliveryEffect(message(type, body, { term }), to, protocol);
     expect(said('Prepare', { from: 1 }, 401)).toBe('n2 promises ballot 4.n1');
     expect(said('Prepare', { from: 1 }, 201)).toBe('n2 refuses: it has promised ballot 3.n2');
     expect(said('Accept', carrying(7, 7, 401), 401)).toBe('n2 accepts slot 7 in ballot 4.n1');
     // The inspector says the rest, in its own words, too.
-    expect(bodyFacts(message('Prepare', { from: 1 }, { term: 401 }), protocol)).toEqual([
+    expect(messageBodyFacts(message('Prepare', { from: 1 }, { term: 401 }), protocol)).toEqual([
       { name: 'slots from', value: '1' },
     ]);
     const given = message('Prepare', { from: 1 }, { term: 401, fate: 'delivered' });
@@ -85,7 +85,7 @@ describe('what a held message would do', () => {
 });
 
 describe('held messages', () => {
-  const waiting = (id: string, from: string, to: string, sinceNs: number): Waiting => ({
+  const waiting = (id: string, from: string, to: string, sinceNs: number): AddressedHeldMessage => ({
     ...{ id, from, to, type: 'AppendEntries', term: 3, sinceNs },
   });
   const messages = [
@@ -102,7 +102,7 @@ describe('held messages', () => {
     ]),
   );
   const shown = (unfolded: readonly string[]): string[] =>
-    heldLinks(messages, details, new Set(unfolded)).map(
+    groupHeldByLink(messages, details, new Set(unfolded)).map(
       ({ link, rows }) =>
         `${link}: ${rows.map((row) => row.messages.map(({ id }) => id).join('+')).join(' ')}`,
     );
@@ -119,23 +119,26 @@ describe('held messages', () => {
           `${link}: ${rows.map(({ messages: [first], goneMs }) => `${first?.id}${goneMs === undefined ? '' : ' gone'}`).join(', ')}`,
       );
     const listed = (ids: string): HeldLink[] =>
-      heldLinks(
+      groupHeldByLink(
         [...messages, waiting('f', 'n2', 'n1', 6)].filter(({ id }) => ids.includes(id)),
         new Map(),
         new Set(),
       );
-    const delivered = inPlace(listed('abc'), listed('cdf'), 100);
+    const delivered = mergeRowsInPlace(listed('abc'), listed('cdf'), 100);
     expect(told(delivered)).toEqual(['n1>n2: a gone, c, d', 'n1>n3: b gone', 'n2>n1: f']);
-    expect(told(inPlace(delivered, [], 200))).toEqual([
+    expect(told(mergeRowsInPlace(delivered, [], 200))).toEqual([
       'n1>n2: a gone, c gone, d gone',
       'n1>n3: b gone',
       'n2>n1: f gone',
     ]);
-    expect(told(inPlace(delivered, [], 100 + GONE_MS, true))).toEqual(told(inPlace(delivered, [], 200)));
+    expect(told(mergeRowsInPlace(delivered, [], 100 + PLACEHOLDER_MS, true))).toEqual(
+      told(mergeRowsInPlace(delivered, [], 200)),
+    );
     // Each has its own time, however much goes on changing.
-    expect(told(inPlace(inPlace(delivered, listed('df'), 200), listed('df'), 100 + GONE_MS))).toEqual([
-      'n1>n2: c gone, d',
-      'n2>n1: f',
-    ]);
+    expect(
+      told(
+        mergeRowsInPlace(mergeRowsInPlace(delivered, listed('df'), 200), listed('df'), 100 + PLACEHOLDER_MS),
+      ),
+    ).toEqual(['n1>n2: c gone, d', 'n2>n1: f']);
   });
 });

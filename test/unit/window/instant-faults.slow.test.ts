@@ -3,19 +3,19 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { Readings } from '../../../src-main/experiments/measures/measures.ts';
+import { MeasureCollector } from '../../../src-main/experiments/measures/measures.ts';
 import { randomStream } from '../../../src-main/node/random.ts';
-import { beginningOf } from '../../../src-main/scenarios/beginning.ts';
-import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { StagedRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
 import { eventId, type TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readAllEvents } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { electionFigures } from '../../../src-renderer/components/charts/series.ts';
-import { cutOffLeaders } from '../../../src-renderer/features/faults/sides-store.ts';
+import { summarizeElections } from '../../../src-renderer/components/charts/series.ts';
+import { findLeadersWithoutQuorum } from '../../../src-renderer/features/faults/sides-store.ts';
 import { sized } from '../../full-size.ts';
 import { expectSqlToAgree } from '../trace/independent-sql.ts';
 
@@ -63,9 +63,11 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     const text = scenarioText(seed);
     const scenario = parseScenario('instant.yaml', text);
-    const { protocol, options } = beginningOf(scenario, { protocol: seed % 3 === 0 ? 'paxos' : 'raft' });
+    const { protocol, options } = resolveClusterSetup(scenario, {
+      protocol: seed % 3 === 0 ? 'paxos' : 'raft',
+    });
     const { profile, nodes } = scenario.cluster;
-    const header = runHeader({
+    const header = createRunHeader({
       title: scenario.title,
       protocol,
       profile,
@@ -87,8 +89,8 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     // As an experiment does: from the events as they happen.
     const happened: TraceEvent[] = [];
     const plan = { scenario, nodes: header.nodes, protocol, options, seed };
-    await new StagedRun(plan, (event) => happened.push(event)).perform();
-    const readings = new Readings(['leaderless'], options);
+    await new VirtualRun(plan, (event) => happened.push(event)).perform();
+    const readings = new MeasureCollector(['leaderless'], options);
     for (const event of happened) if (readings.kinds.has(event.kind)) readings.feed(event);
     const database = openDatabase(traceFile, { readonly: true });
     const measured = readings.read(database)['leaderless'];
@@ -103,10 +105,10 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     const faultNs = trace.query('faults', {}).faults.findLast(({ fromNs }) => fromNs <= lastLossNs)!.fromNs;
     expect(measured).toBe(lengthsMs[leaderless.findIndex(({ fromNs }) => fromNs >= faultNs)]);
     for (const [at, period] of leaderless.entries()) {
-      expect(electionFigures(elections, [period]).medianLeaderlessMs).toBeCloseTo(lengthsMs[at]!, 6);
+      expect(summarizeElections(elections, [period]).medianLeaderlessMs).toBeCloseTo(lengthsMs[at]!, 6);
       const able = (atNs: number) => {
         const { nodes, faults } = trace.query('stateAt', { atNs });
-        const cutOff = cutOffLeaders(nodes, faults, 0);
+        const cutOff = findLeadersWithoutQuorum(nodes, faults, 0);
         return nodes.filter(
           ({ id, role, status }) => role === 'leader' && status === 'running' && !cutOff.has(id),
         );

@@ -6,8 +6,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Readings } from '../../../src-main/experiments/measures/measures.ts';
-import { runHeader } from '../../../src-main/scenarios/header.ts';
+import { MeasureCollector } from '../../../src-main/experiments/measures/measures.ts';
+import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile, resolveOptions } from '../../../src-main/scenarios/profile.ts';
 import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
@@ -15,10 +15,10 @@ import { formatMilliseconds } from '../../../src-main/trace/model/time-format.ts
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readEventsOfKinds } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { electionFigures } from '../../../src-renderer/components/charts/series.ts';
-import { figuresTable } from '../../../src-renderer/features/compare/figures-table.ts';
-import { electionSentence, stretchSentence } from '../../../src-renderer/stores/elections.ts';
-import { electionSum, interruptionSum } from '../../../src-renderer/wording/election-times.ts';
+import { summarizeElections } from '../../../src-renderer/components/charts/series.ts';
+import { buildMetricsTable } from '../../../src-renderer/features/compare/figures-table.ts';
+import { describeElection, describeLeaderlessPeriod } from '../../../src-renderer/stores/elections.ts';
+import { formatElectionBreakdown, formatInterruption } from '../../../src-renderer/wording/election-times.ts';
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'leaderless-everywhere-'))));
@@ -63,14 +63,14 @@ async function run(name: string, text: string) {
   const scenario = parseScenario('leaderless.yaml', text);
   const { profile, options: overrides, nodes } = scenario.cluster;
   const options = resolveOptions(readProfile(profile), overrides);
-  const header = runHeader({ title: scenario.title, profile, options, nodes, seed: 3, scenario: text });
+  const header = createRunHeader({ title: scenario.title, profile, options, nodes, seed: 3, scenario: text });
   const own = path.join(folder, name);
   const traceFile = path.join(own, 'run.qlab');
   const result = await runSimulated({ scenario, header, options, folder: own, traceFile });
   expect(result).toMatchObject({ failure: null, findings: [] });
 
   const database = openDatabase(traceFile, { readonly: true });
-  const readings = new Readings(['leaderless', 'detection', 'campaign', 'firstCommit'], options);
+  const readings = new MeasureCollector(['leaderless', 'detection', 'campaign', 'firstCommit'], options);
   for (const event of readEventsOfKinds(database, readings.kinds)) readings.feed(event);
   const measured = readings.read(database);
   database.close();
@@ -93,14 +93,14 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
   if (stretch === undefined) throw new Error('no leader was lost');
   const ms = result.leaderless[0]?.ms ?? NaN;
   expect(measured['leaderless']).toBeCloseTo(ms, 6);
-  expect(electionFigures(elections, [stretch]).medianLeaderlessMs).toBeCloseTo(ms, 6);
+  expect(summarizeElections(elections, [stretch]).medianLeaderlessMs).toBeCloseTo(ms, 6);
   const side = { info, elections, leaderless: [stretch], figures, costs: null };
-  const compared = figuresTable(side, side).flatMap(({ rows }) => rows);
+  const compared = buildMetricsTable(side, side).flatMap(({ rows }) => rows);
   expect(compared.find(({ name }) => name === 'median leaderless time')?.a).toBeCloseTo(ms, 6);
   const election = elections.find(({ number }) => number === stretch.election);
-  const badge = election ? electionSentence(election) : stretchSentence(stretch, info.durationNs);
+  const badge = election ? describeElection(election) : describeLeaderlessPeriod(stretch, info.durationNs);
   expect(badge).toContain(formatMilliseconds(ms));
-  const timeline = election ? electionSum(election) : interruptionSum(stretch);
+  const timeline = election ? formatElectionBreakdown(election) : formatInterruption(stretch);
   expect(timeline.split(/ =|, /)[0]).toBe(formatMilliseconds(ms));
   if (election) {
     const told = result.elections.find(({ term }) => term === election.term);

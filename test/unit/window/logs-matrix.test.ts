@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { wordsOf } from '../../../src-main/api/index.ts';
+import { getVocabulary } from '../../../src-main/api/index.ts';
 import type { LogWindow } from '../../../src-main/api/index.ts';
-import { cellBeside, matrixRows } from '../../../src-renderer/features/timeline/matrix-rows.ts';
+import { findAdjacentCell, buildMatrixRows } from '../../../src-renderer/features/timeline/matrix-rows.ts';
 import type { MatrixCell } from '../../../src-renderer/features/timeline/matrix-rows.ts';
-import { chosenValue, slotsInWords } from '../../../src-renderer/features/timeline/slot-words.ts';
+import { chosenValue, describeSlots } from '../../../src-renderer/features/timeline/slot-words.ts';
 
 const WINDOW: LogWindow = {
   firstIndex: 4,
@@ -26,14 +26,14 @@ const INDEXES = [4, 5, 6, 7];
 
 describe('the logs of all nodes', () => {
   it('mark what each node knows to be committed, and the last entry it has applied', () => {
-    const [first] = matrixRows(WINDOW, INDEXES);
+    const [first] = buildMatrixRows(WINDOW, INDEXES);
     expect(first?.cells.map(({ committed }) => committed)).toEqual([true, true, true, false]);
     expect(first?.cells.find(({ commitMark }) => commitMark)?.index).toBe(6);
     expect(first?.cells.find(({ appliedMark }) => appliedMark)?.index).toBe(5);
   });
 
   it('say of each entry its term, what it holds and how far it has come', () => {
-    const [first, second] = matrixRows(WINDOW, INDEXES);
+    const [first, second] = buildMatrixRows(WINDOW, INDEXES);
     expect(first?.cells.map(({ title }) => title)).toEqual([
       'n1, entry 4 of term 1 (committed, applied)',
       'n1, entry 5 of term 1: put lamp on (committed, applied)',
@@ -48,15 +48,15 @@ describe('the logs of all nodes', () => {
   });
 
   it('are walked with arrow keys, past what is empty', () => {
-    const logs = matrixRows(WINDOW, INDEXES);
-    expect(cellBeside('ArrowRight', logs, 'n1', 5)).toEqual({ node: 'n1', index: 6 });
-    expect(cellBeside('ArrowDown', logs, 'n1', 6)).toEqual({ node: 'n2', index: 6 });
-    expect(cellBeside('ArrowDown', logs, 'n1', 7)).toBeNull();
-    expect(cellBeside('ArrowUp', logs, 'n1', 5)).toBeNull();
-    expect(cellBeside('Enter', logs, 'n1', 5)).toBeUndefined();
-    const slots = matrixRows(SLOTS, [1, 2, 3, 4], wordsOf('paxos'));
-    expect(cellBeside('ArrowRight', slots, 'n2', 1)).toEqual({ node: 'n2', index: 3 });
-    expect(cellBeside('ArrowRight', slots, 'n2', 3)).toBeNull();
+    const logs = buildMatrixRows(WINDOW, INDEXES);
+    expect(findAdjacentCell('ArrowRight', logs, 'n1', 5)).toEqual({ node: 'n1', index: 6 });
+    expect(findAdjacentCell('ArrowDown', logs, 'n1', 6)).toEqual({ node: 'n2', index: 6 });
+    expect(findAdjacentCell('ArrowDown', logs, 'n1', 7)).toBeNull();
+    expect(findAdjacentCell('ArrowUp', logs, 'n1', 5)).toBeNull();
+    expect(findAdjacentCell('Enter', logs, 'n1', 5)).toBeUndefined();
+    const slots = buildMatrixRows(SLOTS, [1, 2, 3, 4], getVocabulary('paxos'));
+    expect(findAdjacentCell('ArrowRight', slots, 'n2', 1)).toEqual({ node: 'n2', index: 3 });
+    expect(findAdjacentCell('ArrowRight', slots, 'n2', 3)).toBeNull();
   });
 });
 
@@ -86,8 +86,8 @@ const SLOTS: LogWindow = {
 };
 
 describe('the slots of Paxos', () => {
-  const words = wordsOf('paxos');
-  const rows = matrixRows(
+  const words = getVocabulary('paxos');
+  const rows = buildMatrixRows(
     SLOTS,
     INDEXES.map((index) => index - 3),
     words,
@@ -104,7 +104,7 @@ describe('the slots of Paxos', () => {
     expect(marked(({ unknownHere }) => unknownHere)).toEqual([[3], [2], [1, 2, 3]]);
     expect(marked(({ outbid }) => outbid)).toEqual([[], [], []]);
     const older = SLOTS.nodes.map((node) => ({ ...node, promise: 302 }));
-    const outbid = matrixRows({ ...SLOTS, nodes: older }, [1, 2, 3, 4], words);
+    const outbid = buildMatrixRows({ ...SLOTS, nodes: older }, [1, 2, 3, 4], words);
     expect(outbid.map(({ cells }) => cells.filter((cell) => cell.outbid).length)).toEqual([2, 0, 1]);
     expect(outbid[0]?.cells[3]?.title).toBe(
       'n1, slot 4 of ballot 2.n1: put door shut (accepted, not known as chosen, 3.n2 promised since)',
@@ -146,7 +146,7 @@ describe('the slots of Paxos', () => {
   });
 
   it('are told in words, the newest first', () => {
-    const told = slotsInWords(SLOTS, rows, [1, 2, 3, 4, 5], words);
+    const told = describeSlots(SLOTS, rows, [1, 2, 3, 4, 5], words);
     expect(told.map(({ index, value, term }) => [index, value, term])).toEqual([
       [4, 'none yet', 201],
       [3, 'no-op', 103],

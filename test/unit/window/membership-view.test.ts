@@ -1,36 +1,40 @@
 /** What the window says of members, snapshots, leases, transfers and reads. */
-import { timeAxis } from '../../../src-renderer/drawing/axis.ts';
+import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createSSRApp } from 'vue';
 import type { Component } from 'vue';
 import { renderToString } from 'vue/server-renderer';
-import type { Configuration, ConfigurationInForce, MessageDetail } from '../../../src-main/api/index.ts';
+import type { Configuration, ActiveConfiguration, MessageDetail } from '../../../src-main/api/index.ts';
 import { isQuorum } from '../../../src-main/api/index.ts';
 import { parseCall } from '../../../src-main/api/schemas.ts';
 import { commandState, defineCommands, runCommand } from '../../../src-renderer/commands/registry.ts';
 import RoleGlyph from '../../../src-renderer/components/RoleGlyph.vue';
 import { clusterCommands } from '../../../src-renderer/features/cluster/cluster-commands.ts';
-import { parseLine } from '../../../src-renderer/features/cluster/console-line.ts';
+import { parseConsoleLine } from '../../../src-renderer/features/cluster/console-line.ts';
 import { useConsoleStore } from '../../../src-renderer/features/cluster/console-store.ts';
 import NodeBox from '../../../src-renderer/features/cluster/NodeBox.vue';
-import { flightLabel, isVote } from '../../../src-renderer/features/cluster/topology/flights.ts';
+import { flightLabel, isElectionMessage } from '../../../src-renderer/features/cluster/topology/flights.ts';
 import FollowerTable from '../../../src-renderer/features/inspector/FollowerTable.vue';
 import MemberList from '../../../src-renderer/features/inspector/MemberList.vue';
 import { snapshotBlock } from '../../../src-renderer/features/timeline/log-window.ts';
-import { styleOf } from '../../../src-renderer/features/timeline/picture/arrows.ts';
-import { hitMark, placeMarks } from '../../../src-renderer/features/timeline/picture/lane-marks.ts';
+import { getMessageStyle } from '../../../src-renderer/features/timeline/picture/arrows.ts';
+import { findMarkAt, placeMarks } from '../../../src-renderer/features/timeline/picture/lane-marks.ts';
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
-import { formOf, labelOf } from '../../../src-renderer/features/timeline/picture/segments.ts';
+import { getLaneShape, segmentLabel } from '../../../src-renderer/features/timeline/picture/segments.ts';
 import { tooltipText } from '../../../src-renderer/features/timeline/tooltip.ts';
 import { useClusterState } from '../../../src-renderer/stores/cluster-state.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useSelectionStore } from '../../../src-renderer/stores/selection.ts';
-import { configurationOf, originWords, standingWord } from '../../../src-renderer/wording/membership.ts';
-import { bodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
+import {
+  getClusterConfiguration,
+  describeConfigurationOrigin,
+  membershipLabel,
+} from '../../../src-renderer/wording/membership.ts';
+import { messageBodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
 import { nodeFacts } from '../../../src-renderer/wording/node-facts.ts';
 import { nodeDetail } from '../../../src-renderer/wording/nodes.ts';
-import { targetWords } from '../../../src-renderer/wording/targets.ts';
+import { formatFaultTargets } from '../../../src-renderer/wording/targets.ts';
 import { clusterState, node, openWindow, RUN, settle, snapshotAt, summary } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
 import { laneMark, message, segment } from './timeline-rows.ts';
@@ -51,7 +55,7 @@ const JOINT: Configuration = {
   autoLeave: true,
 };
 
-function inForce(configuration: Configuration, index = 9, committed = true): ConfigurationInForce {
+function inForce(configuration: Configuration, index = 9, committed = true): ActiveConfiguration {
   return { configuration, index, committed };
 }
 
@@ -87,17 +91,17 @@ describe('who takes part', () => {
     const first = inForce({ ...NOBODY, voters: ['n1', 'n2'] }, 0);
     const next = inForce({ ...NOBODY, voters: ['n1', 'n2', 'n3'] }, 7, false);
     const leader = node('n2', { role: 'leader', term: 4, configuration: next });
-    expect(configurationOf([old, leader, node('n3', { configuration: first })])).toBe(next);
+    expect(getClusterConfiguration([old, leader, node('n3', { configuration: first })])).toBe(next);
     const [a, b] = [node('n1', { configuration: first }), node('n2', { configuration: next })];
-    expect(configurationOf([a, b])).toBe(first);
-    expect(configurationOf([node('n1')])).toBeNull();
+    expect(getClusterConfiguration([a, b])).toBe(first);
+    expect(getClusterConfiguration([node('n1')])).toBeNull();
   });
 
   it('is told of each node where its role does not tell it', () => {
     const joint = inForce(JOINT);
-    const words = ['n1', 'n2', 'n4', 'n5', 'n6'].map((id) => standingWord(node(id), joint));
+    const words = ['n1', 'n2', 'n4', 'n5', 'n6'].map((id) => membershipLabel(node(id), joint));
     expect(words).toEqual(['leaving', null, 'joining', null, 'no member']);
-    expect(standingWord(node('n6', { lastIndex: 3 }), joint)).toBe('left');
+    expect(membershipLabel(node('n6', { lastIndex: 3 }), joint)).toBe('left');
   });
 
   it('decides what a quorum is: a majority of both halves while joint', () => {
@@ -112,7 +116,7 @@ describe('who takes part', () => {
     expect(shown).toContain('old voters n1 n2 n3 new voters n2 n3 n4 learners n5');
     expect(shown).toContain('entry 14, not committed yet');
     expect(shown).toContain('a majority of the old voters and one of the new');
-    expect(originWords(inForce(JOINT, 0))).toBe('as the cluster began');
+    expect(describeConfigurationOrigin(inForce(JOINT, 0))).toBe('as the cluster began');
   });
 });
 
@@ -199,8 +203,8 @@ describe('a node', () => {
 describe('the timeline', () => {
   it('tells a pre-candidacy from a candidacy by its form', () => {
     const asks = segment({ role: 'pre-candidate', term: 4 });
-    expect([formOf(asks), labelOf(asks)]).toEqual(['pre-candidate', 'pre-candidate · term 4']);
-    expect(labelOf(segment({ role: 'learner', term: 4 }))).toBe('learner · term 4');
+    expect([getLaneShape(asks), segmentLabel(asks)]).toEqual(['pre-candidate', 'pre-candidate · term 4']);
+    expect(segmentLabel(segment({ role: 'learner', term: 4 }))).toBe('learner · term 4');
   });
 
   it('marks changes of members on the lane where they happened, and says how many fall together', () => {
@@ -211,16 +215,16 @@ describe('the timeline', () => {
       laneMark({ node: 'n2', atNs: 2e9 }),
       laneMark({ node: 'n7', atNs: 5e8 }),
     ];
-    const placed = placeMarks(marks, layout, timeAxis(view, layout.plotPx));
+    const placed = placeMarks(marks, layout, createTimeAxis(view, layout.plotPx));
     expect(placed.map(({ x }) => x)).toEqual([500]);
-    const hit = hitMark(placed, 503, layout.lanes[1]?.stripPx ?? 0);
+    const hit = findMarkAt(placed, 503, layout.lanes[1]?.stripPx ?? 0);
     expect(hit).toBe(placed[0]);
     if (!hit) throw new Error('nothing was hit');
     expect(tooltipText({ kind: 'mark', placed: hit }, [])).toEqual({
       title: 'n2: configuration adopted',
       lines: ['at 0.5000 s', 'n1 adopts the configuration of entry 13: n1 n2 n3', 'and 2 more here: zoom in'],
     });
-    expect(hitMark(placed, 520, layout.lanes[1]?.stripPx ?? 0)).toBeUndefined();
+    expect(findMarkAt(placed, 520, layout.lanes[1]?.stripPx ?? 0)).toBeUndefined();
   });
 
   it('shows what a snapshot holds as one block in the logs', () => {
@@ -242,14 +246,14 @@ describe('the messages beyond Figure 2', () => {
 
   it('are drawn each in a style of its own', () => {
     const types = ['PreVote', 'TimeoutNow', 'InstallSnapshot', 'ReadIndex', 'AppendEntries'];
-    expect(types.map((type) => styleOf(message({ type })))).toEqual([
+    expect(types.map((type) => getMessageStyle(message({ type })))).toEqual([
       'pre-vote',
       'hand-over',
       'snapshot',
       'read',
       'heartbeat',
     ]);
-    expect(isVote(message({ type: 'TimeoutNow' }))).toBe(true);
+    expect(isElectionMessage(message({ type: 'TimeoutNow' }))).toBe(true);
   });
 
   it('are named on their way for what they mean', () => {
@@ -272,7 +276,7 @@ describe('the messages beyond Figure 2', () => {
       total: 400_000,
       round: 7,
     });
-    expect(bodyFacts(chunk)).toEqual([
+    expect(messageBodyFacts(chunk)).toEqual([
       { name: 'snapshot of', value: '840 @ term 4' },
       { name: 'bytes', value: '262,144 – 362,144 of 400,000' },
       { name: 'members', value: 'n1 n2' },
@@ -288,7 +292,7 @@ describe('the messages beyond Figure 2', () => {
     );
     expect(refused).toMatchObject({ title: 'Why it was refused', dissertation: ['6.4'] });
     expect(
-      bodyFacts(detail('RequestVote', { lastLogIndex: 9, lastLogTerm: 2, transfer: true })),
+      messageBodyFacts(detail('RequestVote', { lastLogIndex: 9, lastLogTerm: 2, transfer: true })),
     ).toContainEqual({ name: 'transfer', value: 'the leader asked for this election' });
   });
 });
@@ -361,19 +365,19 @@ describe('commands', () => {
 
 describe('a fault on links', () => {
   it('is named by what its links are together, however many', () => {
-    expect(targetWords(['n1', 'n2'])).toBe('n1, n2');
-    expect(targetWords(['n1>n2'])).toBe('n1 → n2');
-    expect(targetWords(['n2>n1', 'n1>n2'])).toBe('n1 ⇄ n2');
+    expect(formatFaultTargets(['n1', 'n2'])).toBe('n1, n2');
+    expect(formatFaultTargets(['n1>n2'])).toBe('n1 → n2');
+    expect(formatFaultTargets(['n2>n1', 'n1>n2'])).toBe('n1 ⇄ n2');
     const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const links = nodes.flatMap((a) => nodes.filter((b) => b !== a).map((b) => `${a}>${b}`));
-    expect(targetWords(links)).toBe('all links');
-    expect(targetWords(links.slice(1))).toBe('n1 ⇄ n3, n1 ⇄ n4 and 8 more links');
+    expect(formatFaultTargets(links)).toBe('all links');
+    expect(formatFaultTargets(links.slice(1))).toBe('n1 ⇄ n3, n1 ⇄ n4 and 8 more links');
   });
 });
 
 describe('a read in the console', () => {
   it('says how it is to be made', () => {
-    const read = (line: string): unknown => parseLine(line, ['n1', 'n2']);
+    const read = (line: string): unknown => parseConsoleLine(line, ['n1', 'n2']);
     expect(read('get lamp --read-index')).toEqual({
       kind: 'command',
       command: { kind: 'get', key: 'lamp', read: 'read-index' },

@@ -1,7 +1,7 @@
 import { effectScope } from 'vue';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { MessageRow } from '../../../src-main/api/index.ts';
-import { useMessageWindow } from '../../../src-renderer/features/cluster/message-window.ts';
+import { useMessagesInFlight } from '../../../src-renderer/features/cluster/message-window.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { openWindow, RUN, settle, summary } from './fake-lab.ts';
@@ -57,7 +57,7 @@ describe('messages under way while a saved trace plays', () => {
     [10, -1],
   ] as const)('are seen at %f times its speed, direction %i, in every frame', async (rate, direction) => {
     const scope = effectScope();
-    const messages = scope.run(useMessageWindow);
+    const messages = scope.run(useMessagesInFlight);
     const cursor = useCursorStore();
     cursor.setRate(rate);
     // Early in a message's flight forwards, late in it backwards: 400 ms of the watcher's time.
@@ -76,7 +76,7 @@ describe('messages under way while a saved trace plays', () => {
 
   it('move towards their receiver forwards, and back to their sender backwards', async () => {
     const scope = effectScope();
-    const messages = scope.run(useMessageWindow);
+    const messages = scope.run(useMessagesInFlight);
     const cursor = useCursorStore();
     cursor.setRate(1 / 200);
     cursor.seek(4_000 * MS);

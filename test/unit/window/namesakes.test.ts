@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { namesakes } from '../../../src-renderer/features/runs/namesakes.ts';
+import { numberDuplicateTitles } from '../../../src-renderer/features/runs/namesakes.ts';
 import { summary } from './fake-lab.ts';
 
 it('runs of the same name are counted from the second on, in the order of their starts', () => {
@@ -9,5 +9,5 @@ it('runs of the same name are counted from the second on, in the order of their 
     summary({ runId: 'other', title: 'Another' }),
     summary({ runId: 'a', startedAt: first }),
   ];
-  expect([...namesakes(runs)]).toEqual([['b', 2]]);
+  expect([...numberDuplicateTitles(runs)]).toEqual([['b', 2]]);
 });

@@ -1,11 +1,11 @@
 /** What the window says of a run in which nobody leads. */
 import { expect, it } from 'vitest';
-import { wordsOf } from '../../../src-main/api/index.ts';
+import { getVocabulary } from '../../../src-main/api/index.ts';
 import { nodeFacts } from '../../../src-renderer/wording/node-facts.ts';
-import { nodeDetail, nodeLabel, nodeSentence } from '../../../src-renderer/wording/nodes.ts';
+import { nodeDetail, nodeAriaLabel, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
 import { node } from './fake-lab.ts';
 
-const WORDS = wordsOf('basic-paxos');
+const WORDS = getVocabulary('basic-paxos');
 const ownBallot = {
   ballot: 402,
   slot: 7,
@@ -19,8 +19,8 @@ const proposer = node('n2', { role: 'proposer', term: 501, votedFor: 'n1', ownBa
 
 it('a node is told by its own ballot, and by no leader', () => {
   expect(nodeDetail(proposer, 0, 0, WORDS)).toBe('outbid by 5.n1');
-  expect(nodeSentence(proposer, 2e9, WORDS)).toMatch(/^proposer for /);
-  expect(nodeLabel(proposer, 0, 0, null, WORDS)).toBe('n2, proposer, outbid by 5.n1');
+  expect(describeNodeStatus(proposer, 2e9, WORDS)).toMatch(/^proposer for /);
+  expect(nodeAriaLabel(proposer, 0, 0, null, WORDS)).toBe('n2, proposer, outbid by 5.n1');
   const facts = new Map(nodeFacts(proposer, 0, false, WORDS));
   expect(facts.get('own ballot')).toBe('4.n2 for slot 7, outbid by 5.n1');
   expect([...facts.keys()]).not.toContain('leader');
@@ -29,8 +29,8 @@ it('a node is told by its own ballot, and by no leader', () => {
 it('before the first ballot there is none, and no ballot 0', () => {
   const { ownBallot: _, ...idle } = node('n3', { role: 'proposer', term: 0, votedFor: null });
   const said = [
-    nodeSentence(idle, 0, WORDS),
-    nodeLabel(idle, 0, 0, null, WORDS),
+    describeNodeStatus(idle, 0, WORDS),
+    nodeAriaLabel(idle, 0, 0, null, WORDS),
     ...nodeFacts(idle, 0, false, WORDS).flat(),
     WORDS.named(0),
   ].join('; ');

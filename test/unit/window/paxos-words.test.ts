@@ -1,24 +1,24 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { lackOf, wordsOf } from '../../../src-main/api/index.ts';
+import { whyUnsupported, getVocabulary } from '../../../src-main/api/index.ts';
 import type { EventDetail, MessageDetail, NodeState, TraceEvent } from '../../../src-main/api/index.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
-import { ballotAbove, proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
+import { nextBallot, proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
 import { describeEvent } from '../../../src-main/trace/model/describe.ts';
-import { cellOf } from '../../../src-main/trace/model/protocol-words.ts';
-import { parseEntry } from '../../../src-renderer/features/following/follow-target.ts';
-import { labelOf } from '../../../src-renderer/features/timeline/picture/segments.ts';
+import { termToCell } from '../../../src-main/trace/model/protocol-words.ts';
+import { parseEntryTarget } from '../../../src-renderer/features/following/follow-target.ts';
+import { segmentLabel } from '../../../src-renderer/features/timeline/picture/segments.ts';
 import { electionTitle } from '../../../src-renderer/drawing/spans.ts';
 import { useControlStore } from '../../../src-renderer/stores/control.ts';
 import { completionsAt, parseFilter } from '../../../src-renderer/stores/filter-line.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { eventFacts } from '../../../src-renderer/wording/events.ts';
-import { bodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
+import { messageBodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
 import { nodeFacts } from '../../../src-renderer/wording/node-facts.ts';
-import { nodeDetail, nodeSentence } from '../../../src-renderer/wording/nodes.ts';
+import { nodeDetail, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
 import { node, openWindow, RUN, summary } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
 
-const PAXOS = wordsOf('paxos');
+const PAXOS = getVocabulary('paxos');
 const KNOWN = { nodes: ['n1', 'n2', 'n3'], protocol: 'paxos' };
 
 function event(payload: object): TraceEvent {
@@ -27,14 +27,14 @@ function event(payload: object): TraceEvent {
 
 describe('a ballot', () => {
   it('is written with its round and whose it is', () => {
-    const ballot = ballotAbove(407, 'n2');
+    const ballot = nextBallot(407, 'n2');
     expect(PAXOS.number(ballot)).toBe(`5.${proposerOf(ballot)}`);
     expect(PAXOS.number(ballot)).toBe('5.n2');
-    expect(wordsOf('raft').number(502)).toBe('502');
+    expect(getVocabulary('raft').number(502)).toBe('502');
   });
 
   it('stands in tables as it is written, where a term stays a number', () => {
-    expect([cellOf(PAXOS, 502), cellOf(wordsOf('raft'), 502)]).toEqual(['5.n2', 502]);
+    expect([termToCell(PAXOS, 502), termToCell(getVocabulary('raft'), 502)]).toEqual(['5.n2', 502]);
   });
 
   it('has the colour of its proposer in every round', () => {
@@ -56,11 +56,11 @@ describe('a ballot', () => {
 
 describe('a slot to be followed', () => {
   it('is named by its ballot, if it must be', () => {
-    expect(parseEntry('1353@5.n2', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: 502 });
-    expect(parseEntry('1353', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: null });
+    expect(parseEntryTarget('1353@5.n2', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: 502 });
+    expect(parseEntryTarget('1353', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: null });
     // Several ballots have this round.
-    expect(parseEntry('1353@5', PAXOS)).toBeNull();
-    expect(parseEntry('1353@5.n2')).toBeNull();
+    expect(parseEntryTarget('1353@5', PAXOS)).toBeNull();
+    expect(parseEntryTarget('1353@5.n2')).toBeNull();
   });
 });
 
@@ -147,7 +147,7 @@ describe('a node of Paxos', () => {
   });
 
   it('prepares ballots and counts promises', () => {
-    expect(nodeSentence(preparing, 1e9, PAXOS)).toBe('preparing ballot 5.n2 for 1.0 s');
+    expect(describeNodeStatus(preparing, 1e9, PAXOS)).toBe('preparing ballot 5.n2 for 1.0 s');
     expect(nodeDetail(preparing, 0, 0, PAXOS)).toBe('2 promises');
     const facts = new Map(nodeFacts(preparing, 0, false, PAXOS));
     expect(facts.get('promised to')).toBe('n2 in ballot 5.n2');
@@ -164,8 +164,8 @@ describe('a node of Paxos', () => {
       role: 'candidate',
       term: 502,
     } as const;
-    expect(labelOf(lane, PAXOS)).toBe('preparing · ballot 5.n2');
-    expect(labelOf({ ...lane, role: 'follower' }, PAXOS)).toBe('ballot 5.n2');
+    expect(segmentLabel(lane, PAXOS)).toBe('preparing · ballot 5.n2');
+    expect(segmentLabel({ ...lane, role: 'follower' }, PAXOS)).toBe('ballot 5.n2');
     expect(electionTitle({ leader: 'n2', term: 502 } as Parameters<typeof electionTitle>[0], PAXOS)).toBe(
       'election → n2, ballot 5.n2',
     );
@@ -195,7 +195,10 @@ describe('a message of Paxos', () => {
   };
 
   it('says which slots it tells of, and cites the paper', () => {
-    expect(bodyFacts(promise, 'paxos')).toContainEqual({ name: 'had accepted', value: 'slots 4 to 5' });
+    expect(messageBodyFacts(promise, 'paxos')).toContainEqual({
+      name: 'had accepted',
+      value: 'slots 4 to 5',
+    });
     const { text, sections } = explainMessage(promise, [], 'paxos');
     expect(text).toContain('n3 promises n2 to accept nothing below ballot 5.n2');
     expect(sections).toContain('2.2');
@@ -242,7 +245,7 @@ describe('the window over a run of Paxos', () => {
     expect(refused).toContain('change-membership');
     for (const kind of refused)
       expect(
-        lackOf('paxos', kind === 'transfer-leadership' ? 'transfer' : (kind as 'leave-joint')),
+        whyUnsupported('paxos', kind === 'transfer-leadership' ? 'transfer' : (kind as 'leave-joint')),
       ).toBeDefined();
   });
 });

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
-import { advance, rateLabel, rateWords } from '../../../src-renderer/stores/playback.ts';
-import { replayElection, replayStretch } from '../../../src-renderer/stores/replays.ts';
+import { advanceCursor, formatSpeed, describeSpeed } from '../../../src-renderer/stores/playback.ts';
+import { replayElection, replayRange } from '../../../src-renderer/stores/replays.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { election } from './timeline-rows.ts';
 import { openWindow, RUN, settle, snapshotAt, summary } from './fake-lab.ts';
@@ -10,39 +10,39 @@ import type { FakeLab, Frames } from './fake-lab.ts';
 describe('the arithmetic of playback', () => {
   it('moves as much as time passed, times the rate', () => {
     const frame = { atNs: 1e9, direction: 1, elapsedMs: 100, endNs: 8e9 } as const;
-    expect(advance({ ...frame, rate: 1 })).toEqual({ atNs: 1.1e9, met: null });
-    expect(advance({ ...frame, rate: 1 / 200 })).toEqual({ atNs: 1e9 + 500_000, met: null });
-    expect(advance({ ...frame, rate: 1, direction: -1 })).toEqual({ atNs: 0.9e9, met: null });
+    expect(advanceCursor({ ...frame, rate: 1 })).toEqual({ atNs: 1.1e9, met: null });
+    expect(advanceCursor({ ...frame, rate: 1 / 200 })).toEqual({ atNs: 1e9 + 500_000, met: null });
+    expect(advanceCursor({ ...frame, rate: 1, direction: -1 })).toEqual({ atNs: 0.9e9, met: null });
   });
 
   it('moves by whole nanoseconds, and by one at least', () => {
-    const moved = advance({ atNs: 5, rate: 1e-9, direction: 1, elapsedMs: 30, endNs: 100 });
+    const moved = advanceCursor({ atNs: 5, rate: 1e-9, direction: 1, elapsedMs: 30, endNs: 100 });
     expect(moved).toEqual({ atNs: 6, met: null });
   });
 
   it('stops at both ends and says which it met', () => {
-    expect(advance({ atNs: 7.99e9, rate: 1, direction: 1, elapsedMs: 100, endNs: 8e9 })).toEqual({
+    expect(advanceCursor({ atNs: 7.99e9, rate: 1, direction: 1, elapsedMs: 100, endNs: 8e9 })).toEqual({
       atNs: 8e9,
       met: 'end',
     });
-    expect(advance({ atNs: 1e6, rate: 1, direction: -1, elapsedMs: 100, endNs: 8e9 })).toEqual({
+    expect(advanceCursor({ atNs: 1e6, rate: 1, direction: -1, elapsedMs: 100, endNs: 8e9 })).toEqual({
       atNs: 0,
       met: 'start',
     });
   });
 
   it('names rates as people say them', () => {
-    expect([100, 1, 1 / 10, 1 / 200, 1 / 10_000].map(rateLabel)).toEqual([
+    expect([100, 1, 1 / 10, 1 / 200, 1 / 10_000].map(formatSpeed)).toEqual([
       '100×',
       '1×',
       '1/10',
       '1/200',
       '1/10,000',
     ]);
-    expect(rateWords(1 / 200)).toBe('shown 200× slower');
-    expect(rateWords(100)).toBe('shown 100× faster');
-    expect(rateWords(1 / 10_000)).toBe('shown 10,000× slower');
-    expect(rateWords(1)).toBe('as it happened');
+    expect(describeSpeed(1 / 200)).toBe('shown 200× slower');
+    expect(describeSpeed(100)).toBe('shown 100× faster');
+    expect(describeSpeed(1 / 10_000)).toBe('shown 10,000× slower');
+    expect(describeSpeed(1)).toBe('as it happened');
   });
 });
 
@@ -248,11 +248,11 @@ describe('the cursor', () => {
       await openSaved();
       const cursor = useCursorStore();
       const rates = [1e6, 3e9, 7e9].map((lastsNs) => {
-        replayStretch(1e9, 1e9 + lastsNs, cursor);
+        replayRange(1e9, 1e9 + lastsNs, cursor);
         return 1 / cursor.rate;
       });
       expect(rates).toEqual([200, 10, 4]);
-      replayStretch(1e9, 1000e9, cursor);
+      replayRange(1e9, 1000e9, cursor);
       expect([cursor.rate, cursor.atNs, cursor.playing]).toEqual([1 / 2, 1e9, true]);
     });
 

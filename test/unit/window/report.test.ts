@@ -1,20 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import type { BookmarkRow, EventDetail, QueryName, RunFigures } from '../../../src-main/api/index.ts';
+import type { BookmarkRow, EventDetail, QueryName, RunMetrics } from '../../../src-main/api/index.ts';
 import { parseReport } from '../../../src-main/api/schemas.ts';
-import type { Tokens } from '../../../src-renderer/drawing/tokens.ts';
+import type { DesignTokens } from '../../../src-renderer/drawing/tokens.ts';
 import { html } from '../../../src-renderer/features/report/markup.ts';
-import { escaped } from '../../../src-renderer/wording/escape-markup.ts';
-import { gatherReport, REPORT_SECTIONS } from '../../../src-renderer/features/report/report-data.ts';
-import type { AskRun, Checked, ReportSection } from '../../../src-renderer/features/report/report-data.ts';
-import { reportPage } from '../../../src-renderer/features/report/report-page.ts';
+import { escapeMarkup } from '../../../src-renderer/wording/escape-markup.ts';
+import { gatherReportData, REPORT_SECTIONS } from '../../../src-renderer/features/report/report-data.ts';
+import type {
+  RunQueryFunction,
+  ReportCheckResult,
+  ReportSection,
+} from '../../../src-renderer/features/report/report-data.ts';
+import { renderReportPage } from '../../../src-renderer/features/report/report-page.ts';
 import { rule, staleRead, traceCheck } from './a-check.ts';
 import { clusterState, node, RUN } from './fake-lab.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 import { formatCoverage } from '../../../src-main/trace/model/format-coverage.ts';
 
 const HOSTILE = `</title><script>alert(1)</script><img src=x onerror="alert(2)">'"&\u202egnp`;
-const TOKENS: Tokens = {
-  colour: { s0: '#fff' } as Tokens['colour'],
+const TOKENS: DesignTokens = {
+  colour: { s0: '#fff' } as DesignTokens['colour'],
   term: () => '#000',
   curve: () => '#000',
   rem: 16,
@@ -25,7 +29,7 @@ function bookmark(atNs: number, title: string, note = ''): BookmarkRow {
   return { id: RUN, atNs, event: null, title, note, fromNs: null, toNs: null, createdAt: '' };
 }
 
-const figures: RunFigures = {
+const figures: RunMetrics = {
   termMax: 3,
   messages: [{ type: 'AppendEntries', sent: 10, delivered: 8, bytes: 2_000 }],
   operations: [
@@ -36,7 +40,7 @@ const figures: RunFigures = {
   ],
 };
 
-function trace(changes: Partial<Record<QueryName, unknown>> = {}): AskRun {
+function trace(changes: Partial<Record<QueryName, unknown>> = {}): RunQueryFunction {
   const answers: Partial<Record<QueryName, unknown>> = {
     info: {
       runId: RUN,
@@ -105,17 +109,17 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): AskRun {
     },
     ...changes,
   };
-  return ((query: QueryName) => Promise.resolve(answers[query])) as AskRun;
+  return ((query: QueryName) => Promise.resolve(answers[query])) as RunQueryFunction;
 }
 
 async function page(
   changes: Partial<Record<QueryName, unknown>> = {},
   choice: { sections?: ReportSection[]; redacted?: boolean } = {},
-  checked: Checked = { check: traceCheck() },
+  checked: ReportCheckResult = { check: traceCheck() },
 ): Promise<string> {
   const sections = new Set(choice.sections ?? REPORT_SECTIONS.map(({ name }) => name));
   const chosen = { sections, redacted: choice.redacted ?? false };
-  const data = await gatherReport(
+  const data = await gatherReportData(
     {
       ask: trace(changes),
       paint: () => Promise.resolve({ dataUrl: PIXEL, widthPx: 8, heightPx: 4, text: 'the Timeline' }),
@@ -124,7 +128,7 @@ async function page(
     },
     chosen,
   );
-  return reportPage(data, chosen, TOKENS);
+  return renderReportPage(data, chosen, TOKENS);
 }
 
 describe('the page of a report', () => {
@@ -177,9 +181,9 @@ describe('the page of a report', () => {
       stateAt: clusterState(1e9, [node(HOSTILE, { leader: HOSTILE, votedFor: HOSTILE })]),
     });
     expect(text).not.toMatch(/<script|<img src=x|\u202e/);
-    expect(text.split(escaped(HOSTILE)).length - 1).toBeGreaterThanOrEqual(8);
+    expect(text.split(escapeMarkup(HOSTILE)).length - 1).toBeGreaterThanOrEqual(8);
     // Nothing in it runs or loads.
-    const ours = text.replaceAll(escaped(HOSTILE), '');
+    const ours = text.replaceAll(escapeMarkup(HOSTILE), '');
     expect(ours).not.toMatch(/<(script|link|iframe|object|embed|form)\b|\son\w+=|url\(|javascript:/i);
     expect(text).toContain("default-src 'none'");
     expect(text.startsWith('<!doctype html>')).toBe(true);

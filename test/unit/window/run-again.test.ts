@@ -1,7 +1,7 @@
 /** A run once more with another protocol: both are compared when the second has ended, unless somebody looks elsewhere then. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { AgainPlan } from '../../../src-main/api/index.ts';
-import { useAgainStore } from '../../../src-renderer/features/runs/again-store.ts';
+import type { RerunPlan } from '../../../src-main/api/index.ts';
+import { useRerunStore } from '../../../src-renderer/features/runs/again-store.ts';
 import { useNoticesStore } from '../../../src-renderer/features/runs/notices-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useOtherRunStore } from '../../../src-renderer/stores/other-run.ts';
@@ -10,7 +10,7 @@ import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary, type FakeLab } from './fake-lab.ts';
 
 const LEFT_OUT = 'Left out, because Paxos does not have it: preVote.';
-const PLAN: AgainPlan = {
+const PLAN: RerunPlan = {
   ...{ protocol: 'paxos', profile: 'etcd', seed: 7, nodes: 3, simulated: false },
   notes: [LEFT_OUT],
 };
@@ -29,8 +29,8 @@ beforeEach(() => {
 });
 
 /** With what the dialog offers. */
-async function runAgain(): Promise<ReturnType<typeof useAgainStore>> {
-  const again = useAgainStore();
+async function runAgain(): Promise<ReturnType<typeof useRerunStore>> {
+  const again = useRerunStore();
   again.begin(RUN);
   await settle();
   expect(again.plan).toEqual(PLAN);
@@ -79,7 +79,7 @@ describe('a run that is run again', () => {
     lab.on('planAgain', () => {
       throw new Error('Paxos has no step "add".');
     });
-    const again = useAgainStore();
+    const again = useRerunStore();
     again.begin(RUN);
     await settle();
     expect(again.problem).toBe('Paxos has no step "add".');
@@ -107,8 +107,8 @@ describe('a simulation whose dialog is closed', () => {
   });
 
   /** While the first one is being simulated, its dialog is closed and that of another run opened. */
-  async function closed(): Promise<{ again: ReturnType<typeof useAgainStore>; over: Promise<void> }> {
-    const again = useAgainStore();
+  async function closed(): Promise<{ again: ReturnType<typeof useRerunStore>; over: Promise<void> }> {
+    const again = useRerunStore();
     again.begin(RUN);
     await settle();
     const over = again.start();

@@ -2,8 +2,8 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ref } from 'vue';
 import { defineCommands } from '../../../src-renderer/commands/registry.ts';
 import { useHelpStore } from '../../../src-renderer/features/help/help-store.ts';
-import { sectionsOf } from '../../../src-renderer/features/help/sections.ts';
-import { useFoundThings } from '../../../src-renderer/features/search/found-things.ts';
+import { splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
+import { usePaletteItems } from '../../../src-renderer/features/search/found-things.ts';
 import { useRunsStore } from '../../../src-renderer/stores/runs.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, settle, summary, type FakeLab } from './fake-lab.ts';
@@ -40,7 +40,7 @@ beforeEach(() => {
 
 describe('a page of Help', () => {
   it('is its sections, without the marks of Markdown', () => {
-    expect(sectionsOf(PAGES[1]!, FAULTS)).toMatchObject([
+    expect(splitIntoSections(PAGES[1]!, FAULTS)).toMatchObject([
       { id: 'faults', title: 'Faults', text: 'What can go wrong on purpose.' },
       {
         id: 'faults#cut-one-direction',
@@ -85,7 +85,7 @@ describe('what is found by its name', () => {
     ] as never;
     await useHelpStore().prepare();
     const typed = ref('cut');
-    const found = useFoundThings(() => typed.value);
+    const found = usePaletteItems(() => typed.value);
     expect(found.value.map(({ kind, notNow }) => [kind, notNow])).toEqual([
       ['View', undefined],
       ['Run', undefined],

@@ -1,10 +1,19 @@
 /** The sides of a partition on the topology, and leaders that can no longer commit. */
 import { describe, expect, it } from 'vitest';
 import type { ActiveFault } from '../../../src-main/api/index.ts';
-import { groundsOf, hullOf } from '../../../src-renderer/features/cluster/topology/draw-sides.ts';
+import {
+  computePartitionRegions,
+  convexHull,
+} from '../../../src-renderer/features/cluster/topology/draw-sides.ts';
 import { layoutTopology } from '../../../src-renderer/features/cluster/topology/layout.ts';
-import { cutOf, cutOfGroups } from '../../../src-renderer/features/faults/partitions.ts';
-import { cutOffLeaders, stoppedLinks } from '../../../src-renderer/features/faults/sides-store.ts';
+import {
+  partitionFromPreset,
+  partitionFromGroups,
+} from '../../../src-renderer/features/faults/partitions.ts';
+import {
+  findLeadersWithoutQuorum,
+  findBlockedLinks,
+} from '../../../src-renderer/features/faults/sides-store.ts';
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const running = FIVE.map(
@@ -17,8 +26,11 @@ const running = FIVE.map(
       configuration: null,
     }) as const,
 );
-const isCutOff = (faults: ActiveFault[], nodes: Parameters<typeof cutOffLeaders>[0] = running, quorum = 0) =>
-  cutOffLeaders(nodes, faults, quorum).has('n1');
+const isCutOff = (
+  faults: ActiveFault[],
+  nodes: Parameters<typeof findLeadersWithoutQuorum>[0] = running,
+  quorum = 0,
+) => findLeadersWithoutQuorum(nodes, faults, quorum).has('n1');
 
 function fault(type: string, targets: string[], parameters: object = {}): ActiveFault {
   return { id: 'f1', type, targets, parameters, sinceNs: 0 } as unknown as ActiveFault;
@@ -26,11 +38,11 @@ function fault(type: string, targets: string[], parameters: object = {}): Active
 
 describe('a leader', () => {
   it.each([
-    ['alone', cutOf('isolate-leader', FIVE, 'n1').links, true],
-    ['heard by nobody', cutOf('one-way', FIVE, 'n1').links, true],
+    ['alone', partitionFromPreset('isolate-leader', FIVE, 'n1').links, true],
+    ['heard by nobody', partitionFromPreset('one-way', FIVE, 'n1').links, true],
     [
       'in the minority',
-      cutOfGroups(
+      partitionFromGroups(
         [
           ['n1', 'n2'],
           ['n3', 'n4', 'n5'],
@@ -41,7 +53,7 @@ describe('a leader', () => {
     ],
     [
       'in the majority',
-      cutOfGroups(
+      partitionFromGroups(
         [
           ['n1', 'n2', 'n3'],
           ['n4', 'n5'],
@@ -50,7 +62,7 @@ describe('a leader', () => {
       ).links,
       false,
     ],
-    ['that is the bridge', cutOf('bridge', FIVE, 'n1').links, false],
+    ['that is the bridge', partitionFromPreset('bridge', FIVE, 'n1').links, false],
   ])('%s: whether it is cut off', (_, links, expected) => {
     expect(isCutOff([fault('partition', [...links])])).toBe(expected);
   });
@@ -85,7 +97,7 @@ it('counts a link as stopped only where every message is', () => {
   const some = fault('clog', ['n1>n2'], { messages: ['heartbeat'] });
   const slow = fault('latency', ['n2>n3'], { ms: 10 });
   const node = fault('kill', ['n4']);
-  expect([...stoppedLinks([some, slow, node, fault('half-open', ['n3>n1'])])]).toEqual(['n3>n1']);
+  expect([...findBlockedLinks([some, slow, node, fault('half-open', ['n3>n1'])])]).toEqual(['n3>n1']);
 });
 
 describe('the ground of a side', () => {
@@ -93,7 +105,7 @@ describe('the ground of a side', () => {
   const places = new Map(FIVE.flatMap((node, at) => (centres[at] ? [[node, centres[at]] as const] : [])));
 
   it('is one shape where the side stands together', () => {
-    const grounds = groundsOf(
+    const grounds = computePartitionRegions(
       [
         ['n1', 'n2'],
         ['n3', 'n4', 'n5'],
@@ -105,7 +117,7 @@ describe('the ground of a side', () => {
   });
 
   it('is one a box of the smaller side where two would lie over each other', () => {
-    const grounds = groundsOf(
+    const grounds = computePartitionRegions(
       [
         ['n1', 'n4'],
         ['n2', 'n3', 'n5'],
@@ -123,7 +135,7 @@ describe('the ground of a side', () => {
       [4, 4],
       [0, 4],
     ].map(([x = 0, y = 0]) => ({ x, y }));
-    const hull = hullOf([...square, { x: 2, y: 2 }, { x: 2, y: 0 }]);
+    const hull = convexHull([...square, { x: 2, y: 2 }, { x: 2, y: 0 }]);
     expect(hull).toHaveLength(4);
     expect(hull).toEqual(expect.arrayContaining(square));
   });

@@ -38,8 +38,8 @@ beforeEach(() => {
       return last();
     },
     upload: () => Promise.resolve(uploaded),
-    handOut: (name, html) => handedOut.push({ name, html }),
-    whenTaken: (task) => frames.push(task),
+    download: (name, html) => handedOut.push({ name, html }),
+    afterSnapshot: (task) => frames.push(task),
     later: (task, ms) => timers.push({ task, ms }),
   });
 });

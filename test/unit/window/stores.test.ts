@@ -7,7 +7,7 @@ import { useClusterState } from '../../../src-renderer/stores/cluster-state.ts';
 import { useControlStore } from '../../../src-renderer/stores/control.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { announceElections } from '../../../src-renderer/stores/elections.ts';
-import { useHistoryStore } from '../../../src-renderer/stores/history.ts';
+import { useRunHistoryStore } from '../../../src-renderer/stores/history.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useSelectionStore } from '../../../src-renderer/stores/selection.ts';
 import {
@@ -216,7 +216,7 @@ describe('stepping', () => {
   it('selects an election by its number, because a step answers with its event', async () => {
     lab.onQuery('elections', () => ({ elections: [ELECTION] }));
     await openSaved();
-    useHistoryStore();
+    useRunHistoryStore();
     await settle();
     lab.onQuery('step', () => ({ atNs: ELECTION.electedNs, id: ELECTION.event, text: 'n2 leads' }));
     await useSteppingStore().step('election', 'next');
@@ -230,7 +230,7 @@ describe('stepping', () => {
       leaderless: [{ fromNs: 5e9, toNs: 6.2e9, leader: 'n2', endedBy: 'commit', election: 2 }],
     }));
     await openSaved();
-    const history = useHistoryStore();
+    const history = useRunHistoryStore();
     await settle();
     const shown = [4.9e9, 5e9, 6.15e9].map((atNs) => {
       useCursorStore().seek(atNs);

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MessageRow } from '../../../src-main/api/index.ts';
 import {
-  causalAxis,
-  logicalClocks,
-  stepTicks,
+  createCausalAxis,
+  computeLogicalClocks,
+  causalStepTicks,
 } from '../../../src-renderer/features/timeline/picture/causal.ts';
 import { message, segment } from './timeline-rows.ts';
 
@@ -39,7 +39,7 @@ const traffic = fc
   );
 
 const clocksOf = (messages: readonly MessageRow[]) =>
-  logicalClocks({ nodes: NODES, messages, segments: [], window: WINDOW });
+  computeLogicalClocks({ nodes: NODES, messages, segments: [], window: WINDOW });
 
 describe('the causal order', () => {
   it('puts every receipt at least one column to the right of its sending', () => {
@@ -78,7 +78,7 @@ describe('the causal order', () => {
   it('reads the same from moments to places and from places to moments, on every lane and beside them', () => {
     fc.assert(
       fc.property(traffic, fc.nat(10_000), (messages, atNs) => {
-        const axis = causalAxis(clocksOf(messages), WINDOW, WIDTH);
+        const axis = createCausalAxis(clocksOf(messages), WINDOW, WIDTH);
         for (const node of [undefined, ...NODES]) {
           expect(axis.timeAt(axis.x(atNs, node), node)).toBeCloseTo(atNs, 2);
           expect(axis.x(atNs + 50, node)).toBeGreaterThan(axis.x(atNs, node));
@@ -100,7 +100,7 @@ describe('the causal order', () => {
   });
 
   it('gives a change of role a column of its own', () => {
-    const clocks = logicalClocks({
+    const clocks = computeLogicalClocks({
       nodes: NODES,
       messages: [message({ id: 'ask', from: 'n1', to: 'n2', sentNs: 500, deliveredNs: 900 })],
       segments: [segment({ node: 'n1', fromNs: 200 }), segment({ node: 'n1', fromNs: 400 })],
@@ -120,7 +120,7 @@ describe('the causal order', () => {
         deliveredNs: 300 + at * 400,
       }),
     );
-    const ticks = stepTicks(clocksOf(chain), WINDOW, WIDTH, 4_000);
+    const ticks = causalStepTicks(clocksOf(chain), WINDOW, WIDTH, 4_000);
     expect(ticks.map(({ label }) => label)).toContain('0');
     expect(ticks.some(({ label }) => /^−\d+$/.test(label))).toBe(true);
     for (let n = 1; n < ticks.length; n++)

@@ -1,10 +1,10 @@
 /** What the Timeline puts on its canvas: forms and colours that no data structure tells. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { FaultRow, LaneSegment, LeaderlessRow, MessageRow } from '../../../src-main/api/index.ts';
-import { timeAxis } from '../../../src-renderer/drawing/axis.ts';
+import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
 import { makePalette } from '../../../src-renderer/drawing/palette.ts';
 import type { ColourName } from '../../../src-renderer/drawing/tokens.ts';
-import { messageArrows } from '../../../src-renderer/features/timeline/picture/arrows.ts';
+import { layOutMessageArrows } from '../../../src-renderer/features/timeline/picture/arrows.ts';
 import {
   drawElections,
   drawInterruptions,
@@ -14,13 +14,13 @@ import { drawArrows } from '../../../src-renderer/features/timeline/picture/draw
 import { drawCursor } from '../../../src-renderer/features/timeline/picture/draw-overlay.ts';
 import { drawRuler } from '../../../src-renderer/features/timeline/picture/draw-plot.ts';
 import { drawFaultShade, drawFaults } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
-import type { WrittenName } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
-import { drawStrips } from '../../../src-renderer/features/timeline/picture/draw-strips.ts';
+import type { PlacedLabel } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
+import { drawLogStrips } from '../../../src-renderer/features/timeline/picture/draw-strips.ts';
 import { hitTest } from '../../../src-renderer/features/timeline/picture/hit.ts';
 import { SPAN_BAR_PX, layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
 import type { TimelinePicture } from '../../../src-renderer/features/timeline/picture/paint.ts';
 import { laneRects } from '../../../src-renderer/features/timeline/picture/segments.ts';
-import { gesturesOn } from '../../../src-renderer/features/timeline/pointer-actions.ts';
+import { createPlotGestures } from '../../../src-renderer/features/timeline/pointer-actions.ts';
 import type { TimelineScope } from '../../../src-renderer/features/timeline/scope.ts';
 import { colour } from './plain-colours.ts';
 import { recordedCanvas } from './recorded-canvas.ts';
@@ -30,7 +30,7 @@ import { election, fault, message, segment } from './timeline-rows.ts';
 const palette = makePalette({ colour, term: () => '#305070', curve: () => '#305070', rem: 16 });
 const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: ['n1', 'n2', 'n3'], faultRows: 1 });
 /** A pixel is a millisecond. */
-const axis = timeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
+const axis = createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
 const [lane] = layout.lanes;
 if (!lane) throw new Error('there is no lane');
 
@@ -66,7 +66,7 @@ describe('the lane of a process', () => {
 describe('arrows', () => {
   const strokes = (given: Partial<MessageRow>): DrawnCall[] => {
     const { context, drawn } = recordedCanvas();
-    drawArrows(context, messageArrows([message(given)], layout, axis), palette);
+    drawArrows(context, layOutMessageArrows([message(given)], layout, axis), palette);
     return drawn.filter(({ call }) => call === 'stroke');
   };
 
@@ -111,7 +111,7 @@ describe('the strip under a lane', () => {
       appended: new Map([['n2', [{ fromNs: 0.8e8, toNs: 2.5e8 }]]]),
       committed: new Map([['n2', [{ fromNs: 1e8, toNs: 3e8 }]]]),
     };
-    drawStrips(context, logs, layout, axis, palette);
+    drawLogStrips(context, logs, layout, axis, palette);
     const drawnIn = (row: number, isMeant: (alpha: number) => boolean): number[] =>
       Array.from({ length: layout.plotPx }, (_, x) => x).filter((x) =>
         isMeant(pixels?.data[4 * (row * pixels.width + x) + 3] ?? 0),
@@ -158,7 +158,7 @@ describe('a name above the lanes', () => {
     };
     const step = fault({ id: 'f7', type: 'clock-step', fromNs: 5e8, toNs: 5e8 });
     const data = { elections: [vote], interruptions: [stretch] };
-    const names: WrittenName[] = [];
+    const names: PlacedLabel[] = [];
     const { context } = recordedCanvas();
     drawElections(context, data, layout, axis, palette, names);
     drawInterruptions(context, data, layout, axis, palette, names);
@@ -169,7 +169,7 @@ describe('a name above the lanes', () => {
     const select = vi.fn();
     const clear = vi.fn();
     const scope = { cursor: { pause: () => undefined, seek }, selection: { select, clear } };
-    const { click } = gesturesOn(scope as unknown as TimelineScope, () => picture);
+    const { click } = createPlotGestures(scope as unknown as TimelineScope, () => picture);
     click(180, layout.electionsPx + 5);
     click(550, layout.faultsPx + 5);
     expect(select.mock.calls).toEqual([

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { csvFile, csvLine } from '../../../src-main/api/index.ts';
+import { addBomIfNeeded, formatCsvRow } from '../../../src-main/api/index.ts';
 import type { LeaderlessRow } from '../../../src-main/api/index.ts';
-import { isIsolated, operationSeries } from '../../../src-renderer/components/charts/operation-series.ts';
-import { decadesAround, electionFigures, median } from '../../../src-renderer/components/charts/series.ts';
+import {
+  isIsolatedPoint,
+  buildOperationSeries,
+} from '../../../src-renderer/components/charts/operation-series.ts';
+import { decadeRange, summarizeElections, median } from '../../../src-renderer/components/charts/series.ts';
 import { findElection, findFault } from '../../../src-renderer/drawing/spans.ts';
-import { momentOf } from '../../../src-renderer/features/latency/moments.ts';
-import { latencyChart } from '../../../src-renderer/features/report/latency-chart.ts';
+import { locateLatencySample } from '../../../src-renderer/features/latency/moments.ts';
+import { renderLatencyChart } from '../../../src-renderer/features/report/latency-chart.ts';
 import { buckets, election, fault } from './timeline-rows.ts';
 
 describe('figures of a run', () => {
@@ -15,19 +18,19 @@ describe('figures of a run', () => {
       ...{ endedBy: ms === null ? null : 'commit', election: null },
     });
     const elections = [election({ splitVotes: 1 }), election({ downtimeMs: 700 })];
-    const figures = electionFigures(elections, [115, 215, 910, null].map(stretch));
+    const figures = summarizeElections(elections, [115, 215, 910, null].map(stretch));
     expect(figures).toEqual({ elections: 2, medianLeaderlessMs: 215, downtimeMaxMs: 700, splitVotes: 1 });
   });
 
   it('are empty, not zero, without elections', () => {
-    expect(electionFigures([], [])).toMatchObject({ medianLeaderlessMs: null, downtimeMaxMs: null });
+    expect(summarizeElections([], [])).toMatchObject({ medianLeaderlessMs: null, downtimeMaxMs: null });
     expect(median([])).toBeNull();
   });
 });
 
 describe('operations over time', () => {
   it('count per second and place each value in the middle of its bucket', () => {
-    const series = operationSeries(buckets([5, 0, 10]), 150e6);
+    const series = buildOperationSeries(buckets([5, 0, 10]), 150e6);
     expect(series.perSecond.map(({ y }) => y)).toEqual([100, 0, 200]);
     expect(series.p50.map(({ y }) => y)).toEqual([2, 2]);
     expect(series.p50[0]?.x).toBeCloseTo(0.025);
@@ -40,7 +43,7 @@ describe('operations over time', () => {
       const at = Math.floor(ms / 50);
       if (ms < outageMs.from || ms >= outageMs.to) counts[at] = (counts[at] ?? 0) + 1;
     }
-    return operationSeries(buckets(counts), seconds * 1e9);
+    return buildOperationSeries(buckets(counts), seconds * 1e9);
   }
 
   it.each([2_000, 200, 100, 93, 33, 7, 1])(
@@ -62,21 +65,21 @@ describe('operations over time', () => {
 
   it('draw a bucket without neighbours as a dot, also in the report', () => {
     const sparse = buckets([1, 1, 1, 0, 0, 0, 0, 0, 1]);
-    const { p50 } = operationSeries(sparse, 410e6);
-    expect(p50.map((_, at) => isIsolated(p50, at))).toEqual([false, false, false, false, true]);
-    const chart = latencyChart({ buckets: sparse, elections: [], faults: [], endNs: 410e6 });
+    const { p50 } = buildOperationSeries(sparse, 410e6);
+    expect(p50.map((_, at) => isIsolatedPoint(p50, at))).toEqual([false, false, false, false, true]);
+    const chart = renderLatencyChart({ buckets: sparse, elections: [], faults: [], endNs: 410e6 });
     expect(chart?.text.match(/<circle/g)).toHaveLength(2);
   });
 
   it('count the last bucket as far as the recording goes, and not at all when it has hardly begun', () => {
-    expect(operationSeries(buckets([5, 4]), 90e6).perSecond[1]?.y).toBeCloseTo(100);
-    expect(operationSeries(buckets([5, 4]), 60e6).perSecond).toHaveLength(1);
+    expect(buildOperationSeries(buckets([5, 4]), 90e6).perSecond[1]?.y).toBeCloseTo(100);
+    expect(buildOperationSeries(buckets([5, 4]), 60e6).perSecond).toHaveLength(1);
   });
 
   it('stand on a logarithmic axis of whole decades', () => {
-    expect(decadesAround([1.5, null, 14])).toEqual({ min: 1, max: 100 });
-    expect(decadesAround([3, 4])).toEqual({ min: 1, max: 10 });
-    expect(decadesAround([null])).toEqual({ min: 0.1, max: 100 });
+    expect(decadeRange([1.5, null, 14])).toEqual({ min: 1, max: 100 });
+    expect(decadeRange([3, 4])).toEqual({ min: 1, max: 10 });
+    expect(decadeRange([null])).toEqual({ min: 0.1, max: 100 });
   });
 });
 
@@ -86,25 +89,25 @@ describe('a value of a distribution', () => {
     const ended = { leader: 'n1', fromNs: 5e9, toNs: 5.4e9, endedBy: 'commit', election: 2 } as const;
     const quiet = { leader: 'n2', fromNs: 9e9, toNs: 9.06e9, endedBy: 'quorum', election: null } as const;
     const run = { elections, leaderless: [ended, quiet] };
-    expect(momentOf(run, 'leaderless', 390)).toEqual({ atNs: 5e9, select: 'election:2' });
-    expect(momentOf(run, 'leaderless', 61)).toEqual({ atNs: 9e9 });
+    expect(locateLatencySample(run, 'leaderless', 390)).toEqual({ atNs: 5e9, select: 'election:2' });
+    expect(locateLatencySample(run, 'leaderless', 61)).toEqual({ atNs: 9e9 });
   });
 });
 
 describe('comma-separated values', () => {
   it('quote what would break them', () => {
-    expect(csvLine(['x,y', null])).toBe('"x,y",\r\n');
-    expect(csvLine(['say "hi"'])).toBe('"say ""hi"""\r\n');
+    expect(formatCsvRow(['x,y', null])).toBe('"x,y",\r\n');
+    expect(formatCsvRow(['say "hi"'])).toBe('"say ""hi"""\r\n');
   });
 
   it('hold no formula, whatever a run is called', () => {
-    expect(csvLine(['=1+2', -3])).toBe("'=1+2,-3\r\n");
-    expect(csvLine(['@x', '+1', '-', '=\n1', '\tx'])).toBe("'@x,'+1,-,\"'=\n1\",'\tx\r\n");
+    expect(formatCsvRow(['=1+2', -3])).toBe("'=1+2,-3\r\n");
+    expect(formatCsvRow(['@x', '+1', '-', '=\n1', '\tx'])).toBe("'@x,'+1,-,\"'=\n1\",'\tx\r\n");
   });
 
   it('begin with a mark where a spreadsheet would take their letters for others', () => {
-    expect(csvFile('a,b\r\n')).toBe('a,b\r\n');
-    expect(csvFile('é,b\r\n')).toBe('\ufeffé,b\r\n');
+    expect(addBomIfNeeded('a,b\r\n')).toBe('a,b\r\n');
+    expect(addBomIfNeeded('é,b\r\n')).toBe('\ufeffé,b\r\n');
   });
 });
 

@@ -1,10 +1,13 @@
 /** What the Timeline draws of the messages that pass a filter, and what it says of the others. */
 import { describe, expect, it } from 'vitest';
-import { RAFT_WORDS } from '../../../src-main/api/index.ts';
-import type { QueryAnswer, QueryParams } from '../../../src-main/api/index.ts';
-import { leftOut } from '../../../src-renderer/features/timeline/left-out.ts';
-import { askTimeline } from '../../../src-renderer/features/timeline/picture/look.ts';
-import type { Query, TimelineData } from '../../../src-renderer/features/timeline/picture/look.ts';
+import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
+import type { QueryResult, QueryParams } from '../../../src-main/api/index.ts';
+import { describeOmittedMessages } from '../../../src-renderer/features/timeline/left-out.ts';
+import { loadTimelineData } from '../../../src-renderer/features/timeline/picture/look.ts';
+import type {
+  TraceQueryFunction,
+  TimelineData,
+} from '../../../src-renderer/features/timeline/picture/look.ts';
 import { message } from './timeline-rows.ts';
 
 const SECOND = 1e9;
@@ -27,7 +30,7 @@ function look(limit: number, searchNs = Infinity): Promise<TimelineData> {
       .filter((at) => at * 1e8 >= fromNs && at * 1e8 < endNs)
       .map((at) => message({ id: `n1/1/${at}`, sentNs: at * 1e8 }));
     const every = Math.ceil(found.length / limit);
-    const answer: QueryAnswer<'messages'> = {
+    const answer: QueryResult<'messages'> = {
       rows: found.filter((_, at) => at % every === 0),
       total: found.length,
       all: 5_000,
@@ -35,7 +38,7 @@ function look(limit: number, searchNs = Infinity): Promise<TimelineData> {
     };
     return Promise.resolve(answer);
   };
-  return askTimeline(query as Query, FACTS, {
+  return loadTimelineData(query as TraceQueryFunction, FACTS, {
     view,
     plotPx: 1_000,
     nodes: ['n1', 'n2'],
@@ -52,24 +55,26 @@ describe('messages that pass a filter', () => {
     expect(data.passing).toMatchObject({ total: 200, all: 5_000, drawn: 200 });
     expect(data.messages).toHaveLength(600);
     expect(new Set(data.messages.map(({ id }) => id)).size).toBe(600);
-    expect(leftOut(data, view, 'time', RAFT_WORDS)).toBeNull();
+    expect(describeOmittedMessages(data, view, 'time', RAFT_VOCABULARY)).toBeNull();
   });
 
   it('are thinned where they are too many, and it is said how many are drawn', async () => {
     const data = await look(50);
-    expect(leftOut(data, view, 'time', RAFT_WORDS)).toBe('50 of 200 arrows drawn; zoom in for each');
+    expect(describeOmittedMessages(data, view, 'time', RAFT_VOCABULARY)).toBe(
+      '50 of 200 arrows drawn; zoom in for each',
+    );
   });
 
   it('are looked for in the view first, and it is said where the search ended', async () => {
     const data = await look(1_000, 15 * SECOND);
     expect(data.messages).toHaveLength(150);
-    expect(leftOut(data, view, 'time', RAFT_WORDS)).toBe(
+    expect(describeOmittedMessages(data, view, 'time', RAFT_VOCABULARY)).toBe(
       'searched from 20.000 s to 35.000 s; zoom in for the rest',
     );
     const beside = await look(1_000, 30 * SECOND);
-    expect(leftOut(beside, view, 'time', RAFT_WORDS)).toBeNull();
+    expect(describeOmittedMessages(beside, view, 'time', RAFT_VOCABULARY)).toBeNull();
     const later = { fromNs: 25 * SECOND, toNs: 45 * SECOND };
-    expect(leftOut(beside, later, 'time', RAFT_WORDS)).toBe(
+    expect(describeOmittedMessages(beside, later, 'time', RAFT_VOCABULARY)).toBe(
       'searched from 20.000 s to 40.000 s; zoom in for the rest',
     );
   });

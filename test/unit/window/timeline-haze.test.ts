@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { HazeLink } from '../../../src-main/api/index.ts';
-import { timeAxis } from '../../../src-renderer/drawing/axis.ts';
-import { buildHaze } from '../../../src-renderer/features/timeline/picture/haze.ts';
+import type { LinkTrafficCounts } from '../../../src-main/api/index.ts';
+import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
+import { buildMessageHeatMap } from '../../../src-renderer/features/timeline/picture/haze.ts';
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
 import { laneRects } from '../../../src-renderer/features/timeline/picture/segments.ts';
 import { segment } from './timeline-rows.ts';
@@ -9,11 +9,11 @@ import { segment } from './timeline-rows.ts';
 const NODES = ['n1', 'n2', 'n3', 'n4'];
 const WINDOW = { fromNs: 0, toNs: 1_000, buckets: 10 };
 
-function link(given: Partial<HazeLink>): HazeLink {
+function link(given: Partial<LinkTrafficCounts>): LinkTrafficCounts {
   return { from: 'n1', to: 'n2', class: 'entries', counts: [1], lost: [], ...given };
 }
-const cellsOf = (haze: HazeLink[], of: string) =>
-  buildHaze({ haze }, NODES, WINDOW)
+const cellsOf = (haze: LinkTrafficCounts[], of: string) =>
+  buildMessageHeatMap({ haze }, NODES, WINDOW)
     .groups.filter((group) => group.class === of)
     .flatMap(({ columns, gaps, level }) => [...columns].map((column, at) => [column, gaps[at], level]));
 
@@ -41,7 +41,7 @@ describe('the density of messages', () => {
   });
 
   it('is empty for a cluster of one and for links to nodes without a lane', () => {
-    expect(buildHaze({ haze: [link({})] }, ['n1'], WINDOW).groups).toEqual([]);
+    expect(buildMessageHeatMap({ haze: [link({})] }, ['n1'], WINDOW).groups).toEqual([]);
     expect(cellsOf([link({ to: 'n9' })], 'entries')).toEqual([]);
   });
 });
@@ -57,7 +57,7 @@ describe('lanes of a long run', () => {
         term: at,
       }),
     );
-    const rects = laneRects(many, layout, timeAxis({ fromNs: 0, toNs: 1e6 }, layout.plotPx), 1e6);
+    const rects = laneRects(many, layout, createTimeAxis({ fromNs: 0, toNs: 1e6 }, layout.plotPx), 1e6);
     expect(rects.length).toBeLessThanOrEqual(layout.plotPx + 1);
     expect(rects.filter(({ form }) => form === 'leader').length).toBeGreaterThanOrEqual(190);
   });

@@ -1,23 +1,34 @@
 import { NO_BALLOTS } from '../../../src-renderer/features/timeline/picture/ballots.ts';
 import { describe, expect, it } from 'vitest';
-import { timeAxis } from '../../../src-renderer/drawing/axis.ts';
+import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
 import { stackSpans } from '../../../src-renderer/drawing/spans.ts';
-import { firstShown, pageFrom } from '../../../src-renderer/features/timeline/log-window.ts';
-import { hitArrow, messageArrows, styleOf } from '../../../src-renderer/features/timeline/picture/arrows.ts';
-import { silentStretches } from '../../../src-renderer/features/timeline/picture/clients.ts';
+import {
+  firstIndexAtTail,
+  firstIndexAfterPaging,
+} from '../../../src-renderer/features/timeline/log-window.ts';
+import {
+  findArrowAt,
+  layOutMessageArrows,
+  getMessageStyle,
+} from '../../../src-renderer/features/timeline/picture/arrows.ts';
+import { findDowntimePeriods } from '../../../src-renderer/features/timeline/picture/clients.ts';
 import { hitTest } from '../../../src-renderer/features/timeline/picture/hit.ts';
-import type { Scene } from '../../../src-renderer/features/timeline/picture/hit.ts';
+import type { HitTestScene } from '../../../src-renderer/features/timeline/picture/hit.ts';
 import { placeMarks } from '../../../src-renderer/features/timeline/picture/lane-marks.ts';
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
-import { logCourse, stripRects } from '../../../src-renderer/features/timeline/picture/log-strip.ts';
-import { formOf, labelOf, laneRects } from '../../../src-renderer/features/timeline/picture/segments.ts';
-import { electionSum, roundParts } from '../../../src-renderer/wording/election-times.ts';
+import { buildLogActivity, stripRects } from '../../../src-renderer/features/timeline/picture/log-strip.ts';
+import {
+  getLaneShape,
+  segmentLabel,
+  laneRects,
+} from '../../../src-renderer/features/timeline/picture/segments.ts';
+import { formatElectionBreakdown, roundPreservingSum } from '../../../src-renderer/wording/election-times.ts';
 import { buckets, election, fault, laneMark, message, segment } from './timeline-rows.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: NODES, faultRows: 1 });
 const view = { fromNs: 0, toNs: 1e9 };
-const axis = timeAxis(view, layout.plotPx);
+const axis = createTimeAxis(view, layout.plotPx);
 
 describe('the layout', () => {
   it('gives every node a lane, in order and without overlap', () => {
@@ -42,16 +53,16 @@ describe('the layout', () => {
 
 describe('lanes', () => {
   it('tell role and status by form', () => {
-    expect(formOf(segment({ role: 'leader' }))).toBe('leader');
-    expect(formOf(segment({ role: 'leader', status: 'paused' }))).toBe('paused');
-    expect(formOf(segment({ role: 'leader', status: 'killed' }))).toBe('dead');
-    expect(formOf(segment({ status: 'starting' }))).toBe('absent');
+    expect(getLaneShape(segment({ role: 'leader' }))).toBe('leader');
+    expect(getLaneShape(segment({ role: 'leader', status: 'paused' }))).toBe('paused');
+    expect(getLaneShape(segment({ role: 'leader', status: 'killed' }))).toBe('dead');
+    expect(getLaneShape(segment({ status: 'starting' }))).toBe('absent');
   });
 
   it('are labelled with what is unusual and the term', () => {
-    expect(labelOf(segment({ term: 4 }))).toBe('term 4');
-    expect(labelOf(segment({ term: 4, role: 'candidate' }))).toBe('candidate · term 4');
-    expect(labelOf(segment({ status: 'killed' }))).toBe('killed');
+    expect(segmentLabel(segment({ term: 4 }))).toBe('term 4');
+    expect(segmentLabel(segment({ term: 4, role: 'candidate' }))).toBe('candidate · term 4');
+    expect(segmentLabel(segment({ status: 'killed' }))).toBe('killed');
   });
 
   it('are clipped to the view, and a leader is twice as high as a follower', () => {
@@ -80,7 +91,7 @@ describe('lanes', () => {
 
 describe('messages', () => {
   it('run from the moment of sending to the moment of delivery', () => {
-    const [arrow] = messageArrows(
+    const [arrow] = layOutMessageArrows(
       [message({ sentNs: 1e8, arrivedNs: 1.5e8, deliveredNs: 2e8 })],
       layout,
       axis,
@@ -90,7 +101,7 @@ describe('messages', () => {
   });
 
   it('end in a cross where they were not taken in: on the way when lost, at the receiver when they arrived', () => {
-    const [lost, arrived] = messageArrows(
+    const [lost, arrived] = layOutMessageArrows(
       [
         message({ fate: 'lost', arrivedNs: null, deliveredNs: null }),
         message({ id: 'n1/1/2', fate: 'arrived', deliveredNs: null }),
@@ -104,13 +115,13 @@ describe('messages', () => {
   });
 
   it('are told apart by type', () => {
-    expect(styleOf(message({ type: 'AppendEntries', entries: 3 }))).toBe('entries');
-    expect(styleOf(message({ type: 'AppendEntries' }))).toBe('heartbeat');
-    expect(styleOf(message({ type: 'RequestVoteReply' }))).toBe('vote-reply');
+    expect(getMessageStyle(message({ type: 'AppendEntries', entries: 3 }))).toBe('entries');
+    expect(getMessageStyle(message({ type: 'AppendEntries' }))).toBe('heartbeat');
+    expect(getMessageStyle(message({ type: 'RequestVoteReply' }))).toBe('vote-reply');
   });
 
   it('are found under the pointer, the nearest first, and not from afar', () => {
-    const arrows = messageArrows(
+    const arrows = layOutMessageArrows(
       [
         message({ id: 'near', sentNs: 1e8, deliveredNs: 1e8 }),
         message({ id: 'far', sentNs: 1.2e8, deliveredNs: 1.2e8 }),
@@ -119,16 +130,16 @@ describe('messages', () => {
       axis,
     );
     const y = ((arrows[0]?.y1 ?? 0) + (arrows[0]?.y2 ?? 0)) / 2;
-    expect(hitArrow(arrows, 102, y)?.row.id).toBe('near');
-    expect(hitArrow(arrows, 60, y)).toBeUndefined();
+    expect(findArrowAt(arrows, 102, y)?.row.id).toBe('near');
+    expect(findArrowAt(arrows, 60, y)).toBeUndefined();
   });
 });
 
 describe('the pointer', () => {
-  const scene: Scene = {
+  const scene: HitTestScene = {
     layout,
     axis,
-    arrows: messageArrows([message({ sentNs: 1e8, deliveredNs: 1e8 })], layout, axis),
+    arrows: layOutMessageArrows([message({ sentNs: 1e8, deliveredNs: 1e8 })], layout, axis),
     marks: placeMarks([laneMark({ node: 'n4', atNs: 25e7 })], layout, axis),
     faults: [{ item: fault({ fromNs: 5e8 }), row: 0 }],
     ballots: NO_BALLOTS,
@@ -188,20 +199,20 @@ describe('the pointer', () => {
 
 describe('spans', () => {
   it('add up: parts are rounded so that their sum is the rounded total', () => {
-    expect(roundParts([231.4, 254.4, 7.4], 0)).toEqual([232, 254, 7]);
-    expect(roundParts([0.26, 0.26, 0.26], 1).reduce((sum, part) => sum + part, 0)).toBeCloseTo(0.8);
+    expect(roundPreservingSum([231.4, 254.4, 7.4], 0)).toEqual([232, 254, 7]);
+    expect(roundPreservingSum([0.26, 0.26, 0.26], 1).reduce((sum, part) => sum + part, 0)).toBeCloseTo(0.8);
   });
 
   it('say how an election came together', () => {
-    expect(electionSum(election({}))).toBe('493 ms = 231 detect + 255 campaign + 7 commit');
-    expect(electionSum(election({ splitVotes: 1 }))).toBe(
+    expect(formatElectionBreakdown(election({}))).toBe('493 ms = 231 detect + 255 campaign + 7 commit');
+    expect(formatElectionBreakdown(election({ splitVotes: 1 }))).toBe(
       '493 ms = 231 detect + 255 campaign, 1 split + 7 commit',
     );
-    expect(electionSum(election({ firstCommitMs: null, firstCommitNs: null }))).toBe(
+    expect(formatElectionBreakdown(election({ firstCommitMs: null, firstCommitNs: null }))).toBe(
       '486 ms = 231 detect + 255 campaign, no commit',
     );
     // The leader committed long after, when a client came.
-    expect(electionSum(election({ firstCommitMs: null }))).toBe(
+    expect(formatElectionBreakdown(election({ firstCommitMs: null }))).toBe(
       '486 ms = 231 detect + 255 campaign, nothing to commit',
     );
   });
@@ -225,18 +236,18 @@ describe('spans', () => {
 describe("the clients' row", () => {
   it("tells of a silence with the election's own measure of it", () => {
     const row = election({ startedNs: 200e6, electedNs: 500e6, firstCommitNs: 510e6 });
-    const [stretch] = silentStretches(buckets([5, 6, 5, 0, 0, 0, 0, 0, 0, 0, 0, 6, 5]), [row]);
+    const [stretch] = findDowntimePeriods(buckets([5, 6, 5, 0, 0, 0, 0, 0, 0, 0, 0, 6, 5]), [row]);
     expect(stretch).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'clients waited 506 ms' });
   });
 
   it('says "about" where only the buckets know', () => {
-    const [stretch] = silentStretches(buckets([5, 0, 0, 0, 0, 5]), []);
+    const [stretch] = findDowntimePeriods(buckets([5, 0, 0, 0, 0, 5]), []);
     expect(stretch?.text).toBe('nothing acknowledged for about 200 ms');
   });
 
   it('is silent about a silence in which nobody asked, and about the time before the first answer', () => {
-    expect(silentStretches(buckets([5, 0, 0, 0, 0, 0], 0), [])).toEqual([]);
-    expect(silentStretches(buckets([0, 0, 0, 0, 5]), [])).toEqual([]);
+    expect(findDowntimePeriods(buckets([5, 0, 0, 0, 0, 0], 0), [])).toEqual([]);
+    expect(findDowntimePeriods(buckets([0, 0, 0, 0, 5]), [])).toEqual([]);
   });
 });
 
@@ -246,7 +257,7 @@ describe('the strip of a log', () => {
       nodes: [{ node: 'n1', indexes: [null, 4, 9, null, 11] }],
       appended: [{ node: 'n1', buckets: [0, 2, 4, 1] }],
     };
-    const { appended, committed } = logCourse(answer, { fromNs: 0, toNs: 500, buckets: 5 });
+    const { appended, committed } = buildLogActivity(answer, { fromNs: 0, toNs: 500, buckets: 5 });
     expect(appended.get('n1')).toEqual([
       { fromNs: 0, toNs: 200 },
       { fromNs: 400, toNs: 500 },
@@ -255,7 +266,9 @@ describe('the strip of a log', () => {
       { fromNs: 100, toNs: 300 },
       { fromNs: 400, toNs: 500 },
     ]);
-    expect(stripRects(committed.get('n1') ?? [], 'n1', timeAxis({ fromNs: 200, toNs: 450 }, 250))).toEqual([
+    expect(
+      stripRects(committed.get('n1') ?? [], 'n1', createTimeAxis({ fromNs: 200, toNs: 450 }, 250)),
+    ).toEqual([
       { x: 0, width: 100 },
       { x: 200, width: 50 },
     ]);
@@ -264,17 +277,17 @@ describe('the strip of a log', () => {
 
 describe('the logs', () => {
   it('show their ends with room behind, and keep still while a few entries come', () => {
-    expect(firstShown(3, 20)).toBe(1);
-    const first = firstShown(1_353, 20);
+    expect(firstIndexAtTail(3, 20)).toBe(1);
+    const first = firstIndexAtTail(1_353, 20);
     expect(1_353).toBeLessThan(first + 20);
     expect(1_353 - first).toBeGreaterThan(8);
-    const steps = new Set(Array.from({ length: 5 }, (_, more) => firstShown(1_353 + more, 20)));
+    const steps = new Set(Array.from({ length: 5 }, (_, more) => firstIndexAtTail(1_353 + more, 20)));
     expect(steps.size).toBeLessThanOrEqual(2);
   });
 
   it('page within the log', () => {
-    expect(pageFrom(100, 20, -1, 500)).toBe(82);
-    expect(pageFrom(5, 20, -1, 500)).toBe(1);
-    expect(pageFrom(495, 20, 1, 500)).toBe(500);
+    expect(firstIndexAfterPaging(100, 20, -1, 500)).toBe(82);
+    expect(firstIndexAfterPaging(5, 20, -1, 500)).toBe(1);
+    expect(firstIndexAfterPaging(495, 20, 1, 500)).toBe(500);
   });
 });

@@ -1,33 +1,38 @@
 import { describe, expect, it } from 'vitest';
 import { effectScope, nextTick, reactive } from 'vue';
-import { formatDuration, formatTimestamp, grouped } from '../../../src-main/api/index.ts';
-import { RUN_SCALE, relativeScale, wallScale, writeMoment } from '../../../src-renderer/drawing/ruler.ts';
-import { chooseTicks, roundBuckets } from '../../../src-renderer/drawing/ticks.ts';
+import { formatDuration, formatTimestamp, formatInteger } from '../../../src-main/api/index.ts';
+import {
+  RUN_TIME_SCALE,
+  createRelativeScale,
+  createWallClockScale,
+  formatTimeAtZoom,
+} from '../../../src-renderer/drawing/ruler.ts';
+import { chooseTicks, alignBuckets } from '../../../src-renderer/drawing/ticks.ts';
 import {
   SPAN_NS_MIN,
   clampViewport,
-  contains,
+  viewportContains,
   fitRun,
-  followEdge,
-  frame,
-  glide,
+  scrollToLive,
+  frameRange,
+  scrollWithCursor,
   keepInView,
   panBy,
-  spanOf,
+  viewportSpan,
   timeToX,
   xToTime,
   zoomAt,
 } from '../../../src-renderer/drawing/viewport.ts';
 import {
-  bestFor,
-  columnFor,
-  isRight,
-  isStale,
-  wantedWindow,
+  findBestCached,
+  columnDurationFor,
+  matchesView,
+  needsReload,
+  rangeToLoad,
 } from '../../../src-renderer/features/timeline/picture/buffer.ts';
-import type { LoadedFor } from '../../../src-renderer/features/timeline/picture/buffer.ts';
-import { createViewpoint } from '../../../src-renderer/stores/viewpoint.ts';
-import type { Viewpoint } from '../../../src-renderer/stores/viewpoint.ts';
+import type { LoadedRange } from '../../../src-renderer/features/timeline/picture/buffer.ts';
+import { createViewportController } from '../../../src-renderer/stores/viewpoint.ts';
+import type { ViewportController } from '../../../src-renderer/stores/viewpoint.ts';
 import { formatCursor } from '../../../src-renderer/wording/time.ts';
 
 const SECOND = 1e9;
@@ -53,7 +58,7 @@ describe('the viewport', () => {
   it('goes from the whole run down to one microsecond and no further', () => {
     let view = fitRun(RUN);
     for (let step = 0; step < 100; step++) view = zoomAt(view, 3 * SECOND, 0.5, RUN);
-    expect(spanOf(view)).toBeCloseTo(SPAN_NS_MIN, 3);
+    expect(viewportSpan(view)).toBeCloseTo(SPAN_NS_MIN, 3);
     for (let step = 0; step < 100; step++) view = zoomAt(view, 3 * SECOND, 2, RUN);
     expect(view).toEqual(fitRun(RUN));
   });
@@ -62,12 +67,15 @@ describe('the viewport', () => {
     const view = { fromNs: SECOND, toNs: 2 * SECOND };
     expect(panBy(view, -5 * SECOND, RUN)).toEqual({ fromNs: 0, toNs: SECOND });
     const late = panBy(view, 100 * SECOND, RUN);
-    expect(spanOf(late)).toBe(SECOND);
+    expect(viewportSpan(late)).toBe(SECOND);
     expect(late.fromNs).toBeLessThan(RUN);
   });
 
   it('frames a stretch with a margin on both sides', () => {
-    expect(frame(2 * SECOND, 3 * SECOND, 0.5, RUN)).toEqual({ fromNs: 1.5 * SECOND, toNs: 3.5 * SECOND });
+    expect(frameRange(2 * SECOND, 3 * SECOND, 0.5, RUN)).toEqual({
+      fromNs: 1.5 * SECOND,
+      toNs: 3.5 * SECOND,
+    });
   });
 
   it('stands still while the cursor is inside and jumps ahead of it when it leaves', () => {
@@ -80,27 +88,27 @@ describe('the viewport', () => {
 
   it('moves along with a playing cursor, both ways, once it has come far enough', () => {
     const view = { fromNs: SECOND, toNs: 2 * SECOND };
-    expect(glide(view, 1.5 * SECOND, 1.6 * SECOND, RUN)).toBe(view);
-    expect(glide(view, 1.6 * SECOND, 1.8 * SECOND, RUN).fromNs).toBeCloseTo(1.1 * SECOND, 3);
-    expect(glide(view, 1.5 * SECOND, 1.4 * SECOND, RUN)).toBe(view);
-    expect(glide(view, 1.4 * SECOND, 1.2 * SECOND, RUN).fromNs).toBeCloseTo(0.9 * SECOND, 3);
+    expect(scrollWithCursor(view, 1.5 * SECOND, 1.6 * SECOND, RUN)).toBe(view);
+    expect(scrollWithCursor(view, 1.6 * SECOND, 1.8 * SECOND, RUN).fromNs).toBeCloseTo(1.1 * SECOND, 3);
+    expect(scrollWithCursor(view, 1.5 * SECOND, 1.4 * SECOND, RUN)).toBe(view);
+    expect(scrollWithCursor(view, 1.4 * SECOND, 1.2 * SECOND, RUN).fromNs).toBeCloseTo(0.9 * SECOND, 3);
   });
 
   it('moves by the steps of a playing cursor only, wherever in the view somebody has put that', () => {
     const view = { fromNs: SECOND, toNs: 2 * SECOND };
-    expect(glide(view, 1.9 * SECOND, 1.91 * SECOND, RUN).fromNs).toBeCloseTo(1.01 * SECOND, 3);
-    expect(glide(view, 1.1 * SECOND, 1.09 * SECOND, RUN).fromNs).toBeCloseTo(0.99 * SECOND, 3);
+    expect(scrollWithCursor(view, 1.9 * SECOND, 1.91 * SECOND, RUN).fromNs).toBeCloseTo(1.01 * SECOND, 3);
+    expect(scrollWithCursor(view, 1.1 * SECOND, 1.09 * SECOND, RUN).fromNs).toBeCloseTo(0.99 * SECOND, 3);
   });
 
   it('ends just behind the live edge when it follows it', () => {
-    const view = followEdge({ fromNs: 0, toNs: 2 * SECOND }, 30 * SECOND);
-    expect(spanOf(view)).toBeCloseTo(2 * SECOND, 0);
+    const view = scrollToLive({ fromNs: 0, toNs: 2 * SECOND }, 30 * SECOND);
+    expect(viewportSpan(view)).toBeCloseTo(2 * SECOND, 0);
     expect(view.toNs).toBeGreaterThan(30 * SECOND);
     expect(view.toNs).toBeLessThan(30.1 * SECOND);
   });
 
   it('shows something sensible for a run that has recorded nothing', () => {
-    expect(spanOf(clampViewport(fitRun(0), 0))).toBeGreaterThan(0);
+    expect(viewportSpan(clampViewport(fitRun(0), 0))).toBeGreaterThan(0);
   });
 });
 
@@ -109,7 +117,7 @@ describe('a view of a run that is played', () => {
     const scope = effectScope();
     const run = reactive({ runId: 'a', endNs: RUN, live: false });
     const cursor = reactive({ atNs: 3 * SECOND, atEdge: false, playing: true, toEdge: () => undefined });
-    const viewpoint = scope.run(() => createViewpoint(run, cursor));
+    const viewpoint = scope.run(() => createViewportController(run, cursor));
     if (!viewpoint) throw new Error('there is no view');
     viewpoint.look({ fromNs: 2.4 * SECOND, toNs: 3.4 * SECOND });
     const share = async (): Promise<number> => {
@@ -127,10 +135,10 @@ describe('a view of a run that is played', () => {
 
 describe('the first view of a run', () => {
   /** The recording had begun when the window opened it; it has come to the end of the run by now, and the cluster has stopped. */
-  async function ended(meanwhile: (viewpoint: Viewpoint) => void): Promise<Viewpoint> {
+  async function ended(meanwhile: (viewpoint: ViewportController) => void): Promise<ViewportController> {
     const run = reactive({ runId: 'a', endNs: 0.4 * SECOND, live: true });
     const cursor = reactive({ atNs: run.endNs, atEdge: true, playing: false, toEdge: () => undefined });
-    const viewpoint = effectScope().run(() => createViewpoint(run, cursor));
+    const viewpoint = effectScope().run(() => createViewportController(run, cursor));
     if (!viewpoint) throw new Error('there is no view');
     meanwhile(viewpoint);
     Object.assign(run, { endNs: 20 * SECOND, live: false });
@@ -148,7 +156,7 @@ describe('the first view of a run', () => {
 
   it('is as wide as somebody made it meanwhile, and has the cursor in it', async () => {
     const { view } = await ended(({ look }) => look({ fromNs: 0.1 * SECOND, toNs: 0.2 * SECOND }));
-    expect(spanOf(view.value)).toBeCloseTo(0.1 * SECOND, -3);
+    expect(viewportSpan(view.value)).toBeCloseTo(0.1 * SECOND, -3);
     expect(view.value.toNs).toBeGreaterThan(20 * SECOND);
   });
 });
@@ -157,9 +165,9 @@ describe('the view of a run that comes back on the screen', () => {
   it('is the one that somebody chose, all of the run too', () => {
     const run = reactive({ runId: 'a', endNs: 200 * SECOND, live: false });
     const cursor = reactive({ atNs: 0, atEdge: false, playing: false, toEdge: () => undefined });
-    const viewpoint = effectScope().run(() => createViewpoint(run, cursor));
+    const viewpoint = effectScope().run(() => createViewportController(run, cursor));
     viewpoint?.appear();
-    expect(viewpoint && spanOf(viewpoint.view.value)).toBeLessThan(20 * SECOND);
+    expect(viewpoint && viewportSpan(viewpoint.view.value)).toBeLessThan(20 * SECOND);
     run.runId = 'b';
     viewpoint?.fit();
     viewpoint?.appear();
@@ -170,7 +178,7 @@ describe('the view of a run that comes back on the screen', () => {
   async function left() {
     const run = reactive({ runId: 'a', endNs: 12 * SECOND, live: true });
     const cursor = reactive({ atNs: run.endNs, atEdge: true, playing: false, toEdge: () => undefined });
-    const viewpoint = effectScope().run(() => createViewpoint(run, cursor));
+    const viewpoint = effectScope().run(() => createViewportController(run, cursor));
     if (!viewpoint) throw new Error('there is no view');
     viewpoint.appear();
     for (const endNs of [20 * SECOND, 35 * SECOND]) {
@@ -185,14 +193,14 @@ describe('the view of a run that comes back on the screen', () => {
     const { viewpoint } = await left();
     viewpoint.appear();
     expect(viewpoint.follow.value).toBe('edge');
-    expect(contains(viewpoint.view.value, 35 * SECOND)).toBe(true);
+    expect(viewportContains(viewpoint.view.value, 35 * SECOND)).toBe(true);
   });
 
   it('has the cursor in it that was sent to play a moment long past', async () => {
     const { cursor, viewpoint } = await left();
     Object.assign(cursor, { atNs: SECOND, atEdge: false, playing: true });
     await nextTick();
-    expect(contains(viewpoint.view.value, SECOND)).toBe(true);
+    expect(viewportContains(viewpoint.view.value, SECOND)).toBe(true);
   });
 
   it('is moved to the cursor from wherever it was put, and stays where the cursor is in it', async () => {
@@ -201,8 +209,8 @@ describe('the view of a run that comes back on the screen', () => {
     await nextTick();
     viewpoint.look({ fromNs: 20 * SECOND, toNs: 22 * SECOND });
     viewpoint.appear();
-    expect(contains(viewpoint.view.value, 5 * SECOND)).toBe(true);
-    expect(spanOf(viewpoint.view.value)).toBeCloseTo(2 * SECOND, 0);
+    expect(viewportContains(viewpoint.view.value, 5 * SECOND)).toBe(true);
+    expect(viewportSpan(viewpoint.view.value)).toBeCloseTo(2 * SECOND, 0);
     viewpoint.look({ fromNs: 4.99 * SECOND, toNs: 5.99 * SECOND });
     const { value } = viewpoint.view;
     viewpoint.appear();
@@ -217,7 +225,7 @@ describe('the view of a run that comes back on the screen', () => {
     viewpoint.appear();
     expect(viewpoint.view.value).toBe(value);
     viewpoint.appear();
-    expect(contains(viewpoint.view.value, 35 * SECOND)).toBe(true);
+    expect(viewportContains(viewpoint.view.value, 35 * SECOND)).toBe(true);
   });
 
   it('follows the edge again that had gone out of it', async () => {
@@ -225,7 +233,7 @@ describe('the view of a run that comes back on the screen', () => {
     viewpoint.look({ fromNs: 3 * SECOND, toNs: 5 * SECOND });
     viewpoint.appear();
     expect(viewpoint.follow.value).toBe('edge');
-    expect(contains(viewpoint.view.value, 35 * SECOND)).toBe(true);
+    expect(viewportContains(viewpoint.view.value, 35 * SECOND)).toBe(true);
   });
 });
 
@@ -253,8 +261,8 @@ describe('the ruler', () => {
   });
 
   it('keeps buckets still while the view moves', () => {
-    const one = roundBuckets({ fromNs: 1_234_567, toNs: 91_234_567 }, 600_000);
-    const other = roundBuckets({ fromNs: 2_134_567, toNs: 92_134_567 }, 600_000);
+    const one = alignBuckets({ fromNs: 1_234_567, toNs: 91_234_567 }, 600_000);
+    const other = alignBuckets({ fromNs: 2_134_567, toNs: 92_134_567 }, 600_000);
     expect((one.toNs - one.fromNs) / one.buckets).toBe(1_000_000);
     expect((other.fromNs - one.fromNs) % 1_000_000).toBe(0);
     expect(one.fromNs).toBeLessThanOrEqual(1_234_567);
@@ -262,7 +270,7 @@ describe('the ruler', () => {
   });
 
   it('never asks for more buckets than the lab allows', () => {
-    expect(roundBuckets({ fromNs: 0, toNs: 1e13 }, 1).buckets).toBeLessThanOrEqual(2_000);
+    expect(alignBuckets({ fromNs: 0, toNs: 1e13 }, 1).buckets).toBeLessThanOrEqual(2_000);
   });
 });
 
@@ -293,8 +301,8 @@ describe('moments and durations in words', () => {
   });
 
   it('groups thousands', () => {
-    expect(grouped(12_031)).toBe('12,031');
-    expect(grouped(400)).toBe('400');
+    expect(formatInteger(12_031)).toBe('12,031');
+    expect(formatInteger(400)).toBe('400');
   });
 });
 
@@ -307,13 +315,13 @@ describe('the ruler in its three readings', () => {
       { atNs: 2_477_530_000, label: '2.4775300 s' },
       { atNs: 2_477_530_200, label: '2.4775302 s' },
     ]);
-    expect(writeMoment(RUN_SCALE, 2_477_530_417, 1)).toBe('2.477530417 s');
+    expect(formatTimeAtZoom(RUN_TIME_SCALE, 2_477_530_417, 1)).toBe('2.477530417 s');
   });
 
   it('counts before and after a moment, in the unit that the view asks for', () => {
     const origin = 2_477_530_417;
     const near = { fromNs: origin - 400, toNs: origin + 600 };
-    const labels = chooseTicks(near, 900, relativeScale(origin, near)).map(({ label }) => label);
+    const labels = chooseTicks(near, 900, createRelativeScale(origin, near)).map(({ label }) => label);
     expect(labels).toEqual([
       '−400 ns',
       '−300 ns',
@@ -327,12 +335,12 @@ describe('the ruler in its three readings', () => {
       '+500 ns',
     ]);
     const wide = { fromNs: origin - 3e6, toNs: origin + 9e6 };
-    expect(relativeScale(origin, wide).write(origin + 1_500_000, 4)).toBe('+1.5 ms');
-    expect(relativeScale(origin, { fromNs: 0, toNs: 9e9 }).write(origin - 2e9, 1)).toBe('−2.0 s');
+    expect(createRelativeScale(origin, wide).write(origin + 1_500_000, 4)).toBe('+1.5 ms');
+    expect(createRelativeScale(origin, { fromNs: 0, toNs: 9e9 }).write(origin - 2e9, 1)).toBe('−2.0 s');
   });
 
   it('reads as a clock on the wall, over midnight and to the nanosecond', () => {
-    const wall = wallScale(startedAt);
+    const wall = createWallClockScale(startedAt);
     expect(wall.write(0, 3)).toBe('23:59:58.250');
     expect(wall.write(1_750_000_001, 9)).toBe('00:00:00.000000001');
     const ticks = chooseTicks({ fromNs: 0, toNs: 3 * SECOND }, 900, wall);
@@ -343,7 +351,11 @@ describe('the ruler in its three readings', () => {
   it('has labels that differ and do not touch, whatever it counts from', () => {
     for (let span = 1_000; span < 1e13; span *= 7.3) {
       const view = { fromNs: 17 * SECOND, toNs: 17 * SECOND + span };
-      for (const scale of [RUN_SCALE, relativeScale(17.3 * SECOND, view), wallScale(startedAt)]) {
+      for (const scale of [
+        RUN_TIME_SCALE,
+        createRelativeScale(17.3 * SECOND, view),
+        createWallClockScale(startedAt),
+      ]) {
         const ticks = chooseTicks(view, 800, scale);
         expect(ticks.length).toBeGreaterThan(0);
         expect(new Set(ticks.map(({ label }) => label)).size).toBe(ticks.length);
@@ -359,40 +371,40 @@ describe('the ruler in its three readings', () => {
 describe('what is held of a trace', () => {
   const PLOT = 1_000;
   const view = { fromNs: 3 * SECOND, toNs: 4 * SECOND };
-  function lookAt(at: { fromNs: number; toNs: number }, edgeNs = RUN): LoadedFor {
-    const columnNs = columnFor(at, PLOT);
-    const { fromNs, toNs } = wantedWindow(at, columnNs, edgeNs);
+  function lookAt(at: { fromNs: number; toNs: number }, edgeNs = RUN): LoadedRange {
+    const columnNs = columnDurationFor(at, PLOT);
+    const { fromNs, toNs } = rangeToLoad(at, columnNs, edgeNs);
     return { window: { fromNs, toNs }, columnNs, edgeNs };
   }
 
   it('is three viewports wide, in whole round columns of two to four pixels, within the recording', () => {
-    const columnNs = columnFor(view, PLOT);
+    const columnNs = columnDurationFor(view, PLOT);
     expect(columnNs).toBe(2_000_000);
-    const { fromNs, toNs, buckets } = wantedWindow(view, columnNs, RUN);
+    const { fromNs, toNs, buckets } = rangeToLoad(view, columnNs, RUN);
     expect([fromNs, toNs]).toEqual([2 * SECOND, 5 * SECOND]);
     expect(buckets).toBe(1_500);
-    const atEnd = wantedWindow({ fromNs: 7.5 * SECOND, toNs: 8.2 * SECOND }, columnNs, RUN);
+    const atEnd = rangeToLoad({ fromNs: 7.5 * SECOND, toNs: 8.2 * SECOND }, columnNs, RUN);
     expect(atEnd.toNs).toBeLessThanOrEqual(RUN + columnNs);
-    expect(wantedWindow(fitRun(1e14), columnFor(fitRun(1e14), 1_900), 1e14).buckets).toBeLessThanOrEqual(
-      2_000,
-    );
+    expect(
+      rangeToLoad(fitRun(1e14), columnDurationFor(fitRun(1e14), 1_900), 1e14).buckets,
+    ).toBeLessThanOrEqual(2_000);
   });
 
   it('is right for a pan within it and asked for anew before its end is reached', () => {
     const loaded = lookAt(view);
-    expect(isStale(null, view, PLOT, RUN)).toBe(true);
-    expect(isStale(loaded, view, PLOT, RUN)).toBe(false);
+    expect(needsReload(null, view, PLOT, RUN)).toBe(true);
+    expect(needsReload(loaded, view, PLOT, RUN)).toBe(false);
     const panned = { fromNs: 3.8 * SECOND, toNs: 4.8 * SECOND };
-    expect(isRight(loaded, panned, PLOT, RUN)).toBe(true);
-    expect(isStale(loaded, panned, PLOT, RUN)).toBe(true);
-    expect(isRight(loaded, { fromNs: 4.3 * SECOND, toNs: 5.3 * SECOND }, PLOT, RUN)).toBe(false);
+    expect(matchesView(loaded, panned, PLOT, RUN)).toBe(true);
+    expect(needsReload(loaded, panned, PLOT, RUN)).toBe(true);
+    expect(matchesView(loaded, { fromNs: 4.3 * SECOND, toNs: 5.3 * SECOND }, PLOT, RUN)).toBe(false);
   });
 
   it('is not right at another zoom, nor when the edge in view has moved', () => {
-    expect(isRight(lookAt(view), { fromNs: 3.4 * SECOND, toNs: 3.6 * SECOND }, PLOT, RUN)).toBe(false);
+    expect(matchesView(lookAt(view), { fromNs: 3.4 * SECOND, toNs: 3.6 * SECOND }, PLOT, RUN)).toBe(false);
     const atEdge = { fromNs: 7.5 * SECOND, toNs: 8.1 * SECOND };
-    expect(isStale(lookAt(atEdge), atEdge, PLOT, RUN)).toBe(false);
-    expect(isStale(lookAt(atEdge), atEdge, PLOT, RUN + 2e8)).toBe(true);
+    expect(needsReload(lookAt(atEdge), atEdge, PLOT, RUN)).toBe(false);
+    expect(needsReload(lookAt(atEdge), atEdge, PLOT, RUN + 2e8)).toBe(true);
   });
 
   it('shows what was looked at before at once, and the nearest thing where nothing fits', () => {
@@ -400,9 +412,9 @@ describe('what is held of a trace', () => {
     const close = { loaded: lookAt(view) };
     const elsewhere = { loaded: lookAt({ fromNs: 0, toNs: SECOND / 2 }) };
     const held = [elsewhere, close, wide];
-    expect(bestFor(held, view, PLOT, RUN)).toBe(close);
-    expect(bestFor(held, { fromNs: 0, toNs: RUN }, PLOT, RUN)).toBe(wide);
-    expect(bestFor(held, { fromNs: 6 * SECOND, toNs: 6.5 * SECOND }, PLOT, RUN)).toBe(wide);
-    expect(bestFor([], view, PLOT, RUN)).toBeNull();
+    expect(findBestCached(held, view, PLOT, RUN)).toBe(close);
+    expect(findBestCached(held, { fromNs: 0, toNs: RUN }, PLOT, RUN)).toBe(wide);
+    expect(findBestCached(held, { fromNs: 6 * SECOND, toNs: 6.5 * SECOND }, PLOT, RUN)).toBe(wide);
+    expect(findBestCached([], view, PLOT, RUN)).toBeNull();
   });
 });

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { EventDetail, MessageDetail, TraceEvent } from '../../../src-main/api/index.ts';
-import { eventFacts, messageOf } from '../../../src-renderer/wording/events.ts';
-import { bodyFacts, entriesOf, explainMessage } from '../../../src-renderer/wording/messages.ts';
+import { eventFacts, getMessageIdOfEvent } from '../../../src-renderer/wording/events.ts';
+import {
+  messageBodyFacts,
+  getCarriedEntries,
+  explainMessage,
+} from '../../../src-renderer/wording/messages.ts';
 import { message } from './timeline-rows.ts';
 
 const head = { source: 'n2', incarnation: 1, seq: 7, atNs: 1_000, step: 3 } as const;
@@ -53,8 +57,10 @@ describe('a message in words', () => {
   });
 
   it('shows positions as index and term', () => {
-    expect(bodyFacts(requestVote())).toEqual([{ name: 'last log', value: '1353 @ term 3' }]);
-    expect(bodyFacts(requestVote({ body: { lastLogIndex: 0, lastLogTerm: 0 } }))[0]?.value).toBe('empty');
+    expect(messageBodyFacts(requestVote())).toEqual([{ name: 'last log', value: '1353 @ term 3' }]);
+    expect(messageBodyFacts(requestVote({ body: { lastLogIndex: 0, lastLogTerm: 0 } }))[0]?.value).toBe(
+      'empty',
+    );
   });
 
   it('lists the entries it carries by runs of one term, as the recording keeps them', () => {
@@ -71,9 +77,9 @@ describe('a message in words', () => {
         entries: { count: 3, first: 5, last: 7, terms },
       },
     };
-    expect(entriesOf(append)).toEqual(terms);
+    expect(getCarriedEntries(append)).toEqual(terms);
     expect(explainMessage(append, []).text).toContain('entries 5 to 7');
-    expect(entriesOf(requestVote())).toEqual([]);
+    expect(getCarriedEntries(requestVote())).toEqual([]);
   });
 });
 
@@ -103,7 +109,7 @@ describe('an event in words', () => {
       bytes: 9,
       body: {},
     });
-    expect(messageOf(send)).toBe('n2/1/7');
+    expect(getMessageIdOfEvent(send)).toBe('n2/1/7');
     const deliver = detail({
       ...head,
       kind: 'deliver',
@@ -112,7 +118,7 @@ describe('an event in words', () => {
       type: 'RequestVote',
       term: 5,
     });
-    expect(messageOf(deliver)).toBe('n3/1/4');
-    expect(messageOf(detail({ ...head, kind: 'apply', from: 1, to: 2, hash: 201 }))).toBeNull();
+    expect(getMessageIdOfEvent(deliver)).toBe('n3/1/4');
+    expect(getMessageIdOfEvent(detail({ ...head, kind: 'apply', from: 1, to: 2, hash: 201 }))).toBeNull();
   });
 });

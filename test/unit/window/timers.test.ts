@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
-import { changedTimers, timersOf, timersProblem } from '../../../src-renderer/features/timers/timers.ts';
+import {
+  changedTimers,
+  readTimerValues,
+  validateTimers,
+} from '../../../src-renderer/features/timers/timers.ts';
 
-const etcd = timersOf({ electionTimeoutMs: { min: 1_000, max: 2_000 }, heartbeatMs: 100 });
+const etcd = readTimerValues({ electionTimeoutMs: { min: 1_000, max: 2_000 }, heartbeatMs: 100 });
 
 it('asks only for timers that were changed', () => {
   expect(changedTimers(etcd, { ...etcd })).toEqual({});
@@ -18,7 +22,7 @@ it.each([
   // Nobody sees the timeout with which it is compared.
   [{ heartbeat: 1_000 }, false, /^Heartbeats come every 1 to 999 ms\.$/],
 ])('says what is wrong with %j', (changed, isLed, problem) => {
-  const said = timersProblem({ ...etcd, ...changed }, isLed);
+  const said = validateTimers({ ...etcd, ...changed }, isLed);
   if (problem === null) expect(said).toBeNull();
   else expect(said).toMatch(problem);
 });

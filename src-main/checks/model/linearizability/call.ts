@@ -1,16 +1,16 @@
 /** Builds client calls from the `invoke` and `complete` events of a run. */
 import type { Nanoseconds } from '../../../trace/model/events.ts';
 import type { EventRef } from '../finding.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventOf } from '../rule.ts';
 import type { Operation, Value } from './operation.ts';
 
-export interface Call {
+export interface ClientCall {
   readonly operation: Operation;
   readonly called: EventRef;
   /** Undefined if the call did not return, or returned with an unknown outcome. */
   readonly returned: EventRef | undefined;
-  /** The call's position in the applied order (see `Placed`), or undefined if it was not recorded. */
+  /** The call's position in the applied order (see `PlacedOperation`), or undefined if it was not recorded. */
   readonly at: number | undefined;
 }
 
@@ -35,24 +35,24 @@ function operationOf(
   };
 }
 
-export function returnedCall(invoke: EventOf<'invoke'>, event: EventOf<'complete'>): Call {
+export function createCompletedCall(invoke: EventOf<'invoke'>, event: EventOf<'complete'>): ClientCall {
   const { outcome, value = null, index, atNs } = event;
   const { call } = invoke;
   const result = call === 'get' ? value : call === 'cas' ? outcome === 'ok' : null;
   const operation = operationOf(invoke, result, atNs);
   // A read is ordered just after the entry at which it was served.
   const at = index === undefined ? undefined : index + (call === 'get' ? 0.5 : 0);
-  return { operation, called: refOf(invoke), returned: refOf(event), at };
+  return { operation, called: toEventRef(invoke), returned: toEventRef(event), at };
 }
 
 /** Creates a call with an unknown outcome. It may have taken effect, may do so later, or may never do so. */
-export function openCall(invoke: EventOf<'invoke'>): Call {
+export function createPendingCall(invoke: EventOf<'invoke'>): ClientCall {
   const operation = operationOf(invoke, undefined, null);
-  return { operation, called: refOf(invoke), returned: undefined, at: undefined };
+  return { operation, called: toEventRef(invoke), returned: undefined, at: undefined };
 }
 
 /** Returns the key's value after the operation, or undefined if that depends on the previous value. */
-export function leaves({ call, value, result }: Operation): Value | undefined {
+export function valueAfter({ call, value, result }: Operation): Value | undefined {
   switch (call) {
     case 'read':
       return result;
@@ -66,7 +66,7 @@ export function leaves({ call, value, result }: Operation): Value | undefined {
 }
 
 /** Returns the value that the operation wrote or may have written, or undefined if it wrote nothing. */
-export function writtenBy({ call, value, result }: Operation): Value | undefined {
+export function valueWrittenBy({ call, value, result }: Operation): Value | undefined {
   return call === 'write' || call === 'delete' || (call === 'cas' && result !== false)
     ? (value ?? null)
     : undefined;

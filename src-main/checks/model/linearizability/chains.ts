@@ -2,7 +2,7 @@
  * Groups of operations, each stored as a sorted doubly linked list. Removing and restoring an operation take
  * constant time.
  */
-export class Chains {
+export class OperationLists {
   /** The next links. The list heads are stored after the operations. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
@@ -50,7 +50,7 @@ export class Chains {
   }
 
   /** Undoes {@link take}. Operations must be restored in reverse order of removal. */
-  giveBack(at: number): void {
+  restore(at: number): void {
     if ((this.#of[at] ?? -1) < 0) return;
     this.#next[this.#previous[at] ?? 0] = at;
     this.#previous[this.#next[at] ?? 0] = at;

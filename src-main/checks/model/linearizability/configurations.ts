@@ -1,7 +1,7 @@
 import type { Fingerprint } from './fingerprint.ts';
 
 const SLOTS_MIN = 1_024;
-const FULL = 0.7;
+const LOAD_FACTOR_MAX = 0.7;
 /** The number of 32-bit words per configuration. */
 const WORDS = 4;
 
@@ -11,7 +11,7 @@ const WORDS = 4;
  * a single buffer. Only a 128-bit fingerprint of each is kept: among 100 million, a collision is less likely
  * than a memory error.
  */
-export class Configurations {
+export class VisitedConfigurations {
   readonly #bytesMax: number;
   #entries = new Uint32Array(SLOTS_MIN * WORDS);
   #count = 0;
@@ -42,11 +42,11 @@ export class Configurations {
     if (!isFree(this.#entries, at)) return false;
     if (this.#isFull) return true;
     write(this.#entries, at, a, b, c, d);
-    if (++this.#count * WORDS > this.#entries.length * FULL) this.#spread();
+    if (++this.#count * WORDS > this.#entries.length * LOAD_FACTOR_MAX) this.#grow();
     return true;
   }
 
-  #spread(): void {
+  #grow(): void {
     const old = this.#entries;
     this.#isFull = 3 * old.byteLength > this.#bytesMax;
     if (this.#isFull) return;

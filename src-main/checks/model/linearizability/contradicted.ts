@@ -1,13 +1,13 @@
-import type { HeldValues } from './held-values.ts';
-import type { Remaining } from './remaining.ts';
+import type { EncodedValues } from './held-values.ts';
+import type { RemainingOperations } from './remaining.ts';
 
 /** Evidence that the object held `value` at some time after position `calledAt`. */
-interface Sighting {
+interface Observation {
   readonly value: number;
   readonly calledAt: number;
 }
 
-const NEVER: Sighting = { value: -1, calledAt: 0 };
+const NEVER: Observation = { value: -1, calledAt: 0 };
 
 /**
  * Returns the position of the first return that rules out a linearization without any search. Either an
@@ -15,11 +15,14 @@ const NEVER: Sighting = { value: -1, calledAt: 0 };
  * than it was written. Most non-linearizable histories fail this way. Undefined is inconclusive. Takes O(n
  * log n) time for n operations.
  */
-export function firstContradicted(values: HeldValues, remaining: Remaining): number | undefined {
+export function findFirstImpossibleReturn(
+  values: EncodedValues,
+  remaining: RemainingOperations,
+): number | undefined {
   const { finds, leaves, initial } = values;
   const { calledAt, places } = remaining;
-  const sources = new Sources(values, remaining);
-  const sightings = new Sightings();
+  const sources = new ValueWriters(values, remaining);
+  const sightings = new Observations();
   /**
    * For each operation, the latest invocation among the operations that returned before it and observed a
    * different value.
@@ -52,7 +55,7 @@ export function firstContradicted(values: HeldValues, remaining: Remaining): num
  * Tracks, among completed operations, the latest-invoked observation and the latest-invoked observation of a
  * different value.
  */
-class Sightings {
+class Observations {
   #last = NEVER;
   #other = NEVER;
 
@@ -71,7 +74,7 @@ class Sightings {
 }
 
 /** Indexes the operations that write each value, with the latest time at which each can have taken effect. */
-class Sources {
+class ValueWriters {
   readonly #initial: number;
   /**
    * The writers of each value, in invocation order. `doneAt` is the latest position at which any writer so
@@ -79,7 +82,10 @@ class Sources {
    */
   readonly #of = new Map<number, { readonly calledAt: number; readonly doneAt: number }[]>();
 
-  constructor({ initial, finds, leaves, count }: HeldValues, { calledAt, returnedAt, places }: Remaining) {
+  constructor(
+    { initial, finds, leaves, count }: EncodedValues,
+    { calledAt, returnedAt, places }: RemainingOperations,
+  ) {
     this.#initial = initial;
     const foundAt = new Int32Array(count).fill(places);
     const brought = new Int32Array(count);

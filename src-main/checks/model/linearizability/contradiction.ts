@@ -4,9 +4,9 @@
  * set therefore counts only if it includes every effect that its results may depend on. If the whole history
  * were linearizable, such a set would be too.
  */
-import type { Apart, Model } from './model.ts';
-import { knownUntil, type Operation } from './operation.ts';
-import { searchOrder, STEPS_BETWEEN_LOOKS, type SearchResult } from './search.ts';
+import type { SubsetModel, Model } from './model.ts';
+import { historyAsOf, type Operation } from './operation.ts';
+import { findLinearization, STEPS_PER_BUDGET_CHECK, type SearchResult } from './search.ts';
 
 /**
  * The approximate step budgets for all searches together (a few seconds) and for finding the first
@@ -21,14 +21,14 @@ const STEPS_TO_FIND_MAX = 1_000_000;
 const STEPS_TO_THIN_MIN = 20_000;
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 /** The number of operations that can be scanned in the time of one search step. */
-const OPERATIONS_A_STEP = 16;
+const OPERATIONS_PER_STEP = 16;
 /** String states up to this length cost no more than numeric states. */
 const CHARACTERS_FREE = 64;
 /**
  * A contradiction of this size is treated as minimal. For larger ones, up to `TURNS_MAX` other removal orders
  * are tried.
  */
-const PLAIN = 2;
+const MINIMAL_SIZE = 2;
 const TURNS_MAX = 12;
 /** The number of operations before the failing one to try first. The number doubles on each attempt. */
 const NEAR_MIN = 4;
@@ -40,13 +40,13 @@ const NEAR_MIN = 4;
  *
  * @param found The search result for the history, which must be non-linearizable.
  */
-export function contradictionIn(
+export function findMinimalContradiction(
   model: Model,
   operations: readonly Operation[],
   found: SearchResult,
 ): readonly Operation[] {
   const failing = found.stuckAt === undefined ? undefined : operations[found.stuckAt];
-  const history = new History(
+  const history = new HistoryShrinker(
     model,
     failing === undefined ? operations : historyUntil(failing, operations, model),
   );
@@ -54,7 +54,7 @@ export function contradictionIn(
   let few = model.isIndivisible === true ? near : history.thinned(near);
   // The result of shrinking depends on the order in which operations are removed.
   const turns = model.isIndivisible === true ? 0 : Math.min(near.length, TURNS_MAX);
-  for (let turn = 0; turn < turns && few.length > PLAIN; turn++) {
+  for (let turn = 0; turn < turns && few.length > MINIMAL_SIZE; turn++) {
     const other = history.thinned([...near.slice(turn), ...near.slice(0, turn)].toReversed());
     if (other.length < few.length) few = other;
   }
@@ -70,7 +70,7 @@ export function contradictionIn(
  * still in flight become pending.
  */
 function historyUntil(failing: Operation, operations: readonly Operation[], model: Model): Operation[] {
-  return knownUntil(operations, failing.completed ?? Infinity).filter(
+  return historyAsOf(operations, failing.completed ?? Infinity).filter(
     (operation) => operation.completed !== null || !model.reads(operation),
   );
 }
@@ -78,12 +78,12 @@ function historyUntil(failing: Operation, operations: readonly Operation[], mode
 /** Operations by id, each either complete or reduced to its effect. */
 type Kept = ReadonlyMap<string, Operation>;
 
-class History {
+class HistoryShrinker {
   readonly #model: Model;
   /** The original model, without the adjustments for removed operations. */
   readonly #whole: Model;
   readonly #all: readonly Operation[];
-  readonly #among: Apart['among'];
+  readonly #among: SubsetModel['among'];
   readonly #isFree: boolean;
   #steps = 0;
   /** The step limit for a single search. */
@@ -96,7 +96,7 @@ class History {
     this.#isFree = apart?.isFree === true;
     this.#among = apart?.among ?? ((set) => set);
     this.#all = all.toSorted((a, b) => a.invoked - b.invoked);
-    this.#stepsMax = STEPS_TO_FIND_MAX / weightOf(this.#among(all));
+    this.#stepsMax = STEPS_TO_FIND_MAX / estimateStepCost(this.#among(all));
   }
 
   /** Returns the operations with the results that they would have if no others existed. */
@@ -183,13 +183,13 @@ class History {
   #isContradiction(set: readonly Operation[]): boolean {
     if (set.length === 0 || this.#steps >= STEPS_MAX) return false;
     const until = this.#steps + this.#stepsMax;
-    const isOver = (): boolean => (this.#steps += STEPS_BETWEEN_LOOKS) > until;
-    this.#steps += set.reduce((sum, operation) => sum + sizeOf(operation), 0) / OPERATIONS_A_STEP;
-    const { verdict, steps } = searchOrder(this.#model, this.#among(set), {
+    const isOver = (): boolean => (this.#steps += STEPS_PER_BUDGET_CHECK) > until;
+    this.#steps += set.reduce((sum, operation) => sum + sizeOf(operation), 0) / OPERATIONS_PER_STEP;
+    const { verdict, steps } = findLinearization(this.#model, this.#among(set), {
       isOver,
       cacheBytesMax: CACHE_BYTES_MAX,
     });
-    this.#steps += steps % STEPS_BETWEEN_LOOKS;
+    this.#steps += steps % STEPS_PER_BUDGET_CHECK;
     return verdict === 'not-linearizable';
   }
 
@@ -215,7 +215,7 @@ class History {
   }
 
   #sourcesOutside(kept: Kept, operation: Operation): Generator<Operation, undefined> {
-    this.#steps += (kept.size + this.#all.length) / OPERATIONS_A_STEP;
+    this.#steps += (kept.size + this.#all.length) / OPERATIONS_PER_STEP;
     return sourcesOutside(this.#model, this.#all, kept, operation);
   }
 }
@@ -229,7 +229,7 @@ function sizeOf({ elements = [], steps = [] }: Operation): number {
  * Estimates the cost of a search step relative to one with small states. A search stores every state that it
  * visits, and string states can be long.
  */
-export function weightOf(operations: readonly Operation[]): number {
+export function estimateStepCost(operations: readonly Operation[]): number {
   return operations.reduce((most, { result }) => {
     const characters = typeof result === 'string' ? result.length : 0;
     return Math.max(most, characters / CHARACTERS_FREE);

@@ -2,13 +2,13 @@
  * Explains why a history is not linearizable: a minimal set of contradicting operations, and the point at
  * which the last valid order fails.
  */
-import { contradictionIn } from './contradiction.ts';
-import { lastOrderOf } from './last-order.ts';
+import { findMinimalContradiction } from './contradiction.ts';
+import { findLastValidOrder } from './last-order.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 import type { SearchResult } from './search.ts';
-import { isOfOne, listText, storyOf } from './story.ts';
-import { operationText } from './value-text.ts';
+import { readsSingleWrite, listContradiction, describeContradiction } from './story.ts';
+import { formatOperation } from './value-text.ts';
 
 export interface Explanation {
   readonly key: string | null;
@@ -52,16 +52,16 @@ export interface ExplainedOperation {
  *
  * @param moment Formats a timestamp of the history, such as `1.342076 s`.
  */
-export function explain(
+export function explainViolation(
   model: Model,
   operations: readonly Operation[],
   found: SearchResult,
   key: string | undefined,
   moment: (at: number) => string = String,
 ): Explanation {
-  const few = contradictionIn(model, operations, found);
-  const last = lastOrderOf(model, few);
-  const origin = originOf(model, operations, last.failing);
+  const few = findMinimalContradiction(model, operations, found);
+  const last = findLastValidOrder(model, few);
+  const origin = findWriter(model, operations, last.failing);
   const words = {
     model,
     object: objectText(model, key),
@@ -71,7 +71,7 @@ export function explain(
     origin,
     moment,
   };
-  const story = storyOf(words);
+  const story = describeContradiction(words);
   return {
     key: key ?? null,
     contradiction: few.map(explained),
@@ -84,7 +84,7 @@ export function explain(
     possible: (last.found ?? []).map((state) => model.describe(state)),
     origin: origin === undefined ? null : explained(origin),
     story,
-    text: [listText(words), ...story].join('\n'),
+    text: [listContradiction(words), ...story].join('\n'),
   };
 }
 
@@ -97,8 +97,8 @@ function objectText({ name }: Model, key: string | undefined): string {
  * Returns the last operation to write the value that the read returned. If none was invoked in time, returns
  * a later one.
  */
-function originOf(model: Model, operations: readonly Operation[], read: Operation): Operation | undefined {
-  if (!isOfOne(model, read)) return undefined;
+function findWriter(model: Model, operations: readonly Operation[], read: Operation): Operation | undefined {
+  if (!readsSingleWrite(model, read)) return undefined;
   const writers = operations.filter((other) => model.needs({ ...read, completed: null }, other));
   const inTime = writers.filter(({ invoked }) => invoked <= (read.completed ?? Infinity));
   return inTime.toSorted((a, b) => b.invoked - a.invoked)[0] ?? writers[0];
@@ -106,5 +106,5 @@ function originOf(model: Model, operations: readonly Operation[], read: Operatio
 
 function explained(operation: Operation): ExplainedOperation {
   const { id, process, invoked, completed } = operation;
-  return { id, process, text: operationText(operation), invoked, completed };
+  return { id, process, text: formatOperation(operation), invoked, completed };
 }

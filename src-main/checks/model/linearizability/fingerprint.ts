@@ -14,25 +14,25 @@ export class Fingerprint {
 
   /** Adds the member if it is absent, and removes it if it is present. */
   toggle(member: number): void {
-    this.#a ^= mix(member, SEEDS[0]);
-    this.#b ^= mix(member, SEEDS[1]);
-    this.#c ^= mix(member, SEEDS[2]);
-    this.#d ^= mix(member, SEEDS[3]);
+    this.#a ^= hash32(member, SEEDS[0]);
+    this.#b ^= hash32(member, SEEDS[1]);
+    this.#c ^= hash32(member, SEEDS[2]);
+    this.#d ^= hash32(member, SEEDS[3]);
   }
 
   /** Returns the fingerprint of the set combined with two numbers. The last word is never 0. */
   with(state: number, mark: number): readonly [number, number, number, number] {
     return [
-      (this.#a ^ mix(state, STATE_SEEDS[0]) ^ mix(mark, MARK_SEEDS[0])) >>> 0,
-      (this.#b ^ mix(state, STATE_SEEDS[1]) ^ mix(mark, MARK_SEEDS[1])) >>> 0,
-      (this.#c ^ mix(state, STATE_SEEDS[2]) ^ mix(mark, MARK_SEEDS[2])) >>> 0,
-      ((this.#d ^ mix(state, STATE_SEEDS[3]) ^ mix(mark, MARK_SEEDS[3])) | 1) >>> 0,
+      (this.#a ^ hash32(state, STATE_SEEDS[0]) ^ hash32(mark, MARK_SEEDS[0])) >>> 0,
+      (this.#b ^ hash32(state, STATE_SEEDS[1]) ^ hash32(mark, MARK_SEEDS[1])) >>> 0,
+      (this.#c ^ hash32(state, STATE_SEEDS[2]) ^ hash32(mark, MARK_SEEDS[2])) >>> 0,
+      ((this.#d ^ hash32(state, STATE_SEEDS[3]) ^ hash32(mark, MARK_SEEDS[3])) | 1) >>> 0,
     ];
   }
 }
 
 /** Hashes `value` and `seed` to a well-distributed 32-bit number, using the MurmurHash3 finaliser. */
-export function mix(value: number, seed: number): number {
+export function hash32(value: number, seed: number): number {
   let hash = Math.imul(value, 0x9e3779b1) ^ seed;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);

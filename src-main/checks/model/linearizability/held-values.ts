@@ -1,4 +1,4 @@
-import type { Exchange } from './model.ts';
+import type { ValueTransition } from './model.ts';
 import type { Value } from './operation.ts';
 
 const NONE = -1;
@@ -7,7 +7,7 @@ const NONE = -1;
  * The values that operations on a single-value object require and write, encoded as small integers. -1 means
  * none.
  */
-export class HeldValues {
+export class EncodedValues {
   readonly initial: number;
   /** The value that each operation must observe. */
   readonly finds: Int32Array;
@@ -19,7 +19,7 @@ export class HeldValues {
   readonly kinds: number;
   readonly count: number;
 
-  constructor(initial: Value, exchanges: readonly Exchange[]) {
+  constructor(initial: Value, exchanges: readonly ValueTransition[]) {
     const numbers = new Map<Value, number>();
     const numberOf = (value: Value | undefined): number => {
       if (value === undefined) return NONE;

@@ -2,12 +2,12 @@
  * Locates a contradiction: the return that rules out the last valid order, and the order that was valid until
  * then.
  */
-import { weightOf } from './contradiction.ts';
+import { estimateStepCost } from './contradiction.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
-import { searchOrder, type SearchResult } from './search.ts';
+import { findLinearization, type SearchResult } from './search.ts';
 
-export interface LastOrder {
+export interface LastValidOrder {
   /** The operation whose return rules out every order. */
   readonly failing: Operation;
   /** An order that is valid for all earlier returns, with the state after each operation. */
@@ -23,12 +23,12 @@ export interface LastOrder {
 const TRIED_MAX = 14;
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 const LOOKS_MAX = 200;
-const LOOKED_AT_EACH_MAX = 64;
+const LINEAR_SCAN_MAX = 64;
 
 /** @param few A non-linearizable set of operations, already shrunk to those that contradict each other. */
-export function lastOrderOf(model: Model, few: readonly Operation[]): LastOrder {
+export function findLastValidOrder(model: Model, few: readonly Operation[]): LastValidOrder {
   const returns = few.filter(({ completed }) => completed !== null).toSorted(byReturn);
-  const at = firstWithout(
+  const at = findFirstFailing(
     returns.length,
     (last) => search(model, knownBy(model, few, returns, last + 1)).verdict === 'not-linearizable',
   );
@@ -49,9 +49,9 @@ export function lastOrderOf(model: Model, few: readonly Operation[]): LastOrder 
  * Returns the first index for which `fails` is true, or -1. Large ranges use binary search, because all
  * indexes after a failing one also fail.
  */
-function firstWithout(count: number, fails: (at: number) => boolean): number {
+function findFirstFailing(count: number, fails: (at: number) => boolean): number {
   let from = 0;
-  if (count > LOOKED_AT_EACH_MAX) {
+  if (count > LINEAR_SCAN_MAX) {
     for (let to = count - 1; from < to;) {
       const middle = (from + to) >>> 1;
       if (fails(middle)) to = middle;
@@ -93,14 +93,14 @@ function orderOf(model: Model, operations: readonly Operation[]): readonly Opera
 
 function search(model: Model, operations: readonly Operation[]): SearchResult {
   let looks = 0;
-  const looksMax = LOOKS_MAX / weightOf(operations);
-  return searchOrder(model, operations, {
+  const looksMax = LOOKS_MAX / estimateStepCost(operations);
+  return findLinearization(model, operations, {
     isOver: () => ++looks > looksMax,
     cacheBytesMax: CACHE_BYTES_MAX,
   });
 }
 
-function stepsOf(model: Model, order: readonly Operation[]): LastOrder['steps'] {
+function stepsOf(model: Model, order: readonly Operation[]): LastValidOrder['steps'] {
   let state = model.initial;
   return order.map((operation) => {
     state = model.step(state, operation) ?? state;

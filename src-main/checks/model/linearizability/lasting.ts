@@ -1,11 +1,11 @@
-import type { HeldValues } from './held-values.ts';
-import type { Remaining } from './remaining.ts';
+import type { EncodedValues } from './held-values.ts';
+import type { RemainingOperations } from './remaining.ts';
 
 /**
  * Determines whether a value can have stayed unchanged during an interval, given what operations in that
  * interval observed or wrote.
  */
-export class Lasting {
+export class ValueLifetimes {
   /**
    * For each position, the earliest return among the operations invoked at or after it. `#value` is the value
    * that this operation saw, and `#other` is the earliest return of an operation that saw a different value.
@@ -14,7 +14,7 @@ export class Lasting {
   readonly #value: Int32Array;
   readonly #other: Int32Array;
 
-  constructor({ finds, leaves }: HeldValues, remaining: Remaining) {
+  constructor({ finds, leaves }: EncodedValues, remaining: RemainingOperations) {
     const { places, returnedAt } = remaining;
     this.#first = new Int32Array(places + 1).fill(places);
     this.#value = new Int32Array(places + 1).fill(-1);

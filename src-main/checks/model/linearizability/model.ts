@@ -3,7 +3,7 @@ import type { Operation, Value } from './operation.ts';
 import type { SearchBudget, SearchResult } from './search-result.ts';
 
 /** The precondition and effect of an operation on an object that holds a single value. */
-export interface Exchange {
+export interface ValueTransition {
   /** The value that the object must hold before the operation. */
   readonly finds?: Value;
   /** A value that the object must not hold before the operation. */
@@ -16,7 +16,7 @@ export interface Exchange {
  * Describes a subset of a history as if the other operations had never happened. Omitted members default to
  * those of the model.
  */
-export interface Apart {
+export interface SubsetModel {
   /** Like {@link Model.needs}, for operations adjusted by `among`. */
   readonly needs: Model['needs'];
   readonly replaces?: Model['replaces'];
@@ -47,7 +47,7 @@ export interface Model<State = unknown> {
    * precondition and an effect. This enables a much faster search. Returns undefined if the operation cannot
    * be described that way.
    */
-  readonly exchange?: (operation: Operation) => Exchange | undefined;
+  readonly exchange?: (operation: Operation) => ValueTransition | undefined;
   /**
    * An optional specialised search. Returns undefined if this history needs the general search.
    *
@@ -57,7 +57,7 @@ export interface Model<State = unknown> {
   /** Returns the same model with a different initial value. Absent if the initial state is fixed. */
   readonly startingWith?: (value: Value) => Model;
   /** The initial value, if the user specified one. */
-  readonly begunWith?: Value;
+  readonly initialValue?: Value;
   /** Returns a model in which states that this history cannot distinguish are merged. */
   readonly seenBy?: (history: readonly Operation[]) => Model;
   /** True if no read observed this state, or any state reachable from it without an overwrite. */
@@ -89,5 +89,5 @@ export interface Model<State = unknown> {
    * For objects whose reads reveal every update: describes how subsets of the history behave in isolation.
    * Returns undefined if that cannot be determined.
    */
-  readonly apart?: (history: readonly Operation[]) => Apart | undefined;
+  readonly apart?: (history: readonly Operation[]) => SubsetModel | undefined;
 }

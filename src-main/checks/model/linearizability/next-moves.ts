@@ -1,6 +1,6 @@
-import { mix } from './fingerprint.ts';
-import type { HeldValues } from './held-values.ts';
-import type { Remaining } from './remaining.ts';
+import { hash32 } from './fingerprint.ts';
+import type { EncodedValues } from './held-values.ts';
+import type { RemainingOperations } from './remaining.ts';
 
 /** The operation to linearize next, or `~operation` to decide that its written value was never observed. */
 export type Move = number;
@@ -18,10 +18,10 @@ export interface Moves {
  * Generates the candidate next moves in a linearization of a single-value object. See {@link ValueSearch}.
  */
 export class NextMoves {
-  readonly #values: HeldValues;
-  readonly #remaining: Remaining;
+  readonly #values: EncodedValues;
+  readonly #remaining: RemainingOperations;
   /** Incremented for each query. Array entries stamped with an older number are stale. */
-  #question = 0;
+  #queryStamp = 0;
   /** For each equivalence class of operations, the one that returns first. */
   readonly #first: Int32Array;
   readonly #firstAt: Int32Array;
@@ -29,9 +29,9 @@ export class NextMoves {
   readonly #wantedAt: Int32Array;
 
   /** Selects the order in which moves are tried. Each number gives a different order. */
-  luck = 0;
+  seed = 0;
 
-  constructor(values: HeldValues, remaining: Remaining) {
+  constructor(values: EncodedValues, remaining: RemainingOperations) {
     this.#values = values;
     this.#remaining = remaining;
     this.#first = new Int32Array(values.kinds);
@@ -49,7 +49,7 @@ export class NextMoves {
   from(value: number, deadline: number, freeUntil: number): Moves {
     const { calledAt, returnedAt } = this.#remaining;
     const { finds, leaves } = this.#values;
-    this.#question++;
+    this.#queryStamp++;
     const { kinds, mustLeave, lastFree } = this.#survey(value, deadline, freeUntil);
     const blocked = this.#remaining.operationAt(deadline);
     const target = finds[blocked] ?? -1;
@@ -62,14 +62,14 @@ export class NextMoves {
     for (const kind of kinds) {
       const operation = this.#first[kind] ?? 0;
       if (operation === blocked || (finds[operation] !== -1 && finds[operation] !== value)) continue;
-      if (!this.#isBound(operation) && !mustLeave && !this.#isWanted(leaves[operation] ?? -1)) continue;
+      if (!this.#isConstrained(operation) && !mustLeave && !this.#isWanted(leaves[operation] ?? -1)) continue;
       const isSpare = returnedAt[operation] === 0 && leaves[operation] !== target;
       (isSpare ? spare : moves).push(operation);
     }
-    moves.sort((a, b) => this.#byPromise(a, b, target));
+    moves.sort((a, b) => this.#compareMoves(a, b, target));
     const isBlind = leaves[blocked] !== -1 && target === -1;
     if (isBlind || (leaves[blocked] !== -1 && target === value)) {
-      if (this.luck % 2 === 1) moves.unshift(blocked);
+      if (this.seed % 2 === 1) moves.unshift(blocked);
       else moves.push(blocked);
     }
     if (isBlind && (calledAt[blocked] ?? 0) < freeUntil) moves.unshift(~blocked);
@@ -77,18 +77,18 @@ export class NextMoves {
   }
 
   /** True if the operation returned and requires a specific value, so it may fit in only a few positions. */
-  #isBound(operation: number): boolean {
+  #isConstrained(operation: number): boolean {
     return this.#values.finds[operation] !== -1 && this.#remaining.returnedAt[operation] !== 0;
   }
 
   /**
    * Orders moves by a heuristic that performed best in measurements: constrained operations first, then those
-   * that unblock the next return. Ties are broken by an order that depends on `luck`.
+   * that unblock the next return. Ties are broken by an order that depends on `seed`.
    */
-  #byPromise(a: number, b: number, target: number): number {
+  #compareMoves(a: number, b: number, target: number): number {
     const { leaves } = this.#values;
     return (
-      Number(this.#isBound(b)) - Number(this.#isBound(a)) ||
+      Number(this.#isConstrained(b)) - Number(this.#isConstrained(a)) ||
       Number(leaves[b] === target) - Number(leaves[a] === target) ||
       this.#rankOf(a) - this.#rankOf(b)
     );
@@ -97,8 +97,8 @@ export class NextMoves {
   #rankOf(operation: number): number {
     const { calledAt, returnedAt, places } = this.#remaining;
     const returned = returnedAt[operation] || places;
-    if (this.luck === 0 || returned === places) return returned;
-    return this.luck === 1 ? (calledAt[operation] ?? 0) : (mix(operation, this.luck) >>> 0) % places;
+    if (this.seed === 0 || returned === places) return returned;
+    return this.seed === 1 ? (calledAt[operation] ?? 0) : (hash32(operation, this.seed) >>> 0) % places;
   }
 
   #survey(
@@ -117,14 +117,14 @@ export class NextMoves {
       const isChange = leaves[operation] !== -1;
       if (returned !== 0) {
         const found = finds[operation] ?? -1;
-        if (found !== -1) this.#wantedAt[found] = this.#question;
+        if (found !== -1) this.#wantedAt[found] = this.#queryStamp;
         else if (isChange && place < freeUntil) lastFree = place;
         if (findsNot[operation] === value) mustLeave = true;
       }
       if (!isChange) continue;
       const of = kind[operation] ?? 0;
-      if (this.#firstAt[of] !== this.#question) {
-        this.#firstAt[of] = this.#question;
+      if (this.#firstAt[of] !== this.#queryStamp) {
+        this.#firstAt[of] = this.#queryStamp;
         this.#first[of] = operation;
         kinds.push(of);
       } else if (returned !== 0) {
@@ -132,7 +132,7 @@ export class NextMoves {
         if (before === 0 || returned < before) this.#first[of] = operation;
       }
     }
-    this.#passOn(kinds);
+    this.#propagateDemand(kinds);
     return { kinds, mustLeave, lastFree };
   }
 
@@ -140,7 +140,7 @@ export class NextMoves {
    * Propagates demand. An operation that never returned is optional, but if the value it writes is needed, so
    * is the value it requires.
    */
-  #passOn(kinds: readonly number[]): void {
+  #propagateDemand(kinds: readonly number[]): void {
     const { finds, leaves } = this.#values;
     for (let isChanged = true; isChanged;) {
       isChanged = false;
@@ -148,13 +148,13 @@ export class NextMoves {
         const operation = this.#first[kind] ?? 0;
         const found = finds[operation] ?? -1;
         if (found === -1 || this.#isWanted(found) || !this.#isWanted(leaves[operation] ?? -1)) continue;
-        this.#wantedAt[found] = this.#question;
+        this.#wantedAt[found] = this.#queryStamp;
         isChanged = true;
       }
     }
   }
 
   #isWanted(value: number): boolean {
-    return this.#wantedAt[value] === this.#question;
+    return this.#wantedAt[value] === this.#queryStamp;
   }
 }

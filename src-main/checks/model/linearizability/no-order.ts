@@ -1,10 +1,10 @@
 import type { ExplainedOperation } from './explain.ts';
 
 /** Describes a linearizability violation in one sentence, for display next to the trace. */
-export function noOrderOf(
+export function summarizeViolation(
   key: string | null,
   few: readonly Pick<ExplainedOperation, 'process' | 'text'>[],
 ): string {
-  const told = few.map(({ process, text }) => `${process} ${text}`).join(', ');
-  return `No sequential order of these operations on ${key ?? 'the store'} explains their results: ${told} (Herlihy and Wing 1990).`;
+  const listed = few.map(({ process, text }) => `${process} ${text}`).join(', ');
+  return `No sequential order of these operations on ${key ?? 'the store'} explains their results: ${listed} (Herlihy and Wing 1990).`;
 }

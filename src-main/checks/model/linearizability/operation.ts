@@ -7,7 +7,7 @@
 export type Value = string | number | boolean | null;
 
 /** One step of a transaction. */
-export interface Step {
+export interface TransactionStep {
   readonly call: 'read' | 'write' | 'append';
   readonly key: string;
   /** The value written or appended, or read from a register. */
@@ -42,7 +42,7 @@ export interface Operation {
    * The steps of a transaction, in order. They take effect atomically. Values read are valid only if `result`
    * is known.
    */
-  readonly steps?: readonly Step[];
+  readonly steps?: readonly TransactionStep[];
   /** True if the history was shrunk and `result` keeps only the parts written by the remaining operations. */
   readonly partial?: boolean;
   /** The invocation time. Operations with equal timestamps count as concurrent. */
@@ -55,7 +55,7 @@ export interface Operation {
 }
 
 /** Returns the history as of the given time. Operations still in flight at that time become pending. */
-export function knownUntil(operations: readonly Operation[], until: number): Operation[] {
+export function historyAsOf(operations: readonly Operation[], until: number): Operation[] {
   return operations
     .filter(({ invoked }) => invoked <= until)
     .map((operation) =>

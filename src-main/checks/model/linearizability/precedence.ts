@@ -3,21 +3,21 @@
  * linearization or proves that none exists. This is Elle's approach (Kingsbury and Alvaro 2020), with
  * real-time order.
  */
-import { knownUntil, type Operation } from './operation.ts';
+import { historyAsOf, type Operation } from './operation.ts';
 import type { SearchResult } from './search-result.ts';
 
 /**
  * A vertex of the precedence graph: an operation, or an auxiliary marker that only connects other vertices.
  */
-export type Place = number;
+export type PrecedenceVertex = number;
 
 /** A partial order. Vertices 0 to `operations.length - 1` are the operations. */
-export class Precedence {
-  readonly #after: Place[][];
+export class PrecedenceGraph {
+  readonly #after: PrecedenceVertex[][];
   /** The number of predecessors of each vertex. */
   readonly #waits: number[];
   /** The markers that need only one of their predecessors. */
-  readonly #anyOf = new Set<Place>();
+  readonly #anyOf = new Set<PrecedenceVertex>();
 
   constructor(operations: number) {
     this.#after = Array.from({ length: operations }, () => []);
@@ -25,7 +25,7 @@ export class Precedence {
   }
 
   /** Adds a marker that is reached once all its predecessors are. */
-  mark(): Place {
+  mark(): PrecedenceVertex {
     this.#after.push([]);
     return this.#waits.push(0) - 1;
   }
@@ -34,7 +34,7 @@ export class Precedence {
    * Adds a marker that is reached as soon as any of the given vertices is. With no vertices it is never
    * reached.
    */
-  firstOf(places: readonly Place[]): Place {
+  firstOf(places: readonly PrecedenceVertex[]): PrecedenceVertex {
     const mark = this.mark();
     for (const place of places) this.#after[place]?.push(mark);
     this.#waits[mark] = 1;
@@ -42,13 +42,13 @@ export class Precedence {
     return mark;
   }
 
-  before(earlier: Place, later: Place): void {
+  before(earlier: PrecedenceVertex, later: PrecedenceVertex): void {
     this.#after[earlier]?.push(later);
     this.#waits[later] = (this.#waits[later] ?? 0) + 1;
   }
 
   /** Marks a vertex as impossible to place in any order. */
-  never(place: Place): void {
+  never(place: PrecedenceVertex): void {
     this.#waits[place] = Infinity;
   }
 
@@ -95,7 +95,7 @@ export class Precedence {
  */
 export function orderByPrecedence(
   operations: readonly Operation[],
-  precedenceOf: (operations: readonly Operation[]) => Precedence,
+  precedenceOf: (operations: readonly Operation[]) => PrecedenceGraph,
 ): SearchResult {
   const whole = precedenceOf(operations).order(operations);
   const found = { reason: undefined, steps: operations.length };
@@ -107,7 +107,7 @@ export function orderByPrecedence(
   let to = returns.length - 1;
   while (from < to) {
     const middle = (from + to) >>> 1;
-    const known = knownUntil(operations, returns[middle] ?? 0);
+    const known = historyAsOf(operations, returns[middle] ?? 0);
     if (precedenceOf(known).order(known).isWhole) from = middle + 1;
     else to = middle;
   }

@@ -5,7 +5,7 @@ import type { Operation } from './operation.ts';
  * with constant-time removal and restoration (Lowe 2017). At equal times invocations come first, so the
  * operations overlap.
  */
-export class Remaining {
+export class RemainingOperations {
   /** The next links. Positions start at 1, and 0 is the sentinel at both ends. */
   readonly next: Int32Array;
   readonly #previous: Int32Array;
@@ -57,7 +57,7 @@ export class Remaining {
   }
 
   /** Undoes {@link take}. Operations must be restored in reverse order of removal. */
-  giveBack(operation: number): void {
+  restore(operation: number): void {
     this.#relink(this.calledAt[operation] ?? 0);
     const returned = this.returnedAt[operation] ?? 0;
     if (returned !== 0) this.#relink(returned);

@@ -23,4 +23,4 @@ export interface SearchResult {
 }
 
 /** The number of search steps between budget checks. */
-export const STEPS_BETWEEN_LOOKS = 1_024;
+export const STEPS_PER_BUDGET_CHECK = 1_024;

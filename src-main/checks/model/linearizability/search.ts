@@ -2,18 +2,18 @@
  * Searches for a linearization: an order of the operations in which a sequential object returns the recorded
  * results. The search reads no clock; the caller decides when it has run too long.
  */
-import { HeldValues } from './held-values.ts';
-import type { Exchange, Model } from './model.ts';
+import { EncodedValues } from './held-values.ts';
+import type { ValueTransition, Model } from './model.ts';
 import type { Operation, Value } from './operation.ts';
 import type { SearchBudget, SearchResult } from './search-result.ts';
 import { StateSearch } from './state-search.ts';
 import { ValueSearch } from './value-search.ts';
 
 export type { SearchBudget, SearchResult, SearchVerdict } from './search-result.ts';
-export { STEPS_BETWEEN_LOOKS } from './search-result.ts';
+export { STEPS_PER_BUDGET_CHECK } from './search-result.ts';
 
 /** Searches for a linearization of the operations on one object. They can be passed in any order. */
-export function searchOrder<State>(
+export function findLinearization<State>(
   model: Model<State>,
   operations: readonly Operation[],
   budget: SearchBudget,
@@ -39,7 +39,7 @@ function searchSorted<State>(
   if (found !== undefined) return found;
   const exchanges = exchangesOf(model, operations);
   if (exchanges !== undefined)
-    return searchAgain(new HeldValues(model.initial as Value, exchanges), operations, budget);
+    return searchWithRestarts(new EncodedValues(model.initial as Value, exchanges), operations, budget);
   const seen = model.seenBy?.(operations);
   return seen === undefined
     ? new StateSearch(model, operations, budget).run()
@@ -50,8 +50,8 @@ function searchSorted<State>(
  * Runs the value search with restarts, because one bad early choice can take very long while another choice
  * finishes at once.
  */
-function searchAgain(
-  values: HeldValues,
+function searchWithRestarts(
+  values: EncodedValues,
   operations: readonly Operation[],
   budget: SearchBudget,
 ): SearchResult {
@@ -70,7 +70,7 @@ function searchAgain(
 function exchangesOf<State>(
   { exchange }: Model<State>,
   operations: readonly Operation[],
-): readonly Exchange[] | undefined {
+): readonly ValueTransition[] | undefined {
   if (exchange === undefined) return undefined;
   const exchanges = operations.flatMap((operation) => exchange(operation) ?? []);
   return exchanges.length === operations.length ? exchanges : undefined;

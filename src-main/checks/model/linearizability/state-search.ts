@@ -2,32 +2,32 @@
  * The general linearization search for any model: Wing and Gong's algorithm with Lowe's cache of visited
  * configurations (Testing for linearizability, 2017), as implemented in Porcupine.
  */
-import { Chains } from './chains.ts';
-import { Configurations } from './configurations.ts';
+import { OperationLists } from './chains.ts';
+import { VisitedConfigurations } from './configurations.ts';
 import { Fingerprint } from './fingerprint.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
-import { Remaining } from './remaining.ts';
-import { STEPS_BETWEEN_LOOKS, type SearchBudget, type SearchResult } from './search-result.ts';
-import { Transitions } from './transitions.ts';
+import { RemainingOperations } from './remaining.ts';
+import { STEPS_PER_BUDGET_CHECK, type SearchBudget, type SearchResult } from './search-result.ts';
+import { TransitionCache } from './transitions.ts';
 
 export class StateSearch<State> {
   readonly #budget: SearchBudget;
-  readonly #transitions: Transitions<State>;
-  readonly #remaining: Remaining;
+  readonly #transitions: TransitionCache<State>;
+  readonly #remaining: RemainingOperations;
   readonly #isUnseen: (state: number) => boolean;
   /**
    * Marks read-only operations. They can be placed as soon as they fit, because they never affect other
    * operations.
    */
-  readonly #isLooker: readonly boolean[];
+  readonly #isReadOnly: readonly boolean[];
   /**
    * Completed reads, sorted by return. `#replacers` holds the overwriting operations, sorted by invocation.
    */
-  readonly #lookers: Chains;
-  readonly #replacers: Chains;
+  readonly #readers: OperationLists;
+  readonly #replacers: OperationLists;
   readonly #taken = new Fingerprint();
-  readonly #tried: Configurations;
+  readonly #tried: VisitedConfigurations;
   /** The operations linearized so far, each with the state before it. */
   readonly #order: { readonly operation: number; readonly state: number }[] = [];
   /** The number of completed operations not yet linearized. Operations that never returned are optional. */
@@ -38,10 +38,10 @@ export class StateSearch<State> {
 
   constructor(model: Model<State>, operations: readonly Operation[], budget: SearchBudget) {
     this.#budget = budget;
-    this.#tried = new Configurations(budget.cacheBytesMax);
-    this.#transitions = new Transitions(model, operations);
-    this.#remaining = new Remaining(operations);
-    this.#isLooker = operations.map((operation) => model.reads(operation));
+    this.#tried = new VisitedConfigurations(budget.cacheBytesMax);
+    this.#transitions = new TransitionCache(model, operations);
+    this.#remaining = new RemainingOperations(operations);
+    this.#isReadOnly = operations.map((operation) => model.reads(operation));
     this.#isUnseen = (state) => {
       const of = this.#transitions.stateOf(state);
       return of !== undefined && model.isUnseen?.(of) === true;
@@ -49,35 +49,35 @@ export class StateSearch<State> {
     const { calledAt, returnedAt } = this.#remaining;
     const mustFind = (operation: Operation): boolean =>
       model.reads(operation) && operation.completed !== null && operation.result !== undefined;
-    this.#lookers = new Chains(groupOf(operations, mustFind), returnedAt, 1);
-    this.#replacers = new Chains(groupOf(operations, model.replaces), calledAt, 1);
+    this.#readers = new OperationLists(groupOf(operations, mustFind), returnedAt, 1);
+    this.#replacers = new OperationLists(groupOf(operations, model.replaces), calledAt, 1);
     this.#left = operations.reduce((count, { completed }) => count + (completed === null ? 0 : 1), 0);
   }
 
   run(): SearchResult {
     const { next } = this.#remaining;
     let state = this.#transitions.initial;
-    this.#placeLookers(state);
+    this.#placeReads(state);
     let place = next[0] ?? 0;
     while (this.#left > 0) {
-      if (++this.#steps % STEPS_BETWEEN_LOOKS === 0) {
-        const reason = this.#whyOver();
+      if (++this.#steps % STEPS_PER_BUDGET_CHECK === 0) {
+        const reason = this.#stopReason();
         if (reason !== undefined) return this.#result('unknown', reason);
       }
       const operation = this.#remaining.operationAt(place);
       if (place !== 0 && this.#remaining.isCall(place)) {
         const after = this.#transitions.step(state, operation);
-        if (after !== undefined && !this.#isLost(after) && this.#isNew(operation, after)) {
+        if (after !== undefined && !this.#isDeadEnd(after) && this.#isNew(operation, after)) {
           this.#take(operation, state);
           state = after;
-          this.#placeLookers(state);
+          this.#placeReads(state);
           place = next[0] ?? 0;
         } else place = next[place] ?? 0;
         continue;
       }
       // This is the return of an operation that is not linearized yet, so the search must backtrack.
       this.#stuckAt = Math.max(this.#stuckAt, place);
-      const last = this.#giveBack();
+      const last = this.#backtrack();
       if (last === undefined) return this.#result('not-linearizable', undefined);
       state = last.state;
       place = next[this.#remaining.calledAt[last.operation] ?? 0] ?? 0;
@@ -86,11 +86,11 @@ export class StateSearch<State> {
   }
 
   /** Linearizes all invoked read-only operations that fit the current state. */
-  #placeLookers(state: number): void {
+  #placeReads(state: number): void {
     const { next } = this.#remaining;
     for (let place = next[0] ?? 0; place !== 0 && this.#remaining.isCall(place); place = next[place] ?? 0) {
       const operation = this.#remaining.operationAt(place);
-      if (this.#isLooker[operation] !== true) continue;
+      if (this.#isReadOnly[operation] !== true) continue;
       if (this.#transitions.step(state, operation) === undefined) continue;
       this.#taken.toggle(operation);
       this.#take(operation, state);
@@ -101,13 +101,13 @@ export class StateSearch<State> {
    * True if the state is a dead end: a remaining read cannot see it, and no overwrite can happen before that
    * read returns.
    */
-  #isLost(state: number): boolean {
+  #isDeadEnd(state: number): boolean {
     if (!this.#isUnseen(state)) return false;
-    const looker = this.#lookers.first(0);
-    if (looker === undefined) return false;
+    const reader = this.#readers.first(0);
+    if (reader === undefined) return false;
     const replacer = this.#replacers.first(0);
     const { calledAt, returnedAt } = this.#remaining;
-    const returned = returnedAt[looker] ?? 0;
+    const returned = returnedAt[reader] ?? 0;
     if (replacer !== undefined && (calledAt[replacer] ?? 0) < returned) return false;
     this.#stuckAt = Math.max(this.#stuckAt, returned);
     return true;
@@ -124,26 +124,26 @@ export class StateSearch<State> {
   #take(operation: number, state: number): void {
     this.#order.push({ operation, state });
     this.#remaining.take(operation);
-    this.#lookers.take(operation);
+    this.#readers.take(operation);
     this.#replacers.take(operation);
     if (this.#remaining.returnedAt[operation] !== 0) this.#left--;
   }
 
   /** Backtracks to the most recent operation that had an alternative, and returns it. */
-  #giveBack(): { readonly operation: number; readonly state: number } | undefined {
+  #backtrack(): { readonly operation: number; readonly state: number } | undefined {
     for (let last = this.#order.pop(); last !== undefined; last = this.#order.pop()) {
       const { operation } = last;
       this.#taken.toggle(operation);
-      this.#replacers.giveBack(operation);
-      this.#lookers.giveBack(operation);
-      this.#remaining.giveBack(operation);
+      this.#replacers.restore(operation);
+      this.#readers.restore(operation);
+      this.#remaining.restore(operation);
       if (this.#remaining.returnedAt[operation] !== 0) this.#left++;
-      if (this.#isLooker[operation] !== true) return last;
+      if (this.#isReadOnly[operation] !== true) return last;
     }
     return undefined;
   }
 
-  #whyOver(): SearchResult['reason'] {
+  #stopReason(): SearchResult['reason'] {
     if (this.#budget.isOver()) return 'deadline';
     const isOver = this.#tried.bytes + this.#transitions.bytes > this.#budget.cacheBytesMax;
     return isOver || this.#tried.isFull ? 'memory' : undefined;

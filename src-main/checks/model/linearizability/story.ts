@@ -1,8 +1,8 @@
 /** Describes a linearizability violation in sentences for a student. */
-import type { LastOrder } from './last-order.ts';
+import type { LastValidOrder } from './last-order.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
-import { operationText, valueText } from './value-text.ts';
+import { formatOperation, formatValue } from './value-text.ts';
 
 export interface Contradiction {
   readonly model: Model;
@@ -12,7 +12,7 @@ export interface Contradiction {
   readonly few: readonly Operation[];
   /** The number of other operations on the object, which are omitted. */
   readonly others: number;
-  readonly last: LastOrder;
+  readonly last: LastValidOrder;
   /** The operation that wrote the value that a failing read returned, if any. */
   readonly origin: Operation | undefined;
   /** Formats a timestamp of the history, such as `1.342076 s`. */
@@ -20,12 +20,12 @@ export interface Contradiction {
 }
 
 /** The maximum number of steps to describe. Only the end of a longer order is shown. */
-const STEPS_TOLD_MAX = 6;
+const STEPS_SHOWN_MAX = 6;
 /** The maximum number of operations to list. If there are more, the last ones are shown. */
 const LISTED_MAX = 40;
 
 /** Lists the contradicting operations, one per line. */
-export function listText({ few, others, object, moment }: Contradiction): string {
+export function listContradiction({ few, others, object, moment }: Contradiction): string {
   const heading =
     few.length === 1
       ? `No sequential order of the operations on ${object} explains the result of this one`
@@ -36,7 +36,7 @@ export function listText({ few, others, object, moment }: Contradiction): string
   const lines = few.slice(left).map((operation) => {
     const { id, invoked, completed } = operation;
     const returned = completed === null ? 'never returned' : `returned at ${moment(completed)}`;
-    return `  ${named(operation)}: called at ${moment(invoked)}, ${returned} [${id}]`;
+    return `  ${formatOperationWithClient(operation)}: called at ${moment(invoked)}, ${returned} [${id}]`;
   });
   const before =
     left === 0 ? [] : [`  (${left} earlier ${left === 1 ? 'operation' : 'operations'} not shown)`];
@@ -47,11 +47,11 @@ export function listText({ few, others, object, moment }: Contradiction): string
  * Returns sentences that describe the last valid order, the return that rules it out, and why no other order
  * works.
  */
-export function storyOf(contradiction: Contradiction): readonly string[] {
+export function describeContradiction(contradiction: Contradiction): readonly string[] {
   const { last, moment } = contradiction;
   const at = moment(last.failing.completed ?? 0);
-  const name = named(last.failing);
-  const told =
+  const name = formatOperationWithClient(last.failing);
+  const parts =
     last.steps.length === 0
       ? [`At ${at}, ${name} returned, which rules out every order`]
       : [
@@ -59,18 +59,18 @@ export function storyOf(contradiction: Contradiction): readonly string[] {
           `Then ${name} returned, which rules out every order`,
         ];
   return [
-    ...told.slice(0, -1),
-    `${told.at(-1) ?? ''}: ${reasonText(contradiction)}.`,
+    ...parts.slice(0, -1),
+    `${parts.at(-1) ?? ''}: ${reasonText(contradiction)}.`,
     [...originText(contradiction), 'A single copy of the data could not return these results.'].join(' '),
   ];
 }
 
 /** Describes an order: `write 1 (c1), then write 2 (c2); key k1 then holds 2`. */
 function orderText({ last: { steps }, model, object }: Contradiction): string {
-  const told = steps.slice(-STEPS_TOLD_MAX).map(({ operation }) => named(operation));
-  const left = steps.length - told.length;
-  if (left > 0) told.unshift(`${left} earlier ${left === 1 ? 'operation' : 'operations'}`);
-  return `${told.join(', then ')}; ${object} then ${holdsText(model, [steps.at(-1)?.state ?? model.initial])}`;
+  const parts = steps.slice(-STEPS_SHOWN_MAX).map(({ operation }) => formatOperationWithClient(operation));
+  const left = steps.length - parts.length;
+  if (left > 0) parts.unshift(`${left} earlier ${left === 1 ? 'operation' : 'operations'}`);
+  return `${parts.join(', then ')}; ${object} then ${holdsText(model, [steps.at(-1)?.state ?? model.initial])}`;
 }
 
 /**
@@ -84,16 +84,16 @@ function reasonText(contradiction: Contradiction): string {
   const place =
     latest === undefined
       ? 'wherever it is placed,'
-      : `it was called after ${named(latest)} had returned, so it must come later, and at that point`;
-  if (isOfOne(model, failing))
-    return few.length === 1 ? neverThere(failing) : `${place} ${object} ${notHeld(failing)}`;
+      : `it was called after ${formatOperationWithClient(latest)} had returned, so it must come later, and at that point`;
+  if (readsSingleWrite(model, failing))
+    return few.length === 1 ? describeNeverWritten(failing) : `${place} ${object} ${notHeld(failing)}`;
   if (found.length === 0) return `${place} another result becomes impossible`;
   const fits = found.some((state) => model.step(state, failing) !== undefined);
   return `${place} ${object} ${holdsText(model, found)}${fits ? '; in the orders where its result is possible, another result is not' : ''}`;
 }
 
 /** True for a read whose result comes from a single write, rather than from a sum or from several keys. */
-export function isOfOne(model: Model, operation: Operation): boolean {
+export function readsSingleWrite(model: Model, operation: Operation): boolean {
   const isWhole = model.apart === undefined && model.isIndivisible !== true && operation.steps === undefined;
   return isWhole && model.reads(operation);
 }
@@ -102,20 +102,20 @@ export function isOfOne(model: Model, operation: Operation): boolean {
  * Says only which value the object does not hold, because omitted operations may have written other values.
  */
 function notHeld({ result }: Operation): string {
-  return result === null ? 'is not empty' : `does not hold ${valueText(result ?? null)}`;
+  return result === null ? 'is not empty' : `does not hold ${formatValue(result ?? null)}`;
 }
 
-function neverThere({ result }: Operation): string {
-  return `no operation had written ${valueText(result ?? null)} by then`;
+function describeNeverWritten({ result }: Operation): string {
+  return `no operation had written ${formatValue(result ?? null)} by then`;
 }
 
 /** Explains where the value that a read returned came from. */
 function originText({ model, few, last: { failing }, origin }: Contradiction): string[] {
-  if (!isOfOne(model, failing)) return [];
+  if (!readsSingleWrite(model, failing)) return [];
   if (origin === undefined) return few.length === 1 ? [] : ['That was true only in the initial state.'];
   return origin.invoked > (failing.completed ?? Infinity)
-    ? [`That value was written only later, by ${named(origin)}.`]
-    : [`The value it read came from ${named(origin)} and had already been overwritten.`];
+    ? [`That value was written only later, by ${formatOperationWithClient(origin)}.`]
+    : [`The value it read came from ${formatOperationWithClient(origin)} and had already been overwritten.`];
 }
 
 /** Describes the possible states, such as `holds 2 or 3` or `is held`. */
@@ -125,7 +125,7 @@ function holdsText(model: Model, states: readonly unknown[]): string {
 }
 
 /** Formats an operation with its client, such as `read 2 (c3)`. */
-export function named(operation: Operation): string {
+export function formatOperationWithClient(operation: Operation): string {
   const who = /^\d+$/.test(operation.process) ? `process ${operation.process}` : operation.process;
-  return `${operationText(operation)} (${who})`;
+  return `${formatOperation(operation)} (${who})`;
 }

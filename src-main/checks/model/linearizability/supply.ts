@@ -1,7 +1,7 @@
-import { Chains } from './chains.ts';
-import type { HeldValues } from './held-values.ts';
-import { Lasting } from './lasting.ts';
-import type { Remaining } from './remaining.ts';
+import { OperationLists } from './chains.ts';
+import type { EncodedValues } from './held-values.ts';
+import { ValueLifetimes } from './lasting.ts';
+import type { RemainingOperations } from './remaining.ts';
 
 /** The number of upcoming readers to examine. Later readers can usually be satisfied by other writers. */
 const FINDERS_MAX = 16;
@@ -10,26 +10,26 @@ const FINDERS_MAX = 16;
  * For each value, tracks the remaining operations that need it and those that can still write it. Both lists
  * are in time order and support constant-time removal and restoration.
  */
-export class Supply {
-  readonly #remaining: Remaining;
-  readonly #values: HeldValues;
-  readonly #lasting: Lasting;
+export class ValueSupply {
+  readonly #remaining: RemainingOperations;
+  readonly #values: EncodedValues;
+  readonly #lasting: ValueLifetimes;
   /**
    * The operations that need each value, sorted by return. `#sources` holds those that write it, sorted by
    * invocation.
    */
-  readonly #finders: Chains;
-  readonly #sources: Chains;
+  readonly #finders: OperationLists;
+  readonly #sources: OperationLists;
 
-  constructor(values: HeldValues, remaining: Remaining) {
+  constructor(values: EncodedValues, remaining: RemainingOperations) {
     const { calledAt, returnedAt } = remaining;
     this.#values = values;
     this.#remaining = remaining;
-    this.#lasting = new Lasting(values, remaining);
+    this.#lasting = new ValueLifetimes(values, remaining);
     // An operation that never returned is optional, so it needs no value.
     const finds = values.finds.map((value, at) => (returnedAt[at] === 0 ? -1 : value));
-    this.#finders = new Chains(finds, returnedAt, values.count);
-    this.#sources = new Chains(values.leaves, calledAt, values.count);
+    this.#finders = new OperationLists(finds, returnedAt, values.count);
+    this.#sources = new OperationLists(values.leaves, calledAt, values.count);
   }
 
   take(operation: number): void {
@@ -38,9 +38,9 @@ export class Supply {
   }
 
   /** Undoes {@link take}. Operations must be restored in reverse order of removal. */
-  giveBack(operation: number): void {
-    this.#sources.giveBack(operation);
-    this.#finders.giveBack(operation);
+  restore(operation: number): void {
+    this.#sources.restore(operation);
+    this.#finders.restore(operation);
   }
 
   /** Returns the position of the first return that no order can satisfy, or undefined if none is known. */

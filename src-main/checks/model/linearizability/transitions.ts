@@ -8,7 +8,7 @@ const CHARACTER_BYTES = 2;
 const STEP_BYTES = 40;
 
 /** Numbers the states of a model and memoizes the transition for each state and operation. */
-export class Transitions<State> {
+export class TransitionCache<State> {
   readonly initial: number;
   readonly #model: Model<State>;
   readonly #operations: readonly Operation[];
@@ -30,7 +30,7 @@ export class Transitions<State> {
     const known = this.#known[state] ?? new Map<number, number>();
     let after = known.get(at);
     if (after === undefined) {
-      after = this.#workOut(state, at);
+      after = this.#compute(state, at);
       known.set(at, after);
       this.bytes += STEP_BYTES;
     }
@@ -41,7 +41,7 @@ export class Transitions<State> {
     return this.#states[number];
   }
 
-  #workOut(state: number, at: number): number {
+  #compute(state: number, at: number): number {
     const before = this.#states[state];
     const operation = this.#operations[at];
     if (before === undefined || operation === undefined) return IMPOSSIBLE;

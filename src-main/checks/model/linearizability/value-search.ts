@@ -12,21 +12,21 @@
  *   time.
  * - Of two equivalent operations, the one that returned first is placed first.
  */
-import { Configurations } from './configurations.ts';
-import { firstContradicted } from './contradicted.ts';
+import { VisitedConfigurations } from './configurations.ts';
+import { findFirstImpossibleReturn } from './contradicted.ts';
 import { Fingerprint } from './fingerprint.ts';
-import type { HeldValues } from './held-values.ts';
+import type { EncodedValues } from './held-values.ts';
 import { NextMoves, type Move } from './next-moves.ts';
 import type { Operation } from './operation.ts';
-import { Remaining } from './remaining.ts';
-import { STEPS_BETWEEN_LOOKS, type SearchBudget, type SearchResult } from './search-result.ts';
-import { Supply } from './supply.ts';
+import { RemainingOperations } from './remaining.ts';
+import { STEPS_PER_BUDGET_CHECK, type SearchBudget, type SearchResult } from './search-result.ts';
+import { ValueSupply } from './supply.ts';
 
 /**
  * The step budget per operation for the first attempt. It doubles with each attempt. Most histories need a
  * tenth of it.
  */
-const STEPS_AN_OPERATION = 500;
+const STEPS_PER_OPERATION = 500;
 /**
  * After this many steps without progress, a heuristic attempt jumps back by `LEAP_PLACES` positions. The
  * distance grows with each jump that does not help.
@@ -36,7 +36,7 @@ const LEAP_PLACES = 150;
 const LEAP_GROWTH = 1.5;
 
 /** A choice point of the search. */
-interface Turn {
+interface ChoicePoint {
   readonly value: number;
   readonly freeUntil: number;
   /** The position of the first remaining return. */
@@ -47,7 +47,7 @@ interface Turn {
   readonly made: number;
 }
 
-interface Made {
+interface AppliedMove {
   readonly move: Move;
   /** The position of the first remaining return when the move was made, or 0 for a read-only operation. */
   readonly deadline: number;
@@ -55,15 +55,15 @@ interface Made {
 
 export class ValueSearch {
   readonly #budget: SearchBudget;
-  readonly #values: HeldValues;
-  readonly #remaining: Remaining;
-  readonly #supply: Supply;
+  readonly #values: EncodedValues;
+  readonly #remaining: RemainingOperations;
+  readonly #supply: ValueSupply;
   readonly #next: NextMoves;
-  #tried: Configurations;
+  #tried: VisitedConfigurations;
   readonly #done = new Fingerprint();
-  readonly #made: Made[] = [];
+  readonly #made: AppliedMove[] = [];
   #steps = 0;
-  #looksAt = STEPS_BETWEEN_LOOKS;
+  #looksAt = STEPS_PER_BUDGET_CHECK;
   /** The position of the return that no order got past. */
   #stuckAt = 0;
   readonly #stepsMax: number;
@@ -71,7 +71,7 @@ export class ValueSearch {
    * True if this attempt jumps back and reorders its moves when it is stuck, instead of searching
    * exhaustively.
    */
-  readonly #isHasty: boolean;
+  readonly #isHeuristic: boolean;
   #hasLeapt = false;
   #leapPlaces = LEAP_PLACES;
   /**
@@ -85,29 +85,34 @@ export class ValueSearch {
    * @param attempt The attempt number, from 0. Each attempt has a larger budget. Even attempts jump back when
    *   stuck. That finds most linearizations, but after a jump it cannot prove that none exists.
    */
-  constructor(values: HeldValues, operations: readonly Operation[], budget: SearchBudget, attempt: number) {
+  constructor(
+    values: EncodedValues,
+    operations: readonly Operation[],
+    budget: SearchBudget,
+    attempt: number,
+  ) {
     this.#budget = budget;
-    this.#tried = new Configurations(budget.cacheBytesMax);
-    this.#stepsMax = STEPS_AN_OPERATION * operations.length * 2 ** attempt;
-    this.#isHasty = attempt % 2 === 0;
+    this.#tried = new VisitedConfigurations(budget.cacheBytesMax);
+    this.#stepsMax = STEPS_PER_OPERATION * operations.length * 2 ** attempt;
+    this.#isHeuristic = attempt % 2 === 0;
     this.#values = values;
-    this.#remaining = new Remaining(operations);
-    this.#supply = new Supply(values, this.#remaining);
+    this.#remaining = new RemainingOperations(operations);
+    this.#supply = new ValueSupply(values, this.#remaining);
     this.#next = new NextMoves(values, this.#remaining);
   }
 
   /** Runs the search. An unknown verdict without a reason means that another attempt may succeed. */
   run(): SearchResult {
-    this.#stuckAt = firstContradicted(this.#values, this.#remaining) ?? this.#supply.firstLack() ?? 0;
+    this.#stuckAt = findFirstImpossibleReturn(this.#values, this.#remaining) ?? this.#supply.firstLack() ?? 0;
     if (this.#stuckAt !== 0) return this.#result('not-linearizable', undefined);
-    const turns: Turn[] = [];
+    const turns: ChoicePoint[] = [];
     let turn = this.#begin(this.#values.initial, 0);
     for (;;) {
       if (turn === 'done') return this.#result('linearizable', undefined);
       if (turn !== undefined) turns.push(turn);
-      const reason = this.#whyOver();
+      const reason = this.#stopReason();
       if (reason !== undefined || this.#steps > this.#stepsMax) return this.#result('unknown', reason);
-      if (this.#isHasty && this.#steps > this.#patientUntil) this.#leap(turns);
+      if (this.#isHeuristic && this.#steps > this.#patientUntil) this.#leap(turns);
       const last = turns.at(-1);
       if (last === undefined) return this.#result(this.#hasLeapt ? 'unknown' : 'not-linearizable', undefined);
       this.#undo(last.made);
@@ -121,19 +126,19 @@ export class ValueSearch {
    * Jumps back several choice points. The wrong choice is usually a little earlier, and trying everything
    * after it would take too long.
    */
-  #leap(turns: Turn[]): void {
+  #leap(turns: ChoicePoint[]): void {
     while (turns.length > 1 && (turns.at(-1)?.deadline ?? 0) > this.#reached - this.#leapPlaces) turns.pop();
     const last = turns.at(-1);
     if (last !== undefined) last.tried = 0;
     this.#hasLeapt = true;
     this.#leapPlaces *= LEAP_GROWTH;
     this.#patientUntil = this.#steps + PATIENCE_STEPS;
-    this.#next.luck++;
-    this.#tried = new Configurations(this.#budget.cacheBytesMax);
+    this.#next.seed++;
+    this.#tried = new VisitedConfigurations(this.#budget.cacheBytesMax);
   }
 
   /** Applies a move. Returns undefined if it leads to a dead end. */
-  #follow(turn: Turn, move: Move): Turn | 'done' | undefined {
+  #follow(turn: ChoicePoint, move: Move): ChoicePoint | 'done' | undefined {
     const leaves = this.#values.leaves[move < 0 ? ~move : move] ?? -1;
     const isUnseen = move < 0;
     const value = isUnseen ? turn.value : leaves;
@@ -147,8 +152,8 @@ export class ValueSearch {
     return this.#begin(value, this.#replacesAny(move) ? turn.deadline : turn.freeUntil);
   }
 
-  #begin(value: number, freeUntil: number): Turn | 'done' | undefined {
-    const deadline = this.#placeLookers(value);
+  #begin(value: number, freeUntil: number): ChoicePoint | 'done' | undefined {
+    const deadline = this.#placeReads(value);
     if (deadline === 0) return 'done';
     const { moves, lastFree } = this.#next.from(value, deadline, freeUntil);
     if (!this.#tried.add(this.#done, value, lastFree)) return undefined;
@@ -165,7 +170,7 @@ export class ValueSearch {
    * Places all read-only operations that fit, and returns the position of the first remaining return, or 0 if
    * there is none.
    */
-  #placeLookers(value: number): number {
+  #placeReads(value: number): number {
     const { next, returnedAt } = this.#remaining;
     const { finds, findsNot, leaves } = this.#values;
     for (let place = next[0] ?? 0; place !== 0; place = next[place] ?? 0) {
@@ -178,7 +183,7 @@ export class ValueSearch {
     return 0;
   }
 
-  #make(made: Made): void {
+  #make(made: AppliedMove): void {
     const operation = made.move < 0 ? ~made.move : made.move;
     this.#made.push(made);
     this.#done.toggle(operation);
@@ -191,8 +196,8 @@ export class ValueSearch {
       const move = this.#made.pop()?.move ?? 0;
       const operation = move < 0 ? ~move : move;
       this.#done.toggle(operation);
-      this.#supply.giveBack(operation);
-      this.#remaining.giveBack(operation);
+      this.#supply.restore(operation);
+      this.#remaining.restore(operation);
     }
   }
 
@@ -200,8 +205,8 @@ export class ValueSearch {
     return move >= 0 && this.#values.leaves[move] !== -1 && this.#values.finds[move] === -1;
   }
 
-  #whyOver(): SearchResult['reason'] {
-    for (; this.#steps >= this.#looksAt; this.#looksAt += STEPS_BETWEEN_LOOKS)
+  #stopReason(): SearchResult['reason'] {
+    for (; this.#steps >= this.#looksAt; this.#looksAt += STEPS_PER_BUDGET_CHECK)
       if (this.#budget.isOver()) return 'deadline';
     return this.#tried.isFull ? 'memory' : undefined;
   }

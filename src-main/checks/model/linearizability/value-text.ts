@@ -1,10 +1,10 @@
 /** Formats values and operations for display. */
-import type { Operation, Step, Value } from './operation.ts';
+import type { Operation, TransactionStep, Value } from './operation.ts';
 
 const CHARACTERS_MAX = 40;
 
 /** Formats a value. A long value is shortened to its beginning and end. */
-export function valueText(value: Value): string {
+export function formatValue(value: Value): string {
   if (value === null) return 'nothing';
   const text = String(value);
   if (text === '') return '""';
@@ -14,42 +14,46 @@ export function valueText(value: Value): string {
 }
 
 /** Formats a list of values, such as `1, 2`. */
-export function listText(values: readonly Value[]): string {
-  return values.length === 0 ? 'nothing' : valueText(values.map(valueText).join(', '));
+export function formatValueList(values: readonly Value[]): string {
+  return values.length === 0 ? 'nothing' : formatValue(values.map(formatValue).join(', '));
 }
 
 /** Formats an operation, such as `read 7`, `cas 1 to 2, mismatch` or `read 1, 2 from x and append 3 to x`. */
-export function operationText(operation: Operation): string {
+export function formatOperation(operation: Operation): string {
   const { call, value, expected, result, partial, elements, steps } = operation;
   if (steps !== undefined) return steps.map((step) => stepText(step, operation)).join(' and ');
   if (elements !== undefined && result !== undefined)
-    return partial === true ? `read ${partText(elements)}` : `read ${listText(elements)}`;
-  const given = result === undefined ? 'something' : valueText(result);
+    return partial === true ? `read ${partText(elements)}` : `read ${formatValueList(elements)}`;
+  const given = result === undefined ? 'something' : formatValue(result);
   if (partial === true) return result === '' ? `${call} none of these` : `${call} … ${given} …`;
   switch (call) {
     case 'read':
     case 'dequeue':
       return `${call} ${given}`;
     case 'cas':
-      return `cas ${valueText(expected ?? null)} to ${valueText(value ?? null)}${result === false ? ', mismatch' : ''}`;
+      return `cas ${formatValue(expected ?? null)} to ${formatValue(value ?? null)}${result === false ? ', mismatch' : ''}`;
     case 'hold':
       return 'acquire';
     case 'free':
       return 'release';
     default:
       // A cas that was reduced to its effect shows only the value that it wrote.
-      return `${call}${value === undefined ? '' : ` ${valueText(value)}`}${expected === undefined ? '' : ' by cas'}`;
+      return `${call}${value === undefined ? '' : ` ${formatValue(value)}`}${expected === undefined ? '' : ' by cas'}`;
   }
 }
 
-function stepText({ call, key, value = null, list }: Step, { result, partial }: Operation): string {
-  if (call !== 'read') return `${call} ${valueText(value)} to ${key}`;
+function stepText(
+  { call, key, value = null, list }: TransactionStep,
+  { result, partial }: Operation,
+): string {
+  if (call !== 'read') return `${call} ${formatValue(value)} to ${key}`;
   if (result === undefined) return `read ${key}`;
-  const given = list === undefined ? valueText(value) : partial === true ? partText(list) : listText(list);
+  const given =
+    list === undefined ? formatValue(value) : partial === true ? partText(list) : formatValueList(list);
   return `read ${given} from ${key}`;
 }
 
 /** Formats the result of a read without the elements that omitted operations wrote. */
 function partText(values: readonly Value[]): string {
-  return values.length === 0 ? 'none of these' : `… ${listText(values)} …`;
+  return values.length === 0 ? 'none of these' : `… ${formatValueList(values)} …`;
 }

@@ -2,33 +2,33 @@
  * Checks one window of a key's history: the operations between two points at which the key's value is
  * certain.
  */
-import { writtenBy, type Call } from './call.ts';
-import { explain } from './explain.ts';
-import { noOrderOf } from './no-order.ts';
-import { keyValue } from './models/register.ts';
+import { valueWrittenBy, type ClientCall } from './call.ts';
+import { explainViolation } from './explain.ts';
+import { summarizeViolation } from './no-order.ts';
+import { keyValueModel } from './models/register.ts';
 import type { Operation, Value } from './operation.ts';
-import { searchOrder, type SearchBudget, type SearchVerdict } from './search.ts';
-import { operationText } from './value-text.ts';
-import { replayWitness, type Placed } from './witness.ts';
+import { findLinearization, type SearchBudget, type SearchVerdict } from './search.ts';
+import { formatOperation } from './value-text.ts';
+import { replayWitness, type PlacedOperation } from './witness.ts';
 
-export interface Window {
+export interface HistoryWindow {
   readonly key: string;
   /**
    * The write that produced the window's initial value, treated as having returned before all other calls.
    * Undefined if the key did not exist.
    */
-  readonly before: Call | undefined;
+  readonly before: ClientCall | undefined;
   /** Earlier writes to the key, kept for explanations. */
-  readonly former: readonly Call[];
-  readonly calls: readonly Call[];
+  readonly former: readonly ClientCall[];
+  readonly calls: readonly ClientCall[];
   /** Writes with an unknown outcome, from this window and all earlier ones. */
-  readonly open: readonly Call[];
+  readonly open: readonly ClientCall[];
 }
 
-export interface WindowSearched {
+export interface WindowSearchResult {
   readonly verdict: SearchVerdict;
   /** Set if the window is not linearizable: a description, and the contradicting operations. */
-  readonly flaw?: { readonly text: string; readonly calls: readonly Call[] };
+  readonly flaw?: { readonly text: string; readonly calls: readonly ClientCall[] };
 }
 
 /**
@@ -38,50 +38,57 @@ export interface WindowSearched {
  * @returns The open writes whose effect was observed, or undefined if the applied order is invalid, which is
  *   inconclusive.
  */
-export function inAppliedOrder(window: Window): readonly Call[] | undefined {
+export function verifyAppliedOrder(window: HistoryWindow): readonly ClientCall[] | undefined {
   const placed = placeAll(window);
   if (placed === undefined) return undefined;
-  return replayWitness(keyValue, placed.order).verdict === 'linearizable' ? placed.seen : undefined;
+  return replayWitness(keyValueModel, placed.order).verdict === 'linearizable' ? placed.seen : undefined;
 }
 
 /** Searches for any linearization of the window. */
-export function searchWindow(window: Window, budget: SearchBudget): WindowSearched {
+export function searchWindow(window: HistoryWindow, budget: SearchBudget): WindowSearchResult {
   const { key, before, former, calls, open } = window;
   const all = [...(before === undefined ? [] : [before]), ...open, ...calls];
   const operations = all.map(({ operation }) => operation);
-  const result = searchOrder(keyValue, operations, budget);
+  const result = findLinearization(keyValueModel, operations, budget);
   const { verdict } = result;
   if (verdict !== 'not-linearizable') return { verdict };
-  const { contradiction } = explain(keyValue, operations, result, key);
+  const { contradiction } = explainViolation(keyValueModel, operations, result, key);
   const some = all.filter(({ operation }) => contradiction.some(({ id }) => id === operation.id));
   const found = new Set(some.map(({ operation }) => foundBy(operation)));
   // Include the earlier writes, because the contradiction depends on the values that they left.
   const few = [
-    ...former.filter(({ operation }) => found.has(writtenBy(operation))),
+    ...former.filter(({ operation }) => found.has(valueWrittenBy(operation))),
     ...all.filter((call) => call === before || some.includes(call)),
   ];
-  const told = few.map(({ operation }) => ({ process: operation.process, text: operationText(operation) }));
-  return { verdict, flaw: { text: noOrderOf(key, told), calls: few } };
+  const described = few.map(({ operation }) => ({
+    process: operation.process,
+    text: formatOperation(operation),
+  }));
+  return { verdict, flaw: { text: summarizeViolation(key, described), calls: few } };
 }
 
 /**
  * Positions the calls in the applied order. An open write goes just before the first operation that observed
  * it. Returns undefined if any call has no position.
  */
-function placeAll({ before, calls, open }: Window): { order: Placed[]; seen: Call[] } | undefined {
-  const order: Placed[] = before === undefined ? [] : [{ operation: before.operation, at: -1 }];
+function placeAll({
+  before,
+  calls,
+  open,
+}: HistoryWindow): { order: PlacedOperation[]; seen: ClientCall[] } | undefined {
+  const order: PlacedOperation[] = before === undefined ? [] : [{ operation: before.operation, at: -1 }];
   for (const { operation, at } of calls) {
     if (at === undefined) return undefined;
     order.push({ operation, at });
   }
   if (open.length === 0) return { order, seen: [] };
-  const seen: Call[] = [];
-  const known = new Set([null, ...order.map(({ operation }) => writtenBy(operation))]);
+  const seen: ClientCall[] = [];
+  const known = new Set([null, ...order.map(({ operation }) => valueWrittenBy(operation))]);
   for (const { operation, at } of order.toSorted((a, b) => a.at - b.at)) {
     const found = foundBy(operation);
     if (found === undefined || known.has(found)) continue;
     known.add(found);
-    const writer = open.find((one) => writtenBy(one.operation) === found);
+    const writer = open.find((one) => valueWrittenBy(one.operation) === found);
     if (writer === undefined) continue;
     seen.push(writer);
     order.push({ operation: writer.operation, at: at - 0.25 });

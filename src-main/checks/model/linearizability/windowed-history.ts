@@ -7,29 +7,35 @@
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { EventRef } from '../finding.ts';
 import type { EventOf } from '../rule.ts';
-import { leaves, openCall, returnedCall, writtenBy, type Call } from './call.ts';
+import {
+  valueAfter,
+  createPendingCall,
+  createCompletedCall,
+  valueWrittenBy,
+  type ClientCall,
+} from './call.ts';
 import type { Operation, Value } from './operation.ts';
 import type { SearchBudget } from './search.ts';
-import { inAppliedOrder, searchWindow, type Window } from './window.ts';
+import { verifyAppliedOrder, searchWindow, type HistoryWindow } from './window.ts';
 
 export interface HistoryFinding {
   readonly text: string;
-  readonly calls: readonly Call[];
+  readonly calls: readonly ClientCall[];
 }
 
-interface UnderWay {
+interface InFlightCall {
   readonly event: EventOf<'invoke'>;
-  readonly key: Key;
+  readonly key: KeyState;
   alone: boolean;
 }
 
-interface Key {
+interface KeyState {
   readonly name: string;
-  before: Call | undefined;
-  former: readonly Call[];
-  calls: Call[];
-  open: Call[];
-  readonly underWay: Set<UnderWay>;
+  before: ClientCall | undefined;
+  former: readonly ClientCall[];
+  calls: ClientCall[];
+  open: ClientCall[];
+  readonly inFlight: Set<InFlightCall>;
   /** The number of calls at which the window is cut using the applied order. */
   cutAt: number;
   /**
@@ -68,8 +74,8 @@ export class WindowedHistory {
   doubt: string | undefined;
   readonly #limits: HistoryLimits;
   readonly #found: (finding: HistoryFinding) => void;
-  readonly #keys = new Map<string, Key>();
-  readonly #underWay = new Map<OperationId, UnderWay>();
+  readonly #keys = new Map<string, KeyState>();
+  readonly #inFlight = new Map<OperationId, InFlightCall>();
   #incarnation = 0;
   #isBlind = false;
 
@@ -90,7 +96,7 @@ export class WindowedHistory {
   begin(operations: readonly Operation[], at: EventRef): void {
     for (const operation of operations) {
       const key = this.#key(operation.key ?? '');
-      const call: Call = { operation, called: at, returned: at, at: -1 };
+      const call: ClientCall = { operation, called: at, returned: at, at: -1 };
       if (operation.completed === null) key.open.push({ ...call, returned: undefined, at: undefined });
       else key.before = call;
     }
@@ -101,28 +107,28 @@ export class WindowedHistory {
     if (event.stale === true || this.#isBlind) return;
     if (event.incarnation !== this.#incarnation) this.#abandon(event.incarnation);
     const key = this.#key(event.key);
-    for (const other of key.underWay) other.alone = false;
-    const underWay = { event, key, alone: key.underWay.size === 0 };
-    key.underWay.add(underWay);
-    this.#underWay.set(event.operation, underWay);
+    for (const other of key.inFlight) other.alone = false;
+    const inFlight = { event, key, alone: key.inFlight.size === 0 };
+    key.inFlight.add(inFlight);
+    this.#inFlight.set(event.operation, inFlight);
   }
 
   complete(event: EventOf<'complete'>): void {
-    const underWay = this.#underWay.get(event.operation);
-    if (underWay === undefined) return;
-    this.#underWay.delete(event.operation);
-    const { key, alone } = underWay;
-    key.underWay.delete(underWay);
+    const inFlight = this.#inFlight.get(event.operation);
+    if (inFlight === undefined) return;
+    this.#inFlight.delete(event.operation);
+    const { key, alone } = inFlight;
+    key.inFlight.delete(inFlight);
     if (event.outcome === 'unknown') {
-      this.#leaveOpen(underWay);
+      this.#leaveOpen(inFlight);
       return;
     }
     // A failed operation without a log index never reached the state machine. A compare-and-set that has one
     // failed its comparison.
-    if (event.outcome === 'fail' && (event.index === undefined || underWay.event.call !== 'cas')) return;
-    const call = returnedCall(underWay.event, event);
+    if (event.outcome === 'fail' && (event.index === undefined || inFlight.event.call !== 'cas')) return;
+    const call = createCompletedCall(inFlight.event, event);
     key.calls.push(call);
-    if (alone && leaves(call.operation) !== undefined) this.#close(key, call);
+    if (alone && valueAfter(call.operation) !== undefined) this.#close(key, call);
     else if (key.calls.length >= key.cutAt) this.#cut(key);
   }
 
@@ -130,7 +136,7 @@ export class WindowedHistory {
   miss(reason: string): void {
     this.doubt ??= reason;
     this.#isBlind = true;
-    this.#underWay.clear();
+    this.#inFlight.clear();
     this.#keys.clear();
   }
 
@@ -143,16 +149,16 @@ export class WindowedHistory {
   /** Treats all in-flight operations as having an unknown outcome, because the client process has ended. */
   #abandon(incarnation: number): void {
     this.#incarnation = incarnation;
-    for (const underWay of this.#underWay.values()) {
-      underWay.key.underWay.delete(underWay);
-      this.#leaveOpen(underWay);
+    for (const inFlight of this.#inFlight.values()) {
+      inFlight.key.inFlight.delete(inFlight);
+      this.#leaveOpen(inFlight);
     }
-    this.#underWay.clear();
+    this.#inFlight.clear();
   }
 
-  #leaveOpen({ event, key }: UnderWay): void {
+  #leaveOpen({ event, key }: InFlightCall): void {
     if (event.call === 'get') return;
-    key.open.push(openCall(event));
+    key.open.push(createPendingCall(event));
     if (key.open.length <= this.#limits.openMax) return;
     key.open.shift();
     key.hasForgotten = true;
@@ -160,16 +166,16 @@ export class WindowedHistory {
   }
 
   /** Ends the window with `last`, an operation that overlapped no other. */
-  #close(key: Key, last: Call): void {
+  #close(key: KeyState, last: ClientCall): void {
     const { before } = key;
     const left = writerOf(last, key);
-    const standing = this.#judge(key, key.calls);
+    const outcome = this.#judge(key, key.calls);
     if (before !== undefined && before.operation.id !== left?.operation.id)
       key.former = [...key.former.slice(1 - FORMER_MAX), before];
     key.before = left;
     this.#restart(key, []);
     // After a violation, the result of a read does not reveal the current value.
-    key.isLost = standing === 'flawed' && last.operation.call === 'read';
+    key.isLost = outcome === 'flawed' && last.operation.call === 'read';
     key.isAssumed = key.hasForgotten;
   }
 
@@ -177,7 +183,7 @@ export class WindowedHistory {
    * Cuts a window in which operations kept overlapping. Checks the calls that precede all in-flight and
    * future operations in the applied order.
    */
-  #cut(key: Key): void {
+  #cut(key: KeyState): void {
     const end = firstFreePlace(key);
     const calls = key.calls.filter(({ at = Infinity }) => at <= end);
     const later = key.calls.filter(({ at = Infinity }) => at > end);
@@ -193,12 +199,12 @@ export class WindowedHistory {
   }
 
   /** Suspends checking of the key until an operation overlaps no other. */
-  #lose(key: Key, reason: string): void {
+  #lose(key: KeyState, reason: string): void {
     this.doubt ??= `key ${key.name} could not be fully checked: ${reason}`;
     key.isLost = true;
   }
 
-  #restart(key: Key, calls: Call[]): void {
+  #restart(key: KeyState, calls: ClientCall[]): void {
     key.calls = calls;
     key.cutAt = calls.length + this.#limits.callsAtOnce;
   }
@@ -207,12 +213,12 @@ export class WindowedHistory {
    * Checks a window. Returns `in order` if the applied order explains the results, and `flawed` if no order
    * does.
    */
-  #judge(key: Key, calls: readonly Call[]): 'in order' | 'flawed' | 'unclear' {
+  #judge(key: KeyState, calls: readonly ClientCall[]): 'in order' | 'flawed' | 'unclear' {
     const { name, before, former, open } = key;
     if (key.isLost || calls.length === 0) return 'unclear';
     this.checked += calls.length;
-    const window: Window = { key: name, before, former, calls, open };
-    const seen = inAppliedOrder(window);
+    const window: HistoryWindow = { key: name, before, former, calls, open };
+    const seen = verifyAppliedOrder(window);
     if (seen !== undefined) {
       if (seen.length > 0) key.open = open.filter((call) => !seen.includes(call));
       return 'in order';
@@ -230,7 +236,7 @@ export class WindowedHistory {
     return 'flawed';
   }
 
-  #key(name: string): Key {
+  #key(name: string): KeyState {
     let key = this.#keys.get(name);
     if (key === undefined) {
       key = {
@@ -239,7 +245,7 @@ export class WindowedHistory {
         former: [],
         calls: [],
         open: [],
-        underWay: new Set(),
+        inFlight: new Set(),
         cutAt: this.#limits.callsAtOnce,
         isAssumed: false,
         hasForgotten: false,
@@ -255,9 +261,9 @@ export class WindowedHistory {
  * Returns the position up to which the applied order is final. An in-flight operation must come after every
  * operation that returned before it was invoked.
  */
-function firstFreePlace({ calls, underWay }: Key): number {
+function firstFreePlace({ calls, inFlight }: KeyState): number {
   let end = Infinity;
-  for (const { event } of underWay) {
+  for (const { event } of inFlight) {
     let before = -1;
     for (const { operation, at = Infinity } of calls)
       if ((operation.completed ?? Infinity) < event.atNs && at > before) before = at;
@@ -267,10 +273,10 @@ function firstFreePlace({ calls, underWay }: Key): number {
 }
 
 /** Returns the write that produced the value that the window's last operation read or wrote. */
-function writerOf(last: Call, { before, calls, open }: Key): Call | undefined {
-  const left = leaves(last.operation);
+function writerOf(last: ClientCall, { before, calls, open }: KeyState): ClientCall | undefined {
+  const left = valueAfter(last.operation);
   const wrote = [last, ...calls, ...open, ...(before === undefined ? [] : [before])].find(
-    ({ operation }) => writtenBy(operation) === left,
+    ({ operation }) => valueWrittenBy(operation) === left,
   );
   if (wrote === undefined) return undefined;
   // The write had taken effect by the time the last operation returned.
@@ -282,12 +288,12 @@ function writerOf(last: Call, { before, calls, open }: Key): Call | undefined {
  * Returns the last write in the applied order. It is timed at the latest invocation among the calls, so that
  * no later operation can be ordered before it.
  */
-function lastWriterOf(calls: readonly Call[], before: Call | undefined): Call | undefined {
+function lastWriterOf(calls: readonly ClientCall[], before: ClientCall | undefined): ClientCall | undefined {
   const order = calls.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
-  const last = order.findLast(({ operation }) => writtenBy(operation) !== undefined) ?? before;
+  const last = order.findLast(({ operation }) => valueWrittenBy(operation) !== undefined) ?? before;
   if (last === undefined) return undefined;
   const invoked = Math.max(...calls.map(({ operation }) => operation.invoked));
-  const operation = asWrite(last.operation, writtenBy(last.operation) ?? null);
+  const operation = asWrite(last.operation, valueWrittenBy(last.operation) ?? null);
   return { ...last, at: -1, operation: { ...operation, invoked, completed: invoked } };
 }
 

@@ -2,12 +2,12 @@
  * Tracks acceptances, promises and chosen values from what nodes did rather than from what they claim. An
  * acceptance counts once its write completes, and a promise once the candidate receives it.
  */
-import { quorumsAmong, type Quorums } from '../../../consensus/paxos/options.ts';
+import { resolveQuorumSizes, type Quorums } from '../../../consensus/paxos/options.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHead, MessageId } from '../../../trace/model/events.ts';
-import { refOf, type EventRef } from '../finding.ts';
+import { toEventRef, type EventRef } from '../finding.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { Handlers, PayloadOf, Watch } from '../rule.ts';
+import type { RuleHandlers, PayloadOf, RuleContext } from '../rule.ts';
 
 /** The slots `first..last`, accepted in `ballot`. Their values were first proposed in ballot `term`. */
 interface Run {
@@ -18,7 +18,7 @@ interface Run {
 }
 
 /** A durable acceptance. `slot` and `term` together identify the value. */
-export interface Vote {
+export interface DurableAcceptance {
   readonly slot: LogIndex;
   readonly term: Term;
   readonly ballot: Term;
@@ -27,7 +27,7 @@ export interface Vote {
 }
 
 /** A value that a quorum has accepted for a slot in one ballot. */
-export interface Choice {
+export interface ChosenValue {
   readonly slot: LogIndex;
   readonly term: Term;
   readonly ballot: Term;
@@ -42,24 +42,24 @@ interface Acceptor {
 }
 
 interface SlotVotes {
-  readonly votes: Vote[];
-  choice: Choice | undefined;
+  readonly votes: DurableAcceptance[];
+  choice: ChosenValue | undefined;
 }
 
-const NONE: readonly Vote[] = [];
+const NONE: readonly DurableAcceptance[] = [];
 
 export class Acceptors {
   /**
    * The acceptances that the current event made durable. `choices` lists the values that became chosen,
    * including repeats.
    */
-  fresh: readonly Vote[] = [];
-  readonly choices: Choice[] = [];
+  fresh: readonly DurableAcceptance[] = [];
+  readonly choices: ChosenValue[] = [];
   /** For each ballot, the nodes whose complete promises the proposer had when it started proposing. */
   readonly quorums = new RecentMap<Term, ReadonlySet<NodeId>>();
   /** Slots up to this index have been evicted. */
   forgottenTo: LogIndex = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #acceptors = new Map<NodeId, Acceptor>();
   readonly #slots: RecentMap<LogIndex, SlotVotes>;
   /** The ballot of each complete promise in flight, by message id. */
@@ -67,14 +67,14 @@ export class Acceptors {
   /** For each ballot, the nodes whose promises have arrived. */
   readonly #promised = new RecentMap<Term, Set<NodeId>>();
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
     this.#slots = new RecentMap(({ votes, choice }) => {
       this.forgottenTo = Math.max(this.forgottenTo, votes[0]?.slot ?? choice?.slot ?? 0);
     });
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     inherited: (event, at) => this.#inherit(event, at),
     'node-started': (event, at) => this.#start(event, at),
     accept: (event, at) => this.#acceptor(at).asked.push(event),
@@ -109,17 +109,18 @@ export class Acceptors {
   get needed(): Quorums | undefined {
     for (const { configuration } of this.#watch.cluster.nodes) {
       const voters = configuration?.voters.length ?? 0;
-      if (voters > 0) return quorumsAmong(voters, this.#watch.facts.quorums ?? { prepare: 0, accept: 0 });
+      if (voters > 0)
+        return resolveQuorumSizes(voters, this.#watch.facts.quorums ?? { prepare: 0, accept: 0 });
     }
     return undefined;
   }
 
-  votesFor(slot: LogIndex): readonly Vote[] {
+  votesFor(slot: LogIndex): readonly DurableAcceptance[] {
     return this.#slots.get(slot)?.votes ?? NONE;
   }
 
   /** Returns the first value that was chosen for the slot. */
-  choiceOf(slot: LogIndex): Choice | undefined {
+  choiceOf(slot: LogIndex): ChosenValue | undefined {
     return this.#slots.get(slot)?.choice;
   }
 
@@ -129,7 +130,7 @@ export class Acceptors {
    */
   #inherit({ first, last, term, hash }: PayloadOf<'inherited'>, head: EventHead): void {
     if (hash === undefined) return;
-    const at = refOf(head);
+    const at = toEventRef(head);
     for (let slot = first; slot <= last; slot++)
       this.#slots.set(slot, { votes: [], choice: { slot, term, ballot: term, at } });
   }
@@ -170,8 +171,8 @@ export class Acceptors {
   }
 
   #count(runs: readonly Run[], head: EventHead): void {
-    const at = refOf(head);
-    const fresh: Vote[] = [];
+    const at = toEventRef(head);
+    const fresh: DurableAcceptance[] = [];
     for (const { first, last, term, ballot } of runs) {
       for (let slot = first; slot <= last; slot++) {
         const vote = { slot, term, ballot, node: head.source, at };
@@ -182,7 +183,7 @@ export class Acceptors {
   }
 
   /** Counts a vote. Returns false if it was already counted. */
-  #vote(vote: Vote): boolean {
+  #vote(vote: DurableAcceptance): boolean {
     const { slot, term, ballot, node, at } = vote;
     if (slot <= this.forgottenTo) return false;
     let known = this.#slots.get(slot);

@@ -1,5 +1,5 @@
-import type { Handlers, Rule, Watch } from '../rule.ts';
-import type { Acceptors, Choice } from './acceptors.ts';
+import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { Acceptors, ChosenValue } from './acceptors.ts';
 
 /**
  * Checks that at most one value per slot is ever accepted by a quorum in one ballot, and that it came from a
@@ -10,14 +10,14 @@ export class ChosenOnce implements Rule {
   readonly id = 'chosen-once';
   readonly follows: readonly [Acceptors];
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
 
-  constructor(watch: Watch, acceptors: Acceptors) {
+  constructor(watch: RuleContext, acceptors: Acceptors) {
     this.#watch = watch;
     this.follows = [acceptors];
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     'persist-completed': () => this.#lookAtFresh(),
     'node-started': () => this.#lookAtFresh(),
   };
@@ -26,7 +26,7 @@ export class ChosenOnce implements Rule {
     for (const choice of this.follows[0].choices.splice(0)) this.#judge(choice);
   }
 
-  #judge({ slot, term, ballot, at }: Choice): void {
+  #judge({ slot, term, ballot, at }: ChosenValue): void {
     this.checked++;
     const first = this.follows[0].choiceOf(slot);
     if (first !== undefined && first.term !== term) {
@@ -36,7 +36,7 @@ export class ChosenOnce implements Rule {
     }
     if (this.#watch.created.entryAt(slot, term) !== undefined) return;
     if (this.#watch.hasGaps)
-      this.#watch.unsure(this.id, `the proposer of the value in slot ${slot} is unknown`);
+      this.#watch.markUnknown(this.id, `the proposer of the value in slot ${slot} is unknown`);
     else this.#watch.findings.report(this.id, `The value chosen for slot ${slot} was never proposed`, at, []);
   }
 }

@@ -1,8 +1,8 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
-import { refOf, type EventRef } from '../finding.ts';
+import { toEventRef, type EventRef } from '../finding.ts';
 import { NO_ENTRY } from '../log-runs.ts';
-import { isKnown, type Handlers, type Rule, type Watch } from '../rule.ts';
+import { requireKnownNode, type RuleHandlers, type Rule, type RuleContext } from '../rule.ts';
 import type { Acceptors } from './acceptors.ts';
 
 interface Learned {
@@ -19,15 +19,15 @@ export class LearnedWasChosen implements Rule {
   readonly id = 'learned-was-chosen';
   readonly follows: readonly [Acceptors];
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   #learned: Learned[] = [];
 
-  constructor(watch: Watch, acceptors: Acceptors) {
+  constructor(watch: RuleContext, acceptors: Acceptors) {
     this.#watch = watch;
     this.follows = [acceptors];
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     commit: ({ from, to }, at) => this.#learn(from + 1, to, at),
     choose: ({ first, last }, at) => this.#learn(first, last, at),
   };
@@ -40,8 +40,8 @@ export class LearnedWasChosen implements Rule {
 
   #learn(first: LogIndex, last: LogIndex, at: EventHead): void {
     const node = this.#watch.cluster.node(at.source);
-    if (!isKnown(this.#watch, this.id, node)) return;
-    const by = refOf(at);
+    if (!requireKnownNode(this.#watch, this.id, node)) return;
+    const by = toEventRef(at);
     for (let slot = first; slot <= last; slot++) {
       const learned = { slot, term: node.log.termAt(slot), at: by };
       // The deciding acceptance may have the same timestamp and not have been fed yet.
@@ -58,7 +58,7 @@ export class LearnedWasChosen implements Rule {
     const choice = acceptors.choiceOf(slot);
     if (choice?.term === term) return;
     if (this.#watch.hasGaps) {
-      this.#watch.unsure(this.id, `it is unknown which nodes accepted slot ${slot}`);
+      this.#watch.markUnknown(this.id, `it is unknown which nodes accepted slot ${slot}`);
       return;
     }
     const { named } = this.#watch.words;

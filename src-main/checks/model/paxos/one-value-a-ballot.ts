@@ -1,10 +1,10 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
-import type { ProtocolWords } from '../../../trace/model/protocol-words.ts';
+import type { ProtocolVocabulary } from '../../../trace/model/protocol-words.ts';
 import type { CreatedEntry } from '../created-entries.ts';
-import { refOf, type EventRef } from '../finding.ts';
+import { toEventRef, type EventRef } from '../finding.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { Handlers, PayloadOf, Rule, Watch } from '../rule.ts';
+import type { RuleHandlers, PayloadOf, Rule, RuleContext } from '../rule.ts';
 
 interface Proposed {
   readonly ballot: Term;
@@ -18,20 +18,20 @@ interface Proposed {
  * Checks that at most one value is proposed for a slot in each ballot, even if the proposer restarts
  * (tlaplus/Examples, `Voting.tla`, OneValuePerBallot).
  */
-export class OneValueABallot implements Rule {
+export class OneValuePerBallot implements Rule {
   readonly id = 'one-value-a-ballot';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #slots = new RecentMap<LogIndex, Proposed[]>();
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = { accept: (event, at) => this.#accept(event, at) };
+  readonly on: RuleHandlers = { accept: (event, at) => this.#accept(event, at) };
 
   #accept({ first, last, term, ballot, entries }: PayloadOf<'accept'>, at: EventHead): void {
-    const by = refOf(at);
+    const by = toEventRef(at);
     for (let slot = first; slot <= last; slot++) {
       const proposed = { ballot, term, content: entries?.[slot - first], by };
       const known = this.#slots.get(slot);
@@ -61,7 +61,7 @@ function isSameContent(one: CreatedEntry | undefined, other: CreatedEntry | unde
   return one === undefined || other === undefined || (one.id === other.id && one.data === other.data);
 }
 
-function proposedText({ term, content }: Proposed, { named }: ProtocolWords): string {
+function proposedText({ term, content }: Proposed, { named }: ProtocolVocabulary): string {
   if (content === undefined) return `the value from ${named(term)}`;
   return content.id === undefined ? 'a no-op' : `operation ${content.id}`;
 }

@@ -1,7 +1,7 @@
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import { refOf, type EventRef } from '../finding.ts';
+import { toEventRef, type EventRef } from '../finding.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { Handlers, Rule, Watch } from '../rule.ts';
+import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
 import type { Acceptors } from './acceptors.ts';
 
 /** The message types that commit their sender to rejecting lower ballots. */
@@ -33,17 +33,17 @@ export class PromisesKept implements Rule {
   readonly id = 'promises-kept';
   readonly follows: readonly [Acceptors];
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #slotOf: SlotOf;
   readonly #promised = new Map<NodeId, RecentMap<LogIndex, Promised>>();
 
-  constructor(watch: Watch, acceptors: Acceptors, slotOf = ALL_SLOTS) {
+  constructor(watch: RuleContext, acceptors: Acceptors, slotOf = ALL_SLOTS) {
     this.#watch = watch;
     this.#slotOf = slotOf;
     this.follows = [acceptors];
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     send: ({ type, term: ballot, body }, at) => {
       if (!BINDING.has(type)) return;
       let promised = this.#promised.get(at.source);
@@ -52,7 +52,8 @@ export class PromisesKept implements Rule {
         this.#promised.set(at.source, promised);
       }
       const slot = this.#slotOf(body);
-      if (ballot > (promised.get(slot)?.ballot ?? 0)) promised.set(slot, { ballot, type, by: refOf(at) });
+      if (ballot > (promised.get(slot)?.ballot ?? 0))
+        promised.set(slot, { ballot, type, by: toEventRef(at) });
     },
     'persist-completed': (_event, at) => {
       const promised = this.#promised.get(at.source);

@@ -1,8 +1,8 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import { proposerOf } from '../../../consensus/paxos/ballots.ts';
-import { refOf, type EventRef } from '../finding.ts';
-import type { Handlers, Rule, Watch } from '../rule.ts';
-import type { Acceptors, Vote } from './acceptors.ts';
+import { toEventRef, type EventRef } from '../finding.ts';
+import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
+import type { Acceptors, DurableAcceptance } from './acceptors.ts';
 
 interface Proposal {
   readonly first: LogIndex;
@@ -21,18 +21,18 @@ export class SafeValue implements Rule {
   readonly id = 'safe-value';
   readonly follows: readonly [Acceptors];
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   #proposals: Proposal[] = [];
 
-  constructor(watch: Watch, acceptors: Acceptors) {
+  constructor(watch: RuleContext, acceptors: Acceptors) {
     this.#watch = watch;
     this.follows = [acceptors];
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     accept: ({ first, last, term, ballot }, at) => {
       if (proposerOf(ballot) !== at.source) return;
-      this.#proposals.push({ first, last, term, ballot, at: refOf(at) });
+      this.#proposals.push({ first, last, term, ballot, at: toEventRef(at) });
       this.#watch.settleLater(this);
     },
   };
@@ -49,7 +49,7 @@ export class SafeValue implements Rule {
     const quorum = acceptors.quorums.get(ballot);
     const needed = acceptors.needed?.prepare;
     if (quorum === undefined || needed === undefined || this.#watch.hasGaps) {
-      this.#watch.unsure(this.id, `it is unknown which nodes promised ${named(ballot)}`);
+      this.#watch.markUnknown(this.id, `it is unknown which nodes promised ${named(ballot)}`);
       return;
     }
     this.checked++;
@@ -67,8 +67,12 @@ export class SafeValue implements Rule {
   }
 }
 
-function highestBelow(votes: readonly Vote[], ballot: Term, quorum: ReadonlySet<string>): Vote | undefined {
-  let highest: Vote | undefined;
+function highestBelow(
+  votes: readonly DurableAcceptance[],
+  ballot: Term,
+  quorum: ReadonlySet<string>,
+): DurableAcceptance | undefined {
+  let highest: DurableAcceptance | undefined;
   for (const vote of votes)
     if (vote.ballot < ballot && quorum.has(vote.node) && vote.ballot > (highest?.ballot ?? 0)) highest = vote;
   return highest;

@@ -1,12 +1,12 @@
-import { majorityOf } from '../../../consensus/members.ts';
+import { majoritySize } from '../../../consensus/members.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
 import type { Configuration, LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { NodeFacts } from '../known-nodes.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_TERM } from '../log-runs.ts';
-import { isKnown } from '../rule.ts';
-import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
+import { requireKnownNode } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 /** A commit by a leader at the current timestamp. */
 interface Commit {
@@ -29,14 +29,14 @@ type Half = 'outgoing' | 'voters';
 export class CommittedIsDurable implements Rule {
   readonly id = 'committed-is-durable';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #commits: Commit[] = [];
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = { commit: (event, at) => this.#commit(event, at) };
+  readonly on: RuleHandlers = { commit: (event, at) => this.#commit(event, at) };
 
   settle(): void {
     for (const commit of this.#commits) {
@@ -50,30 +50,31 @@ export class CommittedIsDurable implements Rule {
 
   #commit(event: PayloadOf<'commit'>, at: EventHead): void {
     const node = this.#watch.cluster.node(at.source);
-    if (node.role !== 'leader' || !isKnown(this.#watch, this.id, node)) return;
+    if (node.role !== 'leader' || !requireKnownNode(this.#watch, this.id, node)) return;
     const { id: leader, term: leaderTerm, configuration } = node;
     if (configuration === undefined || configuration.voters.length === 0) {
-      this.#watch.unsure(this.id, `the active configuration of ${leader} is unknown`);
+      this.#watch.markUnknown(this.id, `the active configuration of ${leader} is unknown`);
       return;
     }
     const term = Math.max(node.log.termAt(event.to), UNKNOWN_TERM);
-    this.#commits.push({ leader, leaderTerm, index: event.to, term, configuration, at: refOf(at) });
+    this.#commits.push({ leader, leaderTerm, index: event.to, term, configuration, at: toEventRef(at) });
     this.#watch.settleLater(this);
   }
 
   #judge(commit: Commit, half: Half): void {
     const voters = commit.configuration[half];
-    const needed = majorityOf(voters.length);
+    const needed = majoritySize(voters.length);
     let synced = 0;
     let unknown: NodeId | undefined;
     for (const voter of voters) {
       const node = this.#watch.cluster.find(voter);
       if (node === undefined || !node.known) unknown = voter;
       else if (hasSynced(node, commit)) synced++;
-      else if (!node.isDiskTold) unknown = voter;
+      else if (!node.isDiskKnown) unknown = voter;
       if (synced === needed) return;
     }
-    if (unknown !== undefined) this.#watch.unsure(this.id, `the contents of ${unknown}’s disk are unknown`);
+    if (unknown !== undefined)
+      this.#watch.markUnknown(this.id, `the contents of ${unknown}’s disk are unknown`);
     else this.#report(commit, half, synced);
   }
 
@@ -84,7 +85,7 @@ export class CommittedIsDurable implements Rule {
     const of = joint
       ? `voters in the ${half === 'outgoing' ? 'outgoing' : 'incoming'} configuration`
       : 'voters';
-    const sentence = `${leader}, the leader of term ${leaderTerm}, committed entry ${index} of term ${term} when only ${synced} of the ${voters.length} ${of} had synced it to disk; a quorum is ${majorityOf(voters.length)}`;
+    const sentence = `${leader}, the leader of term ${leaderTerm}, committed entry ${index} of term ${term} when only ${synced} of the ${voters.length} ${of} had synced it to disk; a quorum is ${majoritySize(voters.length)}`;
     const without = voters.map((voter) => {
       const node = this.#watch.cluster.find(voter);
       return node === undefined || hasSynced(node, commit) ? undefined : node.syncedBy;

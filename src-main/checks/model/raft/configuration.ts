@@ -2,8 +2,8 @@ import type { Configuration, LogIndex, NodeId } from '../../../consensus/replica
 import type { EventHead } from '../../../trace/model/events.ts';
 import type { NodeFacts } from '../known-nodes.ts';
 import { isConfiguration } from '../created-entries.ts';
-import { isKnown } from '../rule.ts';
-import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
+import { requireKnownNode } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 /**
  * Checks the membership changes that a leader makes in its term. At most one change may be pending
@@ -14,13 +14,13 @@ import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
 export class ConfigurationRule implements Rule {
   readonly id = 'configuration';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     append: ({ entries, first }, at) => {
       if (entries === undefined) return;
       for (let next = 0; next < entries.length; next++) {
@@ -34,7 +34,7 @@ export class ConfigurationRule implements Rule {
 
   #proposed(at: EventHead, index: LogIndex): void {
     const leader = this.#watch.cluster.node(at.source);
-    if (leader.role !== 'leader' || !isKnown(this.#watch, this.id, leader)) return;
+    if (leader.role !== 'leader' || !requireKnownNode(this.#watch, this.id, leader)) return;
     this.checked++;
     this.#requireOwnCommit(at, leader, index);
     this.#requireNothingPending(at, leader, index);
@@ -45,7 +45,7 @@ export class ConfigurationRule implements Rule {
     const committed = leader.log.termAt(commit);
     if (committed === term) return;
     if (commit > 0 && committed <= 0) {
-      this.#watch.unsure(
+      this.#watch.markUnknown(
         this.id,
         `the term of entry ${commit}, the last entry that ${id} had committed, is unknown`,
       );
@@ -79,14 +79,14 @@ export class ConfigurationRule implements Rule {
       return;
     if (leader.log.termAt(event.index) !== leader.term) return;
     this.checked++;
-    if (succeeds(before, event.configuration)) return;
+    if (isSafeChange(before, event.configuration)) return;
     const sentence = `${leader.id}, the leader of term ${leader.term}, changed the voters from ${describe(before)} to ${describe(event.configuration)} in entry ${event.index}, so the old and new quorums are not guaranteed to overlap`;
     this.#watch.findings.report(this.id, sentence, at, [leader.formerConfigurationSince]);
   }
 }
 
 /** True if the change is one of those for which Raft guarantees that the old and new quorums overlap. */
-function succeeds(before: Configuration, after: Configuration): boolean {
+function isSafeChange(before: Configuration, after: Configuration): boolean {
   if (after.voters.length === 0) return false;
   const leaves = before.outgoing.length > 0;
   const enters = after.outgoing.length > 0;

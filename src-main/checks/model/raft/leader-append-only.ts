@@ -1,18 +1,18 @@
 import type { EventHead } from '../../../trace/model/events.ts';
 import type { NodeFacts } from '../known-nodes.ts';
-import type { Handlers, Rule, Watch } from '../rule.ts';
+import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 /** Checks that a leader only appends to its log and never truncates or overwrites it (Raft §5.3). */
 export class LeaderAppendOnly implements Rule {
   readonly id = 'leader-append-only';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     append: (event, at) => {
       const leader = this.#leader(at);
       if (leader === undefined) return;

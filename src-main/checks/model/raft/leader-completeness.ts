@@ -1,10 +1,10 @@
 import type { EventHead } from '../../../trace/model/events.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventRef } from '../finding.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import { LogRuns } from '../log-runs.ts';
-import { isKnown } from '../rule.ts';
-import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
+import { requireKnownNode } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 /** A leader's log at the time of its election. */
 interface Election {
@@ -39,16 +39,16 @@ const ELECTIONS_MAX = 64;
 export class LeaderCompleteness implements Rule {
   readonly id = 'leader-completeness';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #elections: Election[] = [];
   #highestTerm: Term = 0;
   readonly #committed: Committed[] = [];
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     role: (event, at) => {
       if (event.to === 'leader') this.#elected(event, at);
     },
@@ -59,10 +59,10 @@ export class LeaderCompleteness implements Rule {
     const { term } = event;
     const leader = at.source;
     const node = this.#watch.cluster.node(leader);
-    if (!isKnown(this.#watch, this.id, node)) return;
+    if (!requireKnownNode(this.#watch, this.id, node)) return;
     const log = new LogRuns();
     log.copy(node.log);
-    const election = { term, leader, log, at: refOf(at) };
+    const election = { term, leader, log, at: toEventRef(at) };
     for (const committed of this.#committed) {
       if (committed.leaderTerm < term) this.#compare(election, committed, election.at);
     }
@@ -73,8 +73,8 @@ export class LeaderCompleteness implements Rule {
 
   #commit(event: PayloadOf<'commit'>, at: EventHead): void {
     const node = this.#watch.cluster.node(at.source);
-    if (node.role !== 'leader' || !isKnown(this.#watch, this.id, node)) return;
-    const committed = this.#note(node.id, node.term, event.to, node.log.termAt(event.to), refOf(at));
+    if (node.role !== 'leader' || !requireKnownNode(this.#watch, this.id, node)) return;
+    const committed = this.#note(node.id, node.term, event.to, node.log.termAt(event.to), toEventRef(at));
     if (node.term >= this.#highestTerm) return;
     for (const election of this.#elections) {
       if (election.term > node.term) this.#compare(election, committed, committed.at);

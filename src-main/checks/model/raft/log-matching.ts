@@ -1,10 +1,10 @@
 import type { ChainHash, LogIndex, Term } from '../../../consensus/replica.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
-import { UNKNOWN_HASH, UNKNOWN_TERM, firstDifference } from '../log-runs.ts';
+import { UNKNOWN_HASH, UNKNOWN_TERM, findFirstTermMismatch } from '../log-runs.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { Handlers, Rule, Watch } from '../rule.ts';
+import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 /** The log prefix that ends at an entry, as first reported by any node. */
 interface Prefix {
@@ -22,14 +22,14 @@ interface Prefix {
 export class LogMatching implements Rule {
   readonly id = 'log-matching';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #prefixes = new RecentMap<LogIndex, Prefix>();
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     append: (event, at) => {
       if (event.hash === UNKNOWN_HASH) this.#compareTerms(at, event.last, event.term);
       else this.#compare(at, event.last, event.term, event.hash);
@@ -60,7 +60,7 @@ export class LogMatching implements Rule {
     for (const other of cluster.nodes) {
       if (other.id === at.source || !other.known || other.log.termAt(index) !== term) continue;
       this.checked++;
-      const differs = firstDifference(log, other.log, 1, index);
+      const differs = findFirstTermMismatch(log, other.log, 1, index);
       if (differs === undefined) continue;
       const sentence = `${at.source} and ${other.id} both have entry ${index} of term ${term}, but their logs differ at entry ${differs}, which has term ${log.termAt(differs)} on ${at.source} and term ${other.log.termAt(differs)} on ${other.id}`;
       findings.report(this.id, sentence, at, [other.syncedBy]);
@@ -77,7 +77,7 @@ export class LogMatching implements Rule {
       if (known.hash !== hash) this.#report(at, index, term, known);
       return;
     }
-    this.#prefixes.set(index, { term, hash, by: refOf(at), next: first });
+    this.#prefixes.set(index, { term, hash, by: toEventRef(at), next: first });
   }
 
   #report(at: EventHead, index: LogIndex, term: Term, { by }: Prefix): void {

@@ -1,8 +1,8 @@
 import type { NodeId, StorageId, Term } from '../../../consensus/replica.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
-import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 interface Vote {
   readonly candidate: NodeId;
@@ -26,14 +26,14 @@ interface Voter {
 export class VoteDurability implements Rule {
   readonly id = 'vote-durability';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #voters = new Map<NodeId, Voter>();
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     'node-started': (event, at) => this.#start(event, at),
     'persist-completed': (event, at) => {
       const voter = this.#voter(at);
@@ -75,7 +75,7 @@ export class VoteDurability implements Rule {
   #vote(voter: Voter, at: EventHead, term: Term, candidate: NodeId, did: string): void {
     this.checked++;
     const known = voter.votes.get(term);
-    if (known === undefined) voter.votes.set(term, { candidate, by: refOf(at) });
+    if (known === undefined) voter.votes.set(term, { candidate, by: toEventRef(at) });
     else if (known.candidate !== candidate) {
       const sentence = `${at.source} ${did} ${candidate} in term ${term}, but had already voted for ${known.candidate} in that term`;
       this.#watch.findings.report(this.id, sentence, at, [known.by]);

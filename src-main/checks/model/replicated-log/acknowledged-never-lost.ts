@@ -1,10 +1,10 @@
 import type { EventHead } from '../../../trace/model/events.ts';
 import type { LogIndex, OperationId } from '../../../consensus/replica.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { NO_ENTRY, UNKNOWN_TERM } from '../log-runs.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 interface Acknowledgement {
   readonly operation: OperationId;
@@ -22,20 +22,20 @@ interface Acknowledgement {
  */
 export class AcknowledgedNeverLost implements Rule {
   readonly id = 'acknowledged-never-lost';
-  readonly hearsClients = true;
+  readonly usesClientEvents = true;
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #acknowledged = new RecentMap<LogIndex, Acknowledgement>((old) => this.#judge(old));
   #fresh: Acknowledgement[] = [];
   /** The reads in flight. */
   readonly #reads = new Set<OperationId>();
   readonly #lost = new Set<OperationId>();
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     invoke: (event) => {
       if (event.call === 'get') this.#reads.add(event.operation);
     },
@@ -78,7 +78,7 @@ export class AcknowledgedNeverLost implements Rule {
       this.#watch.findings.report(this.id, sentence, at, [known.at]);
       return;
     }
-    const acknowledged = { operation, index, at: refOf(at), found: false };
+    const acknowledged = { operation, index, at: toEventRef(at), found: false };
     this.#acknowledged.set(index, acknowledged);
     this.#fresh.push(acknowledged);
     this.#watch.settleLater(this);
@@ -112,13 +112,13 @@ export class AcknowledgedNeverLost implements Rule {
     const { sequence, words } = this.#watch;
     const { entry, committed } = words;
     const term = sequence.termAt(index);
-    const says = `Operation ${operation} was acknowledged at ${entry} ${index}`;
+    const prefix = `Operation ${operation} was acknowledged at ${entry} ${index}`;
     if (term === NO_ENTRY) {
       if (this.#watch.hasGaps || sequence.hasMissed)
-        this.#watch.unsure(this.id, `it is unknown whether ${entry} ${index} was ${committed}`);
+        this.#watch.markUnknown(this.id, `it is unknown whether ${entry} ${index} was ${committed}`);
       else {
         const last = sequence.committedBy(sequence.lastIndex);
-        this.#report(`${says}, but no ${entry} after ${sequence.lastIndex} was ever ${committed}`, at, [
+        this.#report(`${prefix}, but no ${entry} after ${sequence.lastIndex} was ever ${committed}`, at, [
           last,
         ]);
       }
@@ -126,29 +126,30 @@ export class AcknowledgedNeverLost implements Rule {
     }
     const other = sequence.conflicts.find((conflict) => conflict.index <= index && index <= conflict.to);
     if (other !== undefined) {
-      const sentence = `${says}, but ${other.other.source} ${words.learned} a different ${words.value} there, from ${words.named(other.otherTerm)} instead of ${words.named(term)}`;
+      const sentence = `${prefix}, but ${other.other.source} ${words.learned} a different ${words.value} there, from ${words.named(other.otherTerm)} instead of ${words.named(term)}`;
       this.#report(sentence, at, [sequence.committedBy(index), other.other]);
-    } else if (found || this.#stands(acknowledged, term, says)) this.#requireHeld(acknowledged, term, says);
+    } else if (found || this.#isCommittedAt(acknowledged, term, prefix))
+      this.#requireHeld(acknowledged, term, prefix);
   }
 
   /** True if the committed entry at the acknowledged index is known to be this operation. */
-  #stands({ operation, index, at }: Acknowledgement, term: number, says: string): boolean {
+  #isCommittedAt({ operation, index, at }: Acknowledgement, term: number, prefix: string): boolean {
     const { sequence, created, words } = this.#watch;
     const creation = term === UNKNOWN_TERM ? undefined : created.creationOf(index, term);
     if (creation === undefined) {
-      this.#watch.unsure(this.id, `the operation at ${words.entry} ${index} is unknown`);
+      this.#watch.markUnknown(this.id, `the operation at ${words.entry} ${index} is unknown`);
       return false;
     }
     const id = creation.entries[index - creation.first]?.id;
     if (id === operation) return true;
-    const stands = id === undefined ? `an internal ${words.value}` : `operation ${id}`;
-    const sentence = `${says}, but ${stands} from ${words.named(term)} was ${words.committed} there`;
+    const actual = id === undefined ? `an internal ${words.value}` : `operation ${id}`;
+    const sentence = `${prefix}, but ${actual} from ${words.named(term)} was ${words.committed} there`;
     this.#report(sentence, at, [creation.by, sequence.committedBy(index)]);
     return false;
   }
 
   /** Reports a committed write that no node has any more. The evidence shows what each disk holds instead. */
-  #requireHeld({ index, at }: Acknowledgement, term: number, says: string): void {
+  #requireHeld({ index, at }: Acknowledgement, term: number, prefix: string): void {
     const { hasGaps, cluster, sequence, words } = this.#watch;
     if (hasGaps) return;
     const disks: (EventRef | undefined)[] = [];
@@ -157,7 +158,7 @@ export class AcknowledgedNeverLost implements Rule {
       disks.push(node.syncedBy);
     }
     const others = [sequence.committedBy(index), ...disks];
-    this.#report(`${says} in ${words.named(term)}, but no node has it at the end of the run`, at, others);
+    this.#report(`${prefix} in ${words.named(term)}, but no node has it at the end of the run`, at, others);
   }
 
   /** Reports a finding at the latest of the given events. */

@@ -1,8 +1,8 @@
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
 import type { EventRef } from '../finding.ts';
-import { refOf } from '../finding.ts';
-import type { Handlers, PayloadOf, Rule, Watch } from '../rule.ts';
+import { toEventRef } from '../finding.ts';
+import type { RuleHandlers, PayloadOf, Rule, RuleContext } from '../rule.ts';
 
 interface Leadership {
   readonly leader: NodeId;
@@ -18,16 +18,16 @@ interface Leadership {
 export class ElectionSafety implements Rule {
   readonly id = 'election-safety';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #terms = new Map<Term, Leadership>();
   /** The first leader seen in each term, including leaders whose term is only assumed. */
   readonly #presumed = new Map<Term, NodeId>();
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     role: (event, at) => {
       if (event.to === 'leader' && this.#isEvidence(at.source, event))
         this.#leads(at.source, event.term, at, 'became leader');
@@ -46,7 +46,7 @@ export class ElectionSafety implements Rule {
     this.#presumed.set(term, first);
     // Term 0 has no leader. In an imported trace it represents a term that was never logged.
     if (term === 0 || first !== leader)
-      this.#watch.unsure(
+      this.#watch.markUnknown(
         this.id,
         `the trace does not record in which term ${first === leader ? leader : `${first} or ${leader}`} was leader`,
       );
@@ -57,7 +57,7 @@ export class ElectionSafety implements Rule {
     this.checked++;
     const known = this.#terms.get(term);
     if (known === undefined) {
-      this.#terms.set(term, { leader, since: refOf(at), rivals: new Set() });
+      this.#terms.set(term, { leader, since: toEventRef(at), rivals: new Set() });
       return;
     }
     if (known.leader === leader || known.rivals.has(leader)) return;

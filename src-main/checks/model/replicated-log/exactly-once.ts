@@ -1,9 +1,9 @@
 import type { LogIndex, OperationId } from '../../../consensus/replica.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_TERM } from '../log-runs.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 interface AppliedRange {
   readonly from: LogIndex;
@@ -27,7 +27,7 @@ const NONE: readonly LogIndex[] = [];
 export class ExactlyOnce implements Rule {
   readonly id = 'exactly-once';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   #ranges: AppliedRange[] = [];
   /** Every entry up to this index has been checked against the first node that applied it. */
   #lookedAt: LogIndex = 0;
@@ -36,15 +36,15 @@ export class ExactlyOnce implements Rule {
   /** The entries that the first node to reach them skipped. Every other node must skip them too. */
   readonly #skipped: LogIndex[] = [];
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     apply: (event, at) => {
       const { from, to, skipped } = event;
       if (to <= this.#lookedAt && this.#skipped.length === 0 && skipped === undefined) return;
-      this.#ranges.push({ from, to, skipped, at: refOf(at) });
+      this.#ranges.push({ from, to, skipped, at: toEventRef(at) });
       this.#watch.settleLater(this);
     },
     restore: (event) => this.#jump(event),
@@ -117,7 +117,7 @@ export class ExactlyOnce implements Rule {
   /** Handles a restored snapshot whose entries no observed node applied. */
   #jump({ index }: PayloadOf<'restore'>): void {
     if (index > this.#lookedAt && this.#watch.sequence.lastIndex < index)
-      this.#watch.unsure(
+      this.#watch.markUnknown(
         this.id,
         `the contents of the snapshot restored at ${this.#watch.words.entry} ${index} are unknown`,
       );

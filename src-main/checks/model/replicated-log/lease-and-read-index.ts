@@ -1,12 +1,12 @@
 import type { LogIndex, OperationId } from '../../../consensus/replica.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
-import { quoted } from '../replayed-values.ts';
+import { quoteValue } from '../replayed-values.ts';
 import type { ReplayedValues } from '../replayed-values.ts';
-import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
-interface ReadUnderWay {
+interface InFlightRead {
   readonly key: string;
   readonly stale: boolean;
   /**
@@ -34,25 +34,25 @@ interface Served {
  */
 export class LeaseAndReadIndex implements Rule {
   readonly id = 'lease-and-read-index';
-  readonly hearsClients = true;
+  readonly usesClientEvents = true;
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #values: ReplayedValues;
-  readonly #reads = new Map<OperationId, ReadUnderWay>();
+  readonly #reads = new Map<OperationId, InFlightRead>();
   #served: Served[] = [];
   #floor: LogIndex = 0;
   #floorAt: EventRef | undefined;
 
-  constructor(watch: Watch, values: ReplayedValues) {
+  constructor(watch: RuleContext, values: ReplayedValues) {
     this.#watch = watch;
     this.#values = values;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     invoke: (event, at) => {
       if (event.call !== 'get') return;
       const { key, operation, stale = false } = event;
-      const invoked = refOf(at);
+      const invoked = toEventRef(at);
       this.#reads.set(operation, { key, stale, floor: this.#floor, floorAt: this.#floorAt, invoked });
     },
     complete: (event, at) => this.#complete(event, at),
@@ -72,10 +72,10 @@ export class LeaseAndReadIndex implements Rule {
     if (read !== undefined && event.outcome === 'ok') this.#compareIndex(event, at, index, read);
     if (index <= this.#floor) return;
     this.#floor = index;
-    this.#floorAt = refOf(at);
+    this.#floorAt = toEventRef(at);
   }
 
-  #compareIndex(event: PayloadOf<'complete'>, at: EventHead, index: LogIndex, read: ReadUnderWay): void {
+  #compareIndex(event: PayloadOf<'complete'>, at: EventHead, index: LogIndex, read: InFlightRead): void {
     this.checked++;
     const { operation, value } = event;
     const { floor, floorAt, invoked, key } = read;
@@ -87,7 +87,7 @@ export class LeaseAndReadIndex implements Rule {
       return;
     }
     if (value === undefined) return;
-    this.#served.push({ operation, key, index, value, how, at: refOf(at) });
+    this.#served.push({ operation, key, index, value, how, at: toEventRef(at) });
     this.#watch.settleLater(this);
   }
 
@@ -97,7 +97,7 @@ export class LeaseAndReadIndex implements Rule {
     if (expected === undefined || expected === value) return;
     // A retried read through the log returns its original result.
     if (this.#values.isRepeated(operation, index)) return;
-    const sentence = `Read ${operation} of ${key}, served ${how}, returned ${quoted(value)} at ${words.entry} ${index}, but the ${words.committed} state at that point has ${quoted(expected)}`;
+    const sentence = `Read ${operation} of ${key}, served ${how}, returned ${quoteValue(value)} at ${words.entry} ${index}, but the ${words.committed} state at that point has ${quoteValue(expected)}`;
     this.#watch.findings.report(this.id, sentence, at, [sequence.committedBy(index)]);
   }
 }

@@ -1,9 +1,9 @@
 import type { LogIndex, NodeId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../../trace/model/events.ts';
-import { toldCommand, type ToldCommand } from '../../../trace/model/told-command.ts';
-import { refOf } from '../finding.ts';
+import { parseRecordedCommand, type ParsedCommand } from '../../../trace/model/told-command.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
-import type { Handlers, Rule, Watch } from '../rule.ts';
+import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 /**
  * A period in which a connected majority stays healthy and clients keep writing. The other nodes may be
@@ -23,7 +23,7 @@ export interface StablePhase {
   readonly untilNs?: Nanoseconds;
 }
 
-type StablePhaseTold = Extract<ToldCommand, { readonly kind: 'stable-phase' }>;
+type RecordedStablePhase = Extract<ParsedCommand, { readonly kind: 'stable-phase' }>;
 
 /**
  * Checks that in a stable phase a healthy node commits within the time limit, and that no healthy node
@@ -33,7 +33,7 @@ type StablePhaseTold = Extract<ToldCommand, { readonly kind: 'stable-phase' }>;
 export class Liveness implements Rule {
   readonly id = 'liveness';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   #phase: StablePhase | undefined;
   #healthy: ReadonlySet<NodeId> = new Set();
   /** The highest commit index of any node before the phase. `#committedSince` is the highest during it. */
@@ -42,7 +42,7 @@ export class Liveness implements Rule {
   #firstCommit: EventRef | undefined;
   #lastLeader: EventRef | undefined;
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
@@ -60,9 +60,9 @@ export class Liveness implements Rule {
     this.#firstCommit = undefined;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     operator: ({ command: given, refused }, { atNs }) => {
-      const command = toldCommand(given);
+      const command = parseRecordedCommand(given);
       // A fork starts a different run, to which the stable phase does not apply.
       if (command?.kind === 'fork') this.#phase = undefined;
       if (command?.kind === 'stable-phase' && refused === undefined) this.begin(phaseOf(command, atNs));
@@ -77,14 +77,14 @@ export class Liveness implements Rule {
       }
       if (event.to > this.#committedSince) this.#committedSince = event.to;
       if (this.#firstCommit !== undefined || event.to <= this.#committedBefore) return;
-      if (this.#healthy.has(at.source)) this.#firstCommit = refOf(at);
+      if (this.#healthy.has(at.source)) this.#firstCommit = toEventRef(at);
     },
     role: (event, at) => {
       if (event.to !== 'leader' || !this.#healthy.has(at.source)) return;
       const phase = this.#phase;
       if (phase === undefined) return;
       const before = this.#lastLeader;
-      this.#lastLeader = refOf(at);
+      this.#lastLeader = toEventRef(at);
       const { fromNs, boundNs, leaderMustStay, untilNs = Infinity } = phase;
       if (!leaderMustStay || at.atNs <= fromNs + boundNs || at.atNs > untilNs) return;
       this.checked++;
@@ -97,13 +97,13 @@ export class Liveness implements Rule {
   finish(endNs: Nanoseconds): void {
     const phase = this.#phase;
     if (phase !== undefined) this.#judgeCommit(phase, endNs);
-    else if (this.checked === 0) this.#watch.unsure(this.id, 'no stable phase was declared');
+    else if (this.checked === 0) this.#watch.markUnknown(this.id, 'no stable phase was declared');
   }
 
   #judgeCommit({ fromNs, boundNs, healthy }: StablePhase, endNs: Nanoseconds): void {
     const first = this.#firstCommit;
     if (first === undefined && endNs < fromNs + boundNs) {
-      this.#watch.unsure(this.id, 'the stable phase ended before its time limit');
+      this.#watch.markUnknown(this.id, 'the stable phase ended before its time limit');
       return;
     }
     this.checked++;
@@ -119,7 +119,7 @@ export class Liveness implements Rule {
 }
 
 /** Builds a stable phase from a recorded command, which may come from an external trace. */
-function phaseOf({ healthy, boundMs, calmMs }: StablePhaseTold, fromNs: Nanoseconds): StablePhase {
+function phaseOf({ healthy, boundMs, calmMs }: RecordedStablePhase, fromNs: Nanoseconds): StablePhase {
   const boundNs = boundMs * 1e6;
   const untilNs = calmMs === undefined ? Infinity : fromNs + boundNs + calmMs * 1e6;
   return { fromNs, healthy, boundNs, leaderMustStay: calmMs !== undefined, untilNs };

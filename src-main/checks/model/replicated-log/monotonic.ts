@@ -1,8 +1,8 @@
 import type { LogIndex, NodeId, StorageId, Term } from '../../../consensus/replica.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
-import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 interface Reached {
   incarnation: number;
@@ -23,11 +23,11 @@ interface Reached {
 export class Monotonic implements Rule {
   readonly id = 'monotonic';
   checked = 0;
-  readonly on: Handlers;
-  readonly #watch: Watch;
+  readonly on: RuleHandlers;
+  readonly #watch: RuleContext;
   readonly #nodes = new Map<NodeId, Reached>();
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
     this.on =
       watch.coverage.syncs === 'none'
@@ -35,7 +35,7 @@ export class Monotonic implements Rule {
         : this.#always;
   }
 
-  readonly #always: Handlers = {
+  readonly #always: RuleHandlers = {
     'node-started': (event, at) => this.#start(event, at),
     'persist-completed': (event, at) => this.#persisted(at, this.#node(at), event.term),
     commit: (event, at) => {
@@ -44,7 +44,7 @@ export class Monotonic implements Rule {
       if (event.to < node.commit)
         this.#report(at, node.commitAt, this.#watch.words.commitIndex, node.commit, event.to, true);
       node.commit = event.to;
-      node.commitAt = refOf(at);
+      node.commitAt = toEventRef(at);
     },
     apply: (event, at) => this.#apply(at, event.from - 1, event.to),
     restore: (event, at) => this.#apply(at, event.index, event.index),
@@ -86,7 +86,7 @@ export class Monotonic implements Rule {
       this.#report(at, node.termAt, `persisted ${name}`, number(node.term), number(term), false);
     }
     node.term = term;
-    node.termAt = refOf(at);
+    node.termAt = toEventRef(at);
   }
 
   /** Checks that applying continues from the previous applied index. */
@@ -96,7 +96,7 @@ export class Monotonic implements Rule {
     if (from < node.applied)
       this.#report(at, node.appliedAt, this.#watch.words.appliedIndex, node.applied, from, true);
     node.applied = to;
-    node.appliedAt = refOf(at);
+    node.appliedAt = toEventRef(at);
   }
 
   #install(event: PayloadOf<'snapshot'>, at: EventHead): void {
@@ -105,7 +105,7 @@ export class Monotonic implements Rule {
     if (event.index < node.commit)
       this.#report(at, node.commitAt, this.#watch.words.commitIndex, node.commit, event.index, true);
     node.commit = event.index;
-    node.commitAt = refOf(at);
+    node.commitAt = toEventRef(at);
   }
 
   #node({ source, incarnation }: EventHead): Reached {

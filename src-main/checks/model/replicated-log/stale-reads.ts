@@ -1,10 +1,10 @@
 import type { EventHead } from '../../../trace/model/events.ts';
 import type { LogIndex, OperationId } from '../../../consensus/replica.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
-import { quoted } from '../replayed-values.ts';
+import { quoteValue } from '../replayed-values.ts';
 import type { ReplayedValues } from '../replayed-values.ts';
-import type { PayloadOf, Handlers, Rule, Watch } from '../rule.ts';
+import type { PayloadOf, RuleHandlers, Rule, RuleContext } from '../rule.ts';
 import { StalenessLog } from '../staleness.ts';
 
 interface Served {
@@ -23,21 +23,21 @@ interface Served {
  */
 export class StaleReads implements Rule {
   readonly id = 'stale-reads';
-  readonly hearsClients = true;
+  readonly usesClientEvents = true;
   checked = 0;
   readonly log = new StalenessLog();
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #values: ReplayedValues;
   /** The key of each stale read in flight. */
   readonly #keys = new Map<OperationId, string>();
   #served: Served[] = [];
 
-  constructor(watch: Watch, values: ReplayedValues) {
+  constructor(watch: RuleContext, values: ReplayedValues) {
     this.#watch = watch;
     this.#values = values;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     invoke: ({ operation, key, stale }) => {
       if (stale === true) this.#keys.set(operation, key);
     },
@@ -60,7 +60,7 @@ export class StaleReads implements Rule {
       if (expected === value) continue;
       const by = node === undefined ? '' : ` on ${node}`;
       const { entry, committed } = this.#watch.words;
-      const sentence = `Stale read ${operation} of ${key}${by} returned ${quoted(value)} at ${entry} ${index}, but the ${committed} state at that point has ${quoted(expected)}`;
+      const sentence = `Stale read ${operation} of ${key}${by} returned ${quoteValue(value)} at ${entry} ${index}, but the ${committed} state at that point has ${quoteValue(expected)}`;
       this.#watch.findings.report(this.id, sentence, at, [this.#watch.sequence.committedBy(index)]);
     }
   }
@@ -71,7 +71,7 @@ export class StaleReads implements Rule {
     if (key === undefined) return;
     this.#keys.delete(operation);
     if (outcome !== 'ok' || index === undefined || value === undefined) return;
-    this.#served.push({ operation, key, index, value, node, at: refOf(at) });
+    this.#served.push({ operation, key, index, value, node, at: toEventRef(at) });
     this.#watch.settleLater(this);
   }
 }

@@ -1,10 +1,10 @@
 import type { ChainHash, LogIndex } from '../../../consensus/replica.ts';
 import type { EventHead } from '../../../trace/model/events.ts';
-import { refOf } from '../finding.ts';
+import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_HASH } from '../log-runs.ts';
 import { RecentMap } from '../recent-map.ts';
-import type { Handlers, Rule, Watch } from '../rule.ts';
+import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 interface Applied {
   readonly hash: ChainHash;
@@ -19,15 +19,15 @@ interface Applied {
 export class StateMachineSafety implements Rule {
   readonly id = 'state-machine-safety';
   checked = 0;
-  readonly #watch: Watch;
+  readonly #watch: RuleContext;
   readonly #applied = new RecentMap<LogIndex, Applied>();
   #conflictsSeen = 0;
 
-  constructor(watch: Watch) {
+  constructor(watch: RuleContext) {
     this.#watch = watch;
   }
 
-  readonly on: Handlers = {
+  readonly on: RuleHandlers = {
     commit: (event, at) => {
       if (event.hash === UNKNOWN_HASH) this.checked++;
       const same = this.#compare(at, event.to, event.hash);
@@ -50,7 +50,7 @@ export class StateMachineSafety implements Rule {
     this.checked++;
     const known = this.#applied.get(index);
     if (known === undefined) {
-      this.#applied.set(index, { hash, by: refOf(at) });
+      this.#applied.set(index, { hash, by: toEventRef(at) });
       return true;
     }
     if (known.hash === hash) return true;

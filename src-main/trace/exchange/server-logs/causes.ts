@@ -3,49 +3,54 @@
  * cast and counted, or a leader elected and followed.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
-import type { Order } from './clock-bounds.ts';
-import type { Fact } from './facts.ts';
-import { termBefore, type Teller } from './leaderships.ts';
-import type { Members } from './members.ts';
-import { silentOrders } from './silent-orders.ts';
+import type { ClockConstraint } from './clock-bounds.ts';
+import type { LogFact } from './facts.ts';
+import { inferTermFromNextElection, type ServerFacts } from './leaderships.ts';
+import type { MemberRegistry } from './members.ts';
+import { deriveTermConstraints } from './silent-orders.ts';
 
 /** A key for an action of one server that is visible in another server's log. */
-export type Cause = string;
+export type CauseKey = string;
 
 /**
  * Returns the key of a vote request. `term` is the candidate's current term; a pre-vote is for the next one.
  */
-function requestOf(candidate: NodeId, voter: NodeId, term: Term, isPre: boolean): Cause {
+function voteRequestKey(candidate: NodeId, voter: NodeId, term: Term, isPre: boolean): CauseKey {
   return `${isPre ? term + 1 : term} ${candidate} ${isPre ? 'sounds out' : 'asks'} ${voter}`;
 }
 
 /** Returns the key of a vote reply. */
-export function answerOf(voter: NodeId, candidate: NodeId, term: Term, isPre: boolean): Cause {
+export function voteReplyKey(voter: NodeId, candidate: NodeId, term: Term, isPre: boolean): CauseKey {
   return `${isPre ? term + 1 : term} ${voter} ${isPre ? 'promises' : 'answers'} ${candidate}`;
 }
 
 /**
  * True for a rejected PreVote. The voter logs its own term, which may differ from the term of the request.
  */
-function isVague({ pre, granted }: Extract<Fact, { kind: 'cast' }>): boolean {
+function isVague({ pre, granted }: Extract<LogFact, { kind: 'cast' }>): boolean {
   return pre && !granted;
 }
 
 /**
  * Returns the key of a fact that must precede related lines in other logs.
  *
- * @param stoodFor The term to use if a leader's line does not give one.
+ * @param candidateTerm The term to use if a leader's line does not give one.
  */
-export function causeIn(fact: Fact, self: NodeId, members: Members, stoodFor?: Term): Cause | undefined {
+export function producedCause(
+  fact: LogFact,
+  self: NodeId,
+  members: MemberRegistry,
+  candidateTerm?: Term,
+): CauseKey | undefined {
   switch (fact.kind) {
     case 'ask':
-      return requestOf(self, members.nodeOf(fact.to), fact.term, fact.pre);
+      return voteRequestKey(self, members.nodeOf(fact.to), fact.term, fact.pre);
     case 'cast':
       return fact.term === undefined || isVague(fact)
         ? undefined
-        : answerOf(self, members.nodeOf(fact.candidate), fact.term, fact.pre);
+        : voteReplyKey(self, members.nodeOf(fact.candidate), fact.term, fact.pre);
     case 'role': {
-      const term = fact.term ?? stoodFor;
+      const term = fact.term ?? candidateTerm;
       return fact.to === 'leader' && term !== undefined ? `${term} ${self} leads` : undefined;
     }
     default:
@@ -54,15 +59,15 @@ export function causeIn(fact: Fact, self: NodeId, members: Members, stoodFor?: T
 }
 
 /** Returns the key of the cause that another server must have logged before this fact. */
-export function effectIn(fact: Fact, self: NodeId, members: Members): Cause | undefined {
+export function requiredCause(fact: LogFact, self: NodeId, members: MemberRegistry): CauseKey | undefined {
   switch (fact.kind) {
     case 'cast':
       return fact.term === undefined || isVague(fact)
         ? undefined
-        : requestOf(members.nodeOf(fact.candidate), self, fact.term, fact.pre);
+        : voteRequestKey(members.nodeOf(fact.candidate), self, fact.term, fact.pre);
     case 'answer': {
       const voter = members.nodeOf(fact.voter);
-      return voter === self ? undefined : answerOf(voter, self, fact.term, fact.pre);
+      return voter === self ? undefined : voteReplyKey(voter, self, fact.term, fact.pre);
     }
     case 'leader': {
       if (fact.leader === undefined || fact.term === undefined) return undefined;
@@ -75,18 +80,21 @@ export function effectIn(fact: Fact, self: NodeId, members: Members): Cause | un
 }
 
 /** Returns the vote replies that candidates received, whether or not the voters logged them. */
-export function countedAnswers(tellers: readonly Teller[], members: Members): Set<Cause> {
-  const counted = new Set<Cause>();
-  for (const { node, told } of tellers)
-    for (const { fact } of told) {
+export function collectCountedReplies(
+  serverFacts: readonly ServerFacts[],
+  members: MemberRegistry,
+): Set<CauseKey> {
+  const counted = new Set<CauseKey>();
+  for (const { node, timedFacts } of serverFacts)
+    for (const { fact } of timedFacts) {
       if (fact.kind !== 'answer') continue;
-      counted.add(answerOf(members.nodeOf(fact.voter), node, fact.term, fact.pre));
+      counted.add(voteReplyKey(members.nodeOf(fact.voter), node, fact.term, fact.pre));
     }
   return counted;
 }
 
 /** Where and when a cause was logged. */
-export interface Placed {
+export interface CauseOccurrence {
   /** The index of the server. */
   readonly server: number;
   /** The time of the first occurrence. */
@@ -96,13 +104,16 @@ export interface Placed {
 }
 
 /** Collects the causes in all servers' logs. */
-export function causesOf(tellers: readonly Teller[], members: Members): Map<Cause, Placed> {
-  const causes = new Map<Cause, Placed>();
-  for (const [server, { node, told }] of tellers.entries()) {
-    let stoodFor: Term | undefined;
-    for (const { fact, atUs } of told) {
-      if (fact.kind === 'role' && fact.to === 'candidate') stoodFor = fact.term;
-      const cause = causeIn(fact, node, members, stoodFor);
+export function collectCauses(
+  serverFacts: readonly ServerFacts[],
+  members: MemberRegistry,
+): Map<CauseKey, CauseOccurrence> {
+  const causes = new Map<CauseKey, CauseOccurrence>();
+  for (const [server, { node, timedFacts }] of serverFacts.entries()) {
+    let candidateTerm: Term | undefined;
+    for (const { fact, atUs } of timedFacts) {
+      if (fact.kind === 'role' && fact.to === 'candidate') candidateTerm = fact.term;
+      const cause = producedCause(fact, node, members, candidateTerm);
       if (cause === undefined) continue;
       const known = causes.get(cause);
       if (known === undefined) causes.set(cause, { server, atUs, times: 1 });
@@ -117,23 +128,25 @@ export function causesOf(tellers: readonly Teller[], members: Members): Map<Caus
  *
  * @param isWhole True if every member's log is available.
  */
-export function ordersOf(
-  tellers: readonly Teller[],
-  causes: ReadonlyMap<Cause, Placed>,
-  members: Members,
+export function deriveClockConstraints(
+  serverFacts: readonly ServerFacts[],
+  causes: ReadonlyMap<CauseKey, CauseOccurrence>,
+  members: MemberRegistry,
   isWhole: boolean,
-): Order[] {
-  const orders = tellers.flatMap(({ node, told }, to) =>
-    told.flatMap(({ fact: said, atUs, withinUs }, at): Order[] => {
-      const isVagueLeader = said.kind === 'leader' && said.term === undefined;
-      const fact = isVagueLeader ? { ...said, term: termBefore(told, at) } : said;
+): ClockConstraint[] {
+  const orders = serverFacts.flatMap(({ node, timedFacts }, to) =>
+    timedFacts.flatMap(({ fact: loggedFact, atUs, withinUs }, at): ClockConstraint[] => {
+      const isVagueLeader = loggedFact.kind === 'leader' && loggedFact.term === undefined;
+      const fact = isVagueLeader
+        ? { ...loggedFact, term: inferTermFromNextElection(timedFacts, at) }
+        : loggedFact;
       // The terms of PreVotes are not logged precisely enough to align clocks.
       if ('pre' in fact && fact.pre) return [];
-      const effect = effectIn(fact, node, members);
+      const effect = requiredCause(fact, node, members);
       const cause = effect === undefined ? undefined : causes.get(effect);
       if (cause === undefined) return [];
       return [{ from: cause.server, to, causeUs: cause.atUs, effectUs: atUs + withinUs }];
     }),
   );
-  return isWhole ? [...orders, ...silentOrders(tellers, members)] : orders;
+  return isWhole ? [...orders, ...deriveTermConstraints(serverFacts, members)] : orders;
 }

@@ -4,7 +4,7 @@
  * A causal constraint: the line that server `to` logged at `effectUs` follows from the line that `from`
  * logged at `causeUs`. Each time is on that server's own clock.
  */
-export interface Order {
+export interface ClockConstraint {
   readonly from: number;
   readonly to: number;
   readonly causeUs: number;
@@ -30,7 +30,7 @@ export class ClockBounds {
   }
 
   /** Adds a constraint. Returns false and changes nothing if it contradicts the existing bounds. */
-  add({ from, to, causeUs, effectUs }: Order): boolean {
+  add({ from, to, causeUs, effectUs }: ClockConstraint): boolean {
     const aheadUs = effectUs - causeUs;
     if (this.atMostUs(to, from) + aheadUs < 0) return false;
     if (aheadUs >= this.atMostUs(from, to)) return true;
@@ -44,7 +44,7 @@ export class ClockBounds {
   }
 
   /** Returns the largest offsets that do not exceed `wishedUs` and satisfy all bounds. */
-  keptBy(wishedUs: readonly number[]): number[] {
+  constrain(wishedUs: readonly number[]): number[] {
     return wishedUs.map((_wish, server) =>
       wishedUs.reduce((least, wish, other) => Math.min(least, wish + this.atMostUs(other, server)), Infinity),
     );

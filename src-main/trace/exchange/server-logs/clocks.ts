@@ -2,20 +2,20 @@
  * Aligns the servers' logs to a common clock. Server clocks have offsets, including time zones, and may drift
  * or be reset. The offsets are therefore estimated again whenever the logs contradict the current estimate.
  */
-import { ClockBounds, type Order } from './clock-bounds.ts';
+import { ClockBounds, type ClockConstraint } from './clock-bounds.ts';
 
 /** A server's clock offset, valid from `fromUs` until the next one. */
-export interface Setting {
+export interface ClockOffset {
   /** The start time, on the common clock. */
   readonly fromUs: number;
   /** How far the server's clock was ahead of the common clock. */
   readonly aheadUs: number;
   /** The uncertainty of the offset, or Infinity if it is unbounded. */
-  readonly sureUs: number;
+  readonly uncertaintyUs: number;
 }
 
 export interface ServerClock {
-  readonly settings: readonly Setting[];
+  readonly settings: readonly ClockOffset[];
 }
 
 const QUARTER_US = 15 * 60 * 1_000_000;
@@ -27,12 +27,12 @@ const CLOSE_US = 10 * 1_000_000;
  *
  * @param isZoned For each server, whether its log includes a UTC offset.
  */
-export function alignClocks(isZoned: readonly boolean[], orders: readonly Order[]): ServerClock[] {
+export function alignClocks(isZoned: readonly boolean[], orders: readonly ClockConstraint[]): ServerClock[] {
   const servers = isZoned.length;
   // The first pass ignores contradictory constraints, because it only needs a rough order of events.
   const roughly = new ClockBounds(servers);
   for (const order of orders) roughly.add(order);
-  const reference = middleOf(
+  const reference = chooseReference(
     isZoned,
     isZoned.map((_zoned, server) => guess(roughly, isZoned, 0, server).aheadUs),
   );
@@ -41,7 +41,7 @@ export function alignClocks(isZoned: readonly boolean[], orders: readonly Order[
     .map((order) => ({ order, atUs: order.causeUs - (rough[order.from]?.aheadUs ?? 0) }))
     .sort((a, b) => a.atUs - b.atUs);
 
-  const clocks: Setting[][] = isZoned.map(() => []);
+  const clocks: ClockOffset[][] = isZoned.map(() => []);
   let bounds = new ClockBounds(servers);
   let fromUs = -Infinity;
   const close = (): void => {
@@ -65,7 +65,7 @@ export function alignClocks(isZoned: readonly boolean[], orders: readonly Order[
 }
 
 /** Converts a server's timestamp to the common clock. */
-export function commonUs({ settings }: ServerClock, atUs: number): number {
+export function toCommonClock({ settings }: ServerClock, atUs: number): number {
   let found = settings[0];
   for (const setting of settings) if (atUs >= setting.fromUs + setting.aheadUs) found = setting;
   return atUs - (found?.aheadUs ?? 0);
@@ -76,13 +76,13 @@ function settled(
   isZoned: readonly boolean[],
   reference: number,
   before: readonly (number | undefined)[],
-): Omit<Setting, 'fromUs'>[] {
+): Omit<ClockOffset, 'fromUs'>[] {
   const guesses = isZoned.map((_zoned, server) => guess(bounds, isZoned, reference, server, before[server]));
-  const ahead = bounds.keptBy(guesses.map(({ aheadUs }) => aheadUs));
+  const ahead = bounds.constrain(guesses.map(({ aheadUs }) => aheadUs));
   const zeroUs = ahead[reference] ?? 0;
   return ahead.map((aheadUs, server) => {
     const offUs = Math.abs(aheadUs - zeroUs - (guesses[server]?.aheadUs ?? 0));
-    return { aheadUs: aheadUs - zeroUs, sureUs: (guesses[server]?.sureUs ?? Infinity) + offUs };
+    return { aheadUs: aheadUs - zeroUs, uncertaintyUs: (guesses[server]?.uncertaintyUs ?? Infinity) + offUs };
   });
 }
 
@@ -96,8 +96,8 @@ function guess(
   reference: number,
   server: number,
   before?: number,
-): Omit<Setting, 'fromUs'> {
-  if (server === reference) return { aheadUs: 0, sureUs: 0 };
+): Omit<ClockOffset, 'fromUs'> {
+  if (server === reference) return { aheadUs: 0, uncertaintyUs: 0 };
   const mostUs = bounds.atMostUs(reference, server);
   const leastUs = -bounds.atMostUs(server, reference);
   const isWhole = isZoned[server] === true && isZoned[reference] === true;
@@ -105,7 +105,7 @@ function guess(
   const isPossible = believed >= leastUs && believed <= mostUs;
   const nearest = Math.min(mostUs, Math.max(leastUs, believed));
   const aheadUs = !isPossible && mostUs - leastUs <= CLOSE_US ? (mostUs + leastUs) / 2 : nearest;
-  return { aheadUs, sureUs: Math.max(mostUs - aheadUs, aheadUs - leastUs) };
+  return { aheadUs, uncertaintyUs: Math.max(mostUs - aheadUs, aheadUs - leastUs) };
 }
 
 function believedBetween(leastUs: number, mostUs: number, isZoned: boolean): number {
@@ -119,7 +119,7 @@ function believedBetween(leastUs: number, mostUs: number, isZoned: boolean): num
  * Chooses the reference server: the one with the median offset, among those with a time zone if there are
  * any.
  */
-function middleOf(isZoned: readonly boolean[], aheadUs: readonly number[]): number {
+function chooseReference(isZoned: readonly boolean[], aheadUs: readonly number[]): number {
   const inOrder = aheadUs
     .map((ahead, server) => ({ ahead, server }))
     .filter(({ server }) => isZoned[server] === true || !isZoned.includes(true))
@@ -128,6 +128,6 @@ function middleOf(isZoned: readonly boolean[], aheadUs: readonly number[]): numb
 }
 
 /** Formats a time, such as `2024-05-01 10:00:03 UTC`. */
-export function clockTime(us: number): string {
+export function formatUtcTime(us: number): string {
   return `${new Date(us / 1_000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }

@@ -3,31 +3,37 @@
  * and what is missing.
  */
 import type { NodeId } from '../../../consensus/replica.ts';
-import { byNumber } from '../../model/reducer.ts';
-import { ExchangeRefused } from '../output-file.ts';
-import { causesOf, countedAnswers, ordersOf, type Cause, type Placed } from './causes.ts';
-import { alignClocks, clockTime, commonUs, type ServerClock } from './clocks.ts';
-import { holesOf, type Hole } from './holes.ts';
-import { leadershipsOf, type Leadership, type Teller } from './leaderships.ts';
+import { compareNodeIds } from '../../model/reducer.ts';
+import { ExchangeError } from '../output-file.ts';
+import {
+  collectCauses,
+  collectCountedReplies,
+  deriveClockConstraints,
+  type CauseKey,
+  type CauseOccurrence,
+} from './causes.ts';
+import { alignClocks, formatUtcTime, toCommonClock, type ServerClock } from './clocks.ts';
+import { findLogGaps, type LogGap } from './holes.ts';
+import { findLeaderships, type Leadership, type ServerFacts } from './leaderships.ts';
 import type { FilesProgress, LogFile } from './log-files.ts';
-import { NotOneServer, surveyLog, type SurveyedLog } from './log-survey.ts';
-import { Members } from './members.ts';
+import { MixedServerLogError, surveyLog, type SurveyedLog } from './log-survey.ts';
+import { MemberRegistry } from './members.ts';
 import { resolvePreVotes } from './pre-votes.ts';
-import { serversOf, sharedIn, type LoggingServer } from './servers.ts';
+import { groupLogsByServer, collectSharedFacts, type LoggingServer } from './servers.ts';
 
 export interface SurveyedCluster {
-  readonly members: Members;
+  readonly members: MemberRegistry;
   /** All members, including those without a log. */
   readonly nodes: readonly NodeId[];
   readonly servers: readonly LoggingServer[];
   /** One clock per server. */
   readonly clocks: readonly ServerClock[];
   /** The actions of each server that are visible in other logs. */
-  readonly causes: ReadonlyMap<Cause, Placed>;
+  readonly causes: ReadonlyMap<CauseKey, CauseOccurrence>;
   /** The vote replies that candidates received. */
-  readonly counted: ReadonlySet<Cause>;
+  readonly counted: ReadonlySet<CauseKey>;
   readonly leaderships: readonly Leadership[];
-  readonly holes: readonly Hole[];
+  readonly holes: readonly LogGap[];
   readonly lines: number;
   /** The systems and versions that the logs report. */
   readonly versions: readonly string[];
@@ -35,51 +41,54 @@ export interface SurveyedCluster {
 
 /** @throws ExchangeRefused with the file at fault and a suggested fix. */
 export function surveyCluster(files: readonly LogFile[], progress: FilesProgress): SurveyedCluster {
-  const members = new Members();
+  const members = new MemberRegistry();
   const logs = resolvePreVotes(files.map((file) => survey(file, members, progress)));
-  const servers = serversOf(logs, members);
-  const tellers = servers.map((server): Teller => ({ node: server.node, told: sharedIn(server) }));
-  refuseRecreated(tellers);
+  const servers = groupLogsByServer(logs, members);
+  const serverFacts = servers.map((server): ServerFacts => ({
+    node: server.node,
+    timedFacts: collectSharedFacts(server),
+  }));
+  refuseRecreated(serverFacts);
   const nodes = nodesOf(logs, servers, members);
-  const causes = causesOf(tellers, members);
-  const orders = ordersOf(tellers, causes, members, nodes.length === servers.length);
+  const causes = collectCauses(serverFacts, members);
+  const orders = deriveClockConstraints(serverFacts, causes, members, nodes.length === servers.length);
   const clocks = alignClocks(
     servers.map((server) => server.logs.every(({ isZoned }) => isZoned)),
     orders,
   );
-  const together = tellers.map((teller, at) => onCommonClock(teller, clocks[at]));
-  const leaderships = leadershipsOf(together, members);
+  const together = serverFacts.map((oneServer, at) => onCommonClock(oneServer, clocks[at]));
+  const leaderships = findLeaderships(together, members);
   return {
     members,
     nodes,
     servers,
     clocks,
     causes,
-    counted: countedAnswers(tellers, members),
+    counted: collectCountedReplies(serverFacts, members),
     leaderships,
-    holes: holesOf({ servers, clocks, tellers: together, causes, leaderships, members }),
+    holes: findLogGaps({ servers, clocks, tellers: together, causes, leaderships, members }),
     lines: logs.reduce((sum, { lines }) => sum + lines, 0),
     versions: [...new Set(logs.flatMap(({ system, version }) => version ?? system))],
   };
 }
 
-function survey(log: LogFile, members: Members, progress: FilesProgress): SurveyedLog {
+function survey(log: LogFile, members: MemberRegistry, progress: FilesProgress): SurveyedLog {
   let surveyed: SurveyedLog | undefined;
   try {
     surveyed = surveyLog(log, members, (bytes) => progress.of(log.file, bytes));
   } catch (error) {
-    if (!(error instanceof NotOneServer)) throw error;
-    throw new ExchangeRefused(
+    if (!(error instanceof MixedServerLogError)) throw error;
+    throw new ExchangeError(
       `${log.file} ${error.message}. Provide a separate log for each server, for example from "docker compose logs --no-log-prefix SERVICE".`,
       { cause: error },
     );
   }
   if (surveyed?.isReversed === true)
-    throw new ExchangeRefused(
+    throw new ExchangeError(
       `${log.file} lists its newest line first. Export the log with the oldest line first, or reverse it with "tac".`,
     );
   if (surveyed !== undefined) return surveyed;
-  throw new ExchangeRefused(
+  throw new ExchangeError(
     `${log.file} has no timestamps. Export the log with timestamps, for example with "journalctl -o short-iso-precise".`,
   );
 }
@@ -88,13 +97,13 @@ function survey(log: LogFile, members: Members, progress: FilesProgress): Survey
  * Rejects the logs of a cluster that was recreated with the same ids. It repeats its terms, so as one run it
  * would show two leaders in one term.
  */
-function refuseRecreated(tellers: readonly Teller[]): void {
-  const restarts = tellers.map(emptyRestartOf);
+function refuseRecreated(serverFacts: readonly ServerFacts[]): void {
+  const restarts = serverFacts.map(emptyRestartOf);
   const [first] = restarts;
   if (first === undefined || restarts.includes(undefined)) return;
   if (!restarts.some((restart) => restart?.isTermRepeated === true)) return;
-  throw new ExchangeRefused(
-    `The logs cover two clusters: at ${clockTime(first.atUs)} every server starts again in term 0 with an empty log. Import the lines before and after that time separately.`,
+  throw new ExchangeError(
+    `The logs cover two clusters: at ${formatUtcTime(first.atUs)} every server starts again in term 0 with an empty log. Import the lines before and after that time separately.`,
   );
 }
 
@@ -102,11 +111,11 @@ function refuseRecreated(tellers: readonly Teller[]): void {
  * Finds the first start in term 0 after a later term, and whether the server then sees a leader in a term
  * that it had already reached.
  */
-function emptyRestartOf({ told }: Teller): { atUs: number; isTermRepeated: boolean } | undefined {
+function emptyRestartOf({ timedFacts }: ServerFacts): { atUs: number; isTermRepeated: boolean } | undefined {
   let reached = 0;
-  for (const [at, { fact, atUs }] of told.entries()) {
+  for (const [at, { fact, atUs }] of timedFacts.entries()) {
     if (fact.kind === 'start' && fact.term === 0 && reached > 0) {
-      const isTermRepeated = told
+      const isTermRepeated = timedFacts
         .slice(at)
         .some(({ fact: later }) => later.kind === 'leader' && (later.term ?? Infinity) <= reached);
       return { atUs, isTermRepeated };
@@ -120,15 +129,15 @@ function emptyRestartOf({ told }: Teller): { atUs: number; isTermRepeated: boole
 function nodesOf(
   logs: readonly SurveyedLog[],
   servers: readonly LoggingServer[],
-  members: Members,
+  members: MemberRegistry,
 ): NodeId[] {
   const nodes = new Set(servers.map(({ node }) => node));
   for (const { met } of logs) for (const ref of met) nodes.add(members.nodeOf(ref));
-  return [...nodes].sort(byNumber);
+  return [...nodes].sort(compareNodeIds);
 }
 
-function onCommonClock(teller: Teller, clock: ServerClock | undefined): Teller {
-  if (clock === undefined) return teller;
-  const told = teller.told.map((one) => ({ ...one, atUs: commonUs(clock, one.atUs) }));
-  return { ...teller, told };
+function onCommonClock(oneServer: ServerFacts, clock: ServerClock | undefined): ServerFacts {
+  if (clock === undefined) return oneServer;
+  const timedFacts = oneServer.timedFacts.map((one) => ({ ...one, atUs: toCommonClock(clock, one.atUs) }));
+  return { ...oneServer, timedFacts };
 }

@@ -2,38 +2,38 @@
  * Extracts facts from the log lines of etcd 3.3 and later. Its Raft library logs sentences that have barely
  * changed. The server logs sentences, or structured fields since 3.4.
  */
-import { etcdServerFacts } from './etcd-server-facts.ts';
-import type { Fact, LogEnd, MemberRef, ToldMembers } from './facts.ts';
+import { parseEtcdServerFacts } from './etcd-server-facts.ts';
+import type { LogFact, LogEnd, MemberRef, LoggedMembers } from './facts.ts';
 import type { LogLine } from './log-line.ts';
-import { countOf, idOf } from './values.ts';
+import { parseCount, normalizeEtcdId } from './values.ts';
 
-type Told = (parts: readonly string[]) => Fact | readonly Fact[];
+type FactParser = (parts: readonly string[]) => LogFact | readonly LogFact[];
 
 const ID = '([0-9a-f]{1,16})';
 const POSITION = String.raw`\[logterm: (\d+), index: (\d+)(?:, vote: ([0-9a-f]+))?\]`;
 const IS_PRE = 'MsgPreVote';
 
 /** The messages of etcd's Raft library, without the leading member id. */
-const SENTENCES: readonly (readonly [RegExp, Told])[] = [
+const RAFT_MESSAGES: readonly (readonly [RegExp, FactParser])[] = [
   [
     /^became (follower|pre-candidate|candidate|leader) at term (\d+)/,
-    ([role, term]) => ({ kind: 'role', to: role as 'follower', term: countOf(term) }),
+    ([role, term]) => ({ kind: 'role', to: role as 'follower', term: parseCount(term) }),
   ],
   [
     new RegExp(`^(?:elected leader|changed leader from ${ID} to) ${ID} at term (\\d+)`),
-    ([, leader, term]) => ({ kind: 'leader', leader: idOf(leader), term: countOf(term) }),
+    ([, leader, term]) => ({ kind: 'leader', leader: normalizeEtcdId(leader), term: parseCount(term) }),
   ],
   [
     new RegExp(`^lost leader ${ID} at term (\\d+)`),
-    ([, term]) => ({ kind: 'leader', leader: undefined, term: countOf(term) }),
+    ([, term]) => ({ kind: 'leader', leader: undefined, term: parseCount(term) }),
   ],
   [
     new RegExp(`^${POSITION} sent (MsgVote|MsgPreVote) request to ${ID} at term (\\d+)`),
     ([logTerm, index, , type, to, term]) => ({
       kind: 'ask',
       pre: type === IS_PRE,
-      to: idOf(to),
-      term: countOf(term) ?? 0,
+      to: normalizeEtcdId(to),
+      term: parseCount(term) ?? 0,
       last: endOf(index, logTerm),
     }),
   ],
@@ -42,8 +42,8 @@ const SENTENCES: readonly (readonly [RegExp, Told])[] = [
     ([type, refusal, voter, term]) => ({
       kind: 'answer',
       pre: type !== 'MsgVoteResp',
-      voter: idOf(voter),
-      term: countOf(term) ?? 0,
+      voter: normalizeEtcdId(voter),
+      term: parseCount(term) ?? 0,
       granted: refusal === undefined,
     }),
   ],
@@ -57,8 +57,8 @@ const SENTENCES: readonly (readonly [RegExp, Told])[] = [
     new RegExp(`^\\[term: \\d+\\] received a (\\w+) message with higher term from ${ID} \\[term: (\\d+)\\]`),
     ([, from, term]) => ({
       kind: 'because',
-      reason: `{${idOf(from)}} is in term ${term}`,
-      term: countOf(term) ?? 0,
+      reason: `{${normalizeEtcdId(from)}} is in term ${term}`,
+      term: parseCount(term) ?? 0,
     }),
   ],
   [
@@ -75,19 +75,24 @@ const SENTENCES: readonly (readonly [RegExp, Told])[] = [
   ],
   [
     new RegExp(`^\\[term:? \\d+\\] received MsgTimeoutNow from ${ID}`),
-    ([from]) => ({ kind: 'because', reason: `{${idOf(from)}} is transferring leadership to it` }),
+    ([from]) => ({ kind: 'because', reason: `{${normalizeEtcdId(from)}} is transferring leadership to it` }),
   ],
   [
     new RegExp(`^\\[term:? \\d+\\] starts to transfer leadership to ${ID}`),
-    ([to]) => ({ kind: 'transfer', stage: 'started', to: idOf(to), reason: 'a transfer was requested' }),
+    ([to]) => ({
+      kind: 'transfer',
+      stage: 'started',
+      to: normalizeEtcdId(to),
+      reason: 'a transfer was requested',
+    }),
   ],
   [
     /^\[commit: \d+(?:, lastindex: \d+, lastterm: \d+)?\] restored snapshot \[index: (\d+), term: (\d+)\]/,
     ([index, term]) => ({
       kind: 'snapshot',
       stage: 'installed',
-      index: countOf(index) ?? 0,
-      term: countOf(term),
+      index: parseCount(index) ?? 0,
+      term: parseCount(term),
     }),
   ],
   [
@@ -101,31 +106,31 @@ const START =
   /^newRaft ([0-9a-f]+) \[peers: \[.*\], term: (\d+), commit: \d+, applied: (\d+), lastindex: (\d+), lastterm: (\d+)\]/;
 
 /** Returns the facts in a line. Most lines have none. */
-export function etcdFacts(line: LogLine): readonly Fact[] {
+export function parseEtcdFacts(line: LogLine): readonly LogFact[] {
   const { message } = line;
   const start = START.exec(message);
   if (start !== null) {
     const [, member, term, applied, index, logTerm] = start;
     return [
-      { kind: 'self', member: idOf(member) },
-      { kind: 'start', term: countOf(term), applied: countOf(applied), last: endOf(index, logTerm) },
+      { kind: 'self', member: normalizeEtcdId(member) },
+      { kind: 'start', term: parseCount(term), applied: parseCount(applied), last: endOf(index, logTerm) },
     ];
   }
   const spoken = SPEAKER.exec(message);
-  if (spoken === null) return etcdServerFacts(line);
+  if (spoken === null) return parseEtcdServerFacts(line);
   const [, speaker, sentence = ''] = spoken;
-  for (const [form, told] of SENTENCES) {
+  for (const [form, parse] of RAFT_MESSAGES) {
     const found = form.exec(sentence);
     if (found === null) continue;
     const [, ...parts] = found;
-    const self: Fact = { kind: 'self', member: idOf(speaker) };
-    return [self, ...[told(parts)].flat()];
+    const self: LogFact = { kind: 'self', member: normalizeEtcdId(speaker) };
+    return [self, ...[parse(parts)].flat()];
   }
-  return etcdServerFacts(line);
+  return parseEtcdServerFacts(line);
 }
 
 function endOf(index: string | undefined, term: string | undefined): LogEnd | undefined {
-  const last = { index: countOf(index), term: countOf(term) };
+  const last = { index: parseCount(index), term: parseCount(term) };
   return last.index === undefined || last.term === undefined ? undefined : (last as LogEnd);
 }
 
@@ -140,7 +145,7 @@ function castOf([
   index,
   ,
   term,
-]: readonly string[]): Fact {
+]: readonly string[]): LogFact {
   const theirs = `the candidate’s log (index ${index}, term ${logTerm})`;
   const ours = `its own (index ${ownIndex}, term ${ownTerm})`;
   const isBehind =
@@ -150,7 +155,7 @@ function castOf([
     ? `${theirs} is behind ${ours}`
     : verb === 'ignored'
       ? 'it still has a leader'
-      : `already voted for {${idOf(vote)}}`;
+      : `already voted for {${normalizeEtcdId(vote)}}`;
   const behind = {
     candidate: { index: Number(index), term: Number(logTerm) },
     voter: { index: Number(ownIndex), term: Number(ownTerm) },
@@ -158,8 +163,8 @@ function castOf([
   return {
     kind: 'cast',
     pre: type === IS_PRE,
-    candidate: idOf(candidate),
-    term: countOf(term),
+    candidate: normalizeEtcdId(candidate),
+    term: parseCount(term),
     granted,
     reason: granted ? `${theirs} is at least as up to date as ${ours}` : refusal,
     ...(isBehind && !granted ? { behind } : undefined),
@@ -167,7 +172,7 @@ function castOf([
 }
 
 /** Parses a configuration such as `voters=(1 2 3)&&(4) learners=(5) autoleave`. The ids are decimal. */
-function membersIn(text: string): ToldMembers {
+function membersIn(text: string): LoggedMembers {
   const idsIn = (found: string | undefined): MemberRef[] =>
     [...(found ?? '').matchAll(/\d{1,20}/g)].map(([id]) => BigInt(id).toString(16));
   const group = (name: string): MemberRef[] =>

@@ -1,11 +1,19 @@
 /** Extracts facts from the log lines of the etcd server itself: its identity, its peers and its warnings. */
-import type { Complaint } from '../../model/events.ts';
-import type { Fact } from './facts.ts';
-import type { Fields, LogLine } from './log-line.ts';
-import { countIn, countOf, durationMs, idOf, nameRef, signalOf, textIn } from './values.ts';
+import type { ServerWarningKind } from '../../model/events.ts';
+import type { LogFact } from './facts.ts';
+import type { LogFields, LogLine } from './log-line.ts';
+import {
+  getIntegerField,
+  parseCount,
+  parseGoDuration,
+  normalizeEtcdId,
+  nameRef,
+  toSignalName,
+  getStringField,
+} from './values.ts';
 
-type FromFields = (fields: Fields) => readonly Fact[];
-type FromText = (parts: readonly string[]) => readonly Fact[];
+type FromFields = (fields: LogFields) => readonly LogFact[];
+type FromText = (parts: readonly string[]) => readonly LogFact[];
 
 const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
   // Which of these lines comes first in a process depends on the etcd version.
@@ -17,9 +25,9 @@ const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
     'starting an etcd server',
     (fields) => [
       { kind: 'begin' },
-      { kind: 'version', system: 'etcd', version: textIn(fields, 'etcd-version') },
-      ...named(textIn(fields, 'name')),
-      ...clusterIn(textIn(fields, 'initial-cluster')),
+      { kind: 'version', system: 'etcd', version: getStringField(fields, 'etcd-version') },
+      ...named(getStringField(fields, 'name')),
+      ...clusterIn(getStringField(fields, 'initial-cluster')),
     ],
   ],
   ['starting local member', (fields) => selfIn(fields)],
@@ -40,42 +48,50 @@ const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
     'published local member to cluster through raft',
     (fields) => [
       ...selfIn(fields),
-      ...named(/\{Name:(\S+) /.exec(textIn(fields, 'local-member-attributes'))?.[1]),
+      ...named(/\{Name:(\S+) /.exec(getStringField(fields, 'local-member-attributes'))?.[1]),
     ],
   ],
-  ['peer became active', (fields) => [linkOf(textIn(fields, 'peer-id'), true, 'the peer is responding')]],
+  [
+    'peer became active',
+    (fields) => [linkOf(getStringField(fields, 'peer-id'), true, 'the peer is responding')],
+  ],
   [
     'peer became inactive (message send to peer failed)',
-    (fields) => [linkOf(textIn(fields, 'peer-id'), false, textIn(fields, 'error'))],
+    (fields) => [linkOf(getStringField(fields, 'peer-id'), false, getStringField(fields, 'error'))],
   ],
-  ['saved snapshot', (fields) => savedAt(countIn(fields, 'snapshot-index'))],
-  ['saved snapshot to disk', (fields) => savedAt(countIn(fields, 'snapshot-index'))],
+  ['saved snapshot', (fields) => savedAt(getIntegerField(fields, 'snapshot-index'))],
+  ['saved snapshot to disk', (fields) => savedAt(getIntegerField(fields, 'snapshot-index'))],
   ['sending database snapshot', (fields) => [sentTo('sending', fields)]],
   ['sent database snapshot', (fields) => [sentTo('sent', fields)]],
   [
     'leadership transfer finished',
     (fields) => [
-      transferredTo(textIn(fields, 'new-leader-member-id') || textIn(fields, 'transferee-member-id')),
+      transferredTo(
+        getStringField(fields, 'new-leader-member-id') || getStringField(fields, 'transferee-member-id'),
+      ),
     ],
   ],
-  ['received signal; shutting down', (fields) => [stoppedBy(textIn(fields, 'signal'))]],
-  ['slow fdatasync', (fields) => complaint('slow-disk', textIn(fields, 'took'))],
-  ['apply request took too long', (fields) => complaint('slow-apply', textIn(fields, 'took'))],
+  ['received signal; shutting down', (fields) => [stoppedBy(getStringField(fields, 'signal'))]],
+  ['slow fdatasync', (fields) => complaint('slow-disk', getStringField(fields, 'took'))],
+  ['apply request took too long', (fields) => complaint('slow-apply', getStringField(fields, 'took'))],
   [
     'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk',
-    (fields) => complaint('slow-heartbeat', textIn(fields, 'exceeded-duration')),
+    (fields) => complaint('slow-heartbeat', getStringField(fields, 'exceeded-duration')),
   ],
   ['waiting for ReadIndex response took too long, retrying', () => complaint('slow-read')],
   [
     'timed out waiting for read index response (local node might have slow network)',
     () => complaint('slow-read'),
   ],
-  ['finished defragmenting directory', (fields) => complaint('defragmentation', textIn(fields, 'took'))],
+  [
+    'finished defragmenting directory',
+    (fields) => complaint('defragmentation', getStringField(fields, 'took')),
+  ],
   [
     'dropped internal Raft message since sending buffer is full (overloaded network)',
     () => complaint('full-buffer'),
   ],
-  ['prober found high clock drift', (fields) => complaint('clock', textIn(fields, 'clock-drift'))],
+  ['prober found high clock drift', (fields) => complaint('clock', getStringField(fields, 'clock-drift'))],
   ['message exceeded backend quota; raising alarm', () => complaint('quota')],
 ]);
 
@@ -89,11 +105,13 @@ const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
   [/^initial cluster = (\S+)$/, ([cluster = '']) => clusterIn(cluster)],
   [
     /^(?:re)?start(?:ing)? (?:of )?member ([0-9a-f]+) in cluster/,
-    ([member]) => [{ kind: 'self', member: idOf(member) }],
+    ([member]) => [{ kind: 'self', member: normalizeEtcdId(member) }],
   ],
   [
     /^added member ([0-9a-f]+) \[(.*?)\] to cluster/,
-    ([member, urls = '']) => [{ kind: 'alias', refs: [idOf(member), ...urls.split(' ').filter(Boolean)] }],
+    ([member, urls = '']) => [
+      { kind: 'alias', refs: [normalizeEtcdId(member), ...urls.split(' ').filter(Boolean)] },
+    ],
   ],
   [/^published \{Name:(\S+) ClientURLs:/, ([name]) => named(name)],
   [/^peer ([0-9a-f]+) became active$/, ([peer = '']) => [linkOf(peer, true, 'the peer is responding')]],
@@ -101,7 +119,7 @@ const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
     /^peer ([0-9a-f]+) became inactive/,
     ([peer = '']) => [linkOf(peer, false, 'a message could not be sent')],
   ],
-  [/^saved snapshot at index (\d+)$/, ([index]) => savedAt(countOf(index))],
+  [/^saved snapshot at index (\d+)$/, ([index]) => savedAt(parseCount(index))],
   [/^received (\w+) signal, shutting down/, ([signal = '']) => [stoppedBy(signal)]],
   [/^sync duration of (\S+), expected less than/, ([took]) => complaint('slow-disk', took)],
   [/took too long \((\S+)\) to execute$/, ([took]) => complaint('slow-apply', took)],
@@ -113,25 +131,25 @@ const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
   [/^the clock difference against peer \S+ is too high \[(\S+) >/, ([took]) => complaint('clock', took)],
 ];
 
-export function etcdServerFacts({ message, fields }: LogLine): readonly Fact[] {
-  const told = IN_FIELDS.get(message);
-  if (told !== undefined) return told(fields);
+export function parseEtcdServerFacts({ message, fields }: LogLine): readonly LogFact[] {
+  const entry = IN_FIELDS.get(message);
+  if (entry !== undefined) return entry(fields);
   // Structured lines are handled only by `IN_FIELDS`.
   if ('msg' in fields) return [];
-  for (const [form, tell] of IN_TEXT) {
+  for (const [form, parse] of IN_TEXT) {
     const found = form.exec(message);
-    if (found !== null) return tell(found.slice(1));
+    if (found !== null) return parse(found.slice(1));
   }
   return [];
 }
 
-function selfIn(fields: Fields): Fact[] {
-  const member = textIn(fields, 'local-member-id');
-  return member === '' ? [] : [{ kind: 'self', member: idOf(member) }];
+function selfIn(fields: LogFields): LogFact[] {
+  const member = getStringField(fields, 'local-member-id');
+  return member === '' ? [] : [{ kind: 'self', member: normalizeEtcdId(member) }];
 }
 
 /** Records a name as another alias of the member that wrote the log. */
-function named(name: string | undefined): Fact[] {
+function named(name: string | undefined): LogFact[] {
   if (name === undefined || name === '') return [];
   return [
     { kind: 'self', member: nameRef(name) },
@@ -140,8 +158,8 @@ function named(name: string | undefined): Fact[] {
 }
 
 /** Parses `infra1=http://10.0.0.1:2380,infra2=…`, which supplies the names of members without a log. */
-function clusterIn(text: string): Fact[] {
-  return text.split(',').flatMap((member): Fact[] => {
+function clusterIn(text: string): LogFact[] {
+  return text.split(',').flatMap((member): LogFact[] => {
     const [, name, url] = /^([^=]+)=(\S+)$/.exec(member) ?? [];
     return name === undefined || url === undefined
       ? []
@@ -149,34 +167,40 @@ function clusterIn(text: string): Fact[] {
   });
 }
 
-function memberIn(fields: Fields, id: string, urls: string): Fact[] {
-  const member = textIn(fields, id);
-  const told = fields[urls];
-  const known = Array.isArray(told) ? told.filter((url): url is string => typeof url === 'string') : [];
-  return member === '' ? [] : [{ kind: 'alias', refs: [idOf(member), ...known] }];
+function memberIn(fields: LogFields, id: string, urls: string): LogFact[] {
+  const member = getStringField(fields, id);
+  const entry = fields[urls];
+  const known = Array.isArray(entry) ? entry.filter((url): url is string => typeof url === 'string') : [];
+  return member === '' ? [] : [{ kind: 'alias', refs: [normalizeEtcdId(member), ...known] }];
 }
 
-function linkOf(peer: string, isUp: boolean, reason: string): Fact {
-  return { kind: 'link', peer: idOf(peer), isUp, reason };
+function linkOf(peer: string, isUp: boolean, reason: string): LogFact {
+  return { kind: 'link', peer: normalizeEtcdId(peer), isUp, reason };
 }
 
-function savedAt(index: number | undefined): Fact[] {
+function savedAt(index: number | undefined): LogFact[] {
   return index === undefined ? [] : [{ kind: 'snapshot', stage: 'saved', index, term: undefined }];
 }
 
-function sentTo(stage: 'sending' | 'sent', fields: Fields): Fact {
-  const peer = idOf(textIn(fields, 'remote-peer-id'));
-  return { kind: 'snapshot', stage, index: countIn(fields, 'snapshot-index') ?? 0, term: undefined, peer };
+function sentTo(stage: 'sending' | 'sent', fields: LogFields): LogFact {
+  const peer = normalizeEtcdId(getStringField(fields, 'remote-peer-id'));
+  return {
+    kind: 'snapshot',
+    stage,
+    index: getIntegerField(fields, 'snapshot-index') ?? 0,
+    term: undefined,
+    peer,
+  };
 }
 
-function transferredTo(to: string): Fact {
-  return { kind: 'transfer', stage: 'ended', to: idOf(to), reason: 'the transfer succeeded' };
+function transferredTo(to: string): LogFact {
+  return { kind: 'transfer', stage: 'ended', to: normalizeEtcdId(to), reason: 'the transfer succeeded' };
 }
 
-function stoppedBy(signal: string): Fact {
-  return { kind: 'stop', signal: signalOf(signal) };
+function stoppedBy(signal: string): LogFact {
+  return { kind: 'stop', signal: toSignalName(signal) };
 }
 
-function complaint(about: Complaint, took = ''): Fact[] {
-  return [{ kind: 'complaint', about, tookMs: durationMs(took) }];
+function complaint(about: ServerWarningKind, took = ''): LogFact[] {
+  return [{ kind: 'complaint', about, tookMs: parseGoDuration(took) }];
 }

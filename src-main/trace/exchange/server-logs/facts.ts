@@ -4,7 +4,7 @@
  */
 import type { ComparedLogs } from '../../../consensus/reasons.ts';
 import type { LogIndex, Role, Term } from '../../../consensus/replica.ts';
-import type { Complaint } from '../../model/events.ts';
+import type { ServerWarningKind } from '../../model/events.ts';
 
 /** A member's id, address or name, as it appears in a line. */
 export type MemberRef = string;
@@ -15,7 +15,7 @@ export interface LogEnd {
   readonly term: Term;
 }
 
-export interface ToldMembers {
+export interface LoggedMembers {
   readonly voters: readonly MemberRef[];
   readonly outgoing: readonly MemberRef[];
   readonly learners: readonly MemberRef[];
@@ -23,7 +23,7 @@ export interface ToldMembers {
   readonly autoLeave: boolean;
 }
 
-export type Fact =
+export type LogFact =
   /** This member wrote the log. */
   | { readonly kind: 'self'; readonly member: MemberRef }
   /** This member did not write the log. */
@@ -100,7 +100,7 @@ export type Fact =
     }
   /** This leader is replicating entries to `follower`. */
   | { readonly kind: 'follower'; readonly follower: MemberRef }
-  | { readonly kind: 'members'; readonly members: ToldMembers }
+  | { readonly kind: 'members'; readonly members: LoggedMembers }
   | { readonly kind: 'link'; readonly peer: MemberRef; readonly isUp: boolean; readonly reason: string }
   | {
       readonly kind: 'snapshot';
@@ -116,4 +116,4 @@ export type Fact =
       readonly reason: string;
     }
   /** A warning. `tookMs` is undefined if the line gives no duration. */
-  | { readonly kind: 'complaint'; readonly about: Complaint; readonly tookMs: number | undefined };
+  | { readonly kind: 'complaint'; readonly about: ServerWarningKind; readonly tookMs: number | undefined };

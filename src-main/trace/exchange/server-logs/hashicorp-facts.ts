@@ -3,17 +3,17 @@
  * version 1.1 the library logs most values as fields. Older versions put them in the message, which starts
  * with the same words.
  */
-import type { Fact, MemberRef } from './facts.ts';
-import { MEMBER_SENTENCES, type Sentence } from './hashicorp-members.ts';
-import type { Fields, LogLine } from './log-line.ts';
-import { countIn, countOf, durationMs, signalOf, textIn } from './values.ts';
+import type { LogFact, MemberRef } from './facts.ts';
+import { MEMBERSHIP_PATTERNS, type MessagePattern } from './hashicorp-members.ts';
+import type { LogFields, LogLine } from './log-line.ts';
+import { getIntegerField, parseCount, parseGoDuration, toSignalName, getStringField } from './values.ts';
 
 const NO_LEADER_HEARD = 'it did not hear from a leader in time';
 const NO_QUORUM = 'it did not hear from a quorum before its lease expired';
 
 /** The message patterns, mostly case-insensitive. The older forms include their values in the message. */
-const SENTENCES: readonly Sentence[] = [
-  ...MEMBER_SENTENCES,
+const MESSAGE_PATTERNS: readonly MessagePattern[] = [
+  ...MEMBERSHIP_PATTERNS,
   [
     /^(?:Node at (\S+) \[Follower\] )?entering follower state(?: \(Leader: "(.*)"\))?$/i,
     (fields, [self, leader]) => [
@@ -40,15 +40,20 @@ const SENTENCES: readonly Sentence[] = [
     /^(?:Node at (\S+) \[Candidate\] )?entering candidate state(?: in term (\d+))?$/i,
     (fields, [self, term]) => [
       ...selfAt(self ?? addressIn(fields, 'node')),
-      { kind: 'role', to: 'candidate', term: countOf(term) ?? countIn(fields, 'term'), mayBePre: true },
+      {
+        kind: 'role',
+        to: 'candidate',
+        term: parseCount(term) ?? getIntegerField(fields, 'term'),
+        mayBePre: true,
+      },
     ],
   ],
   [
     /^pre-vote successful, starting election$/,
     (fields) => [
       { kind: 'preVotes' },
-      ...because(`pre-votes: ${textIn(fields, 'tally')}`),
-      { kind: 'role', to: 'candidate', term: countIn(fields, 'term') },
+      ...because(`pre-votes: ${getStringField(fields, 'tally')}`),
+      { kind: 'role', to: 'candidate', term: getIntegerField(fields, 'term') },
     ],
   ],
   [/^pre-vote campaign failed/, () => [{ kind: 'preVotes' }]],
@@ -58,15 +63,15 @@ const SENTENCES: readonly Sentence[] = [
       {
         kind: 'answer',
         pre: false,
-        voter: voter ?? textIn(fields, 'from'),
-        term: countOf(term) ?? countIn(fields, 'term') ?? 0,
+        voter: voter ?? getStringField(fields, 'from'),
+        term: parseCount(term) ?? getIntegerField(fields, 'term') ?? 0,
         granted: true,
       },
     ],
   ],
   [
     /^election won(?:\. Tally: (\d+))?$/i,
-    (fields, [tally]) => because(`votes: ${tally ?? textIn(fields, 'tally')}`),
+    (fields, [tally]) => because(`votes: ${tally ?? getStringField(fields, 'tally')}`),
   ],
   [
     /^(?:Node at (\S+) \[Leader\] )?entering leader state$/i,
@@ -75,26 +80,29 @@ const SENTENCES: readonly Sentence[] = [
       { kind: 'role', to: 'leader', term: undefined },
     ],
   ],
-  [/^voting for self$/, (fields) => [{ kind: 'self', member: textIn(fields, 'id') }]],
+  [/^voting for self$/, (fields) => [{ kind: 'self', member: getStringField(fields, 'id') }]],
   [
     /^asking for vote$/,
     (fields) => [
-      { kind: 'alias', refs: [textIn(fields, 'from'), textIn(fields, 'address')] },
+      { kind: 'alias', refs: [getStringField(fields, 'from'), getStringField(fields, 'address')] },
       {
         kind: 'ask',
         pre: false,
-        to: textIn(fields, 'from'),
-        term: countIn(fields, 'term') ?? 0,
+        to: getStringField(fields, 'from'),
+        term: getIntegerField(fields, 'term') ?? 0,
         last: undefined,
       },
     ],
   ],
   [/^added peer (\S+), starting replication$/i, (_fields, [peer = '']) => [{ kind: 'other', member: peer }]],
-  [/^added peer, starting replication$/i, (fields) => [{ kind: 'other', member: textIn(fields, 'peer') }]],
+  [
+    /^added peer, starting replication$/i,
+    (fields) => [{ kind: 'other', member: getStringField(fields, 'peer') }],
+  ],
   [
     /^failed to contact(?: (\S+) in (\S+))?$/i,
     (fields, [peer, took]) => {
-      const member = peer ?? textIn(fields, 'server-id');
+      const member = peer ?? getStringField(fields, 'server-id');
       return [
         { kind: 'other', member },
         { kind: 'link', peer: member, isUp: false, reason: `no response for ${silence(fields, took)}` },
@@ -117,12 +125,17 @@ const SENTENCES: readonly Sentence[] = [
     (fields, [id, address]) => {
       const name = 'target' in fields ? 'target' : 'peer';
       const peer = serverIn(fields, name, id, address);
-      const ref = peer.ref || textIn(fields, name);
+      const ref = peer.ref || getStringField(fields, name);
       return ref === ''
         ? []
         : [
             ...peer.facts,
-            { kind: 'link', peer: ref, isUp: false, reason: textIn(fields, 'error') || 'no response' },
+            {
+              kind: 'link',
+              peer: ref,
+              isUp: false,
+              reason: getStringField(fields, 'error') || 'no response',
+            },
           ];
     },
   ],
@@ -139,8 +152,8 @@ const SENTENCES: readonly Sentence[] = [
   [
     /^rejecting (pre-)?vote request (?:from (\S+) )?since (we have a leader|our last (?:term|index) is greater|node is not (?:in configuration|a voter))(?:: (\S+))?/i,
     (fields, [pre, from, why = '', leader]) => {
-      const candidate = from ?? (textIn(fields, 'from') || textIn(fields, 'candidate'));
-      const loyalTo = leader ?? textIn(fields, 'leader');
+      const candidate = from ?? (getStringField(fields, 'from') || getStringField(fields, 'candidate'));
+      const loyalTo = leader ?? getStringField(fields, 'leader');
       return [
         { kind: 'other', member: candidate },
         ...leaderNamesIn(fields, 'leader'),
@@ -158,56 +171,61 @@ const SENTENCES: readonly Sentence[] = [
   ],
   [
     /^(?:snapshot complete up to|snapshot to (\d+) complete)$/i,
-    (fields, [index]) => savedAt(countOf(index) ?? countIn(fields, 'index')),
+    (fields, [index]) => savedAt(parseCount(index) ?? getIntegerField(fields, 'index')),
   ],
   [
     /^installing snapshot on$/i,
     (fields) => {
-      const [, term, index] = /^(\d+)-(\d+)-\d+$/.exec(textIn(fields, 'id')) ?? [];
-      const peer = textIn(fields, 'peer');
+      const [, term, index] = /^(\d+)-(\d+)-\d+$/.exec(getStringField(fields, 'id')) ?? [];
+      const peer = getStringField(fields, 'peer');
       return [
         { kind: 'other', member: peer },
-        { kind: 'snapshot', stage: 'sending', index: countOf(index) ?? 0, term: countOf(term), peer },
+        { kind: 'snapshot', stage: 'sending', index: parseCount(index) ?? 0, term: parseCount(term), peer },
       ];
     },
   ],
   [
     /^(?:==> )?(?:caught\b(.*)|gracefully shutting down agent.*|vault shutdown triggered.*|vault is sealed)$/i,
-    (fields, [signal = '']) => [{ kind: 'stop', signal: signalOf(signal + textIn(fields, 'signal')) }],
+    (fields, [signal = '']) => [
+      { kind: 'stop', signal: toSignalName(signal + getStringField(fields, 'signal')) },
+    ],
   ],
 ];
 
 /** Returns the facts in a line. Most lines have none. */
-export function hashicorpFacts({ message, fields }: LogLine): readonly Fact[] {
-  for (const [form, told] of SENTENCES) {
+export function parseHashicorpFacts({ message, fields }: LogLine): readonly LogFact[] {
+  for (const [form, matched] of MESSAGE_PATTERNS) {
     const found = form.exec(message);
-    if (found !== null) return told(fields, found.slice(1));
+    if (found !== null) return matched(fields, found.slice(1));
   }
   return [];
 }
 
 /** Extracts the address from `Node at 10.0.0.1:8300 [Follower]`. JSON logs omit it. */
-function addressIn(fields: Fields, name: string): string | undefined {
-  return /^Node at (\S+) \[/.exec(textIn(fields, name))?.[1];
+function addressIn(fields: LogFields, name: string): string | undefined {
+  return /^Node at (\S+) \[/.exec(getStringField(fields, name))?.[1];
 }
 
 /** Ignores wildcard addresses, because they do not distinguish servers. */
-function selfAt(address: string | undefined): Fact[] {
+function selfAt(address: string | undefined): LogFact[] {
   if (address === undefined || /^(?:\[::\]|0\.0\.0\.0|):/.test(address)) return [];
   return [{ kind: 'self', member: address }];
 }
 
 /** Parses a server given as `{Voter ID ADDRESS}` or as the equivalent object. */
 function serverIn(
-  fields: Fields,
+  fields: LogFields,
   name: string,
-  toldId?: string,
-  toldAddress?: string,
-): { ref: MemberRef; facts: Fact[] } {
+  matchedId?: string,
+  matchedAddress?: string,
+): { ref: MemberRef; facts: LogFact[] } {
   const value = fields[name];
-  const told = typeof value === 'object' && value !== null ? (value as Fields) : {};
-  const [, id = toldId ?? textIn(told, 'ID'), address = toldAddress ?? textIn(told, 'Address')] =
-    /^\{\w+ (\S+) (\S+)\}$/.exec(textIn(fields, name)) ?? [];
+  const matched = typeof value === 'object' && value !== null ? (value as LogFields) : {};
+  const [
+    ,
+    id = matchedId ?? getStringField(matched, 'ID'),
+    address = matchedAddress ?? getStringField(matched, 'Address'),
+  ] = /^\{\w+ (\S+) (\S+)\}$/.exec(getStringField(fields, name)) ?? [];
   if (id === '') return { ref: '', facts: [] };
   const refs = address === '' ? [id] : [id, address];
   return {
@@ -223,32 +241,36 @@ function serverIn(
  * Returns the leader's id if the line has one, and its address otherwise. An address may be reused by another
  * server.
  */
-function leaderIn(fields: Fields, name: string): string {
-  return textIn(fields, `${name}-id`) || leaderAddressIn(fields, name);
+function leaderIn(fields: LogFields, name: string): string {
+  return getStringField(fields, `${name}-id`) || leaderAddressIn(fields, name);
 }
 
-function leaderAddressIn(fields: Fields, name: string): string {
-  return textIn(fields, `${name}-address`) || textIn(fields, `${name}-addr`) || textIn(fields, name);
+function leaderAddressIn(fields: LogFields, name: string): string {
+  return (
+    getStringField(fields, `${name}-address`) ||
+    getStringField(fields, `${name}-addr`) ||
+    getStringField(fields, name)
+  );
 }
 
 /** Links the leader's id and address, if the line has both. */
-function leaderNamesIn(fields: Fields, name: string): Fact[] {
-  const refs = [textIn(fields, `${name}-id`), leaderAddressIn(fields, name)];
+function leaderNamesIn(fields: LogFields, name: string): LogFact[] {
+  const refs = [getStringField(fields, `${name}-id`), leaderAddressIn(fields, name)];
   return refs.includes('') ? [] : [{ kind: 'alias', refs }];
 }
 
-function following(leader: string): Fact[] {
+function following(leader: string): LogFact[] {
   return leader === '' ? [] : [{ kind: 'leader', leader, term: undefined }];
 }
 
-function because(reason: string, more: { isAlone?: true } = {}): Fact[] {
+function because(reason: string, more: { isAlone?: true } = {}): LogFact[] {
   return [{ kind: 'because', reason, ...more }];
 }
 
-function silence(fields: Fields, took: string | undefined): string {
+function silence(fields: LogFields, took: string | undefined): string {
   const { time } = fields;
   // JSON logs give durations in nanoseconds.
-  const ms = typeof time === 'number' ? time / 1e6 : durationMs(took ?? textIn(fields, 'time'));
+  const ms = typeof time === 'number' ? time / 1e6 : parseGoDuration(took ?? getStringField(fields, 'time'));
   return ms === undefined ? 'too long' : `${Math.round(ms)} ms`;
 }
 
@@ -257,6 +279,6 @@ function refusal(why: string, leader: string): string {
   return /last/i.test(why) ? 'the candidate’s log is behind' : 'the candidate is not a voter';
 }
 
-function savedAt(index: number | undefined): Fact[] {
+function savedAt(index: number | undefined): LogFact[] {
   return index === undefined ? [] : [{ kind: 'snapshot', stage: 'saved', index, term: undefined }];
 }

@@ -1,35 +1,35 @@
 /** Extracts the membership and the server's own identity from hashicorp/raft log lines. */
-import type { Fact, MemberRef, ToldMembers } from './facts.ts';
-import type { Fields } from './log-line.ts';
-import { nameRef, textIn } from './values.ts';
+import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
+import type { LogFields } from './log-line.ts';
+import { nameRef, getStringField } from './values.ts';
 
 /** A message pattern, and a function that builds facts from the line's fields and the captured groups. */
-export type Sentence = readonly [
+export type MessagePattern = readonly [
   form: RegExp,
-  told: (fields: Fields, parts: readonly string[]) => readonly Fact[],
+  told: (fields: LogFields, parts: readonly string[]) => readonly LogFact[],
 ];
 
 const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
-export const MEMBER_SENTENCES: readonly Sentence[] = [
+export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
   [
     /^initial configuration(?: \(index=\d+\): (\[.*\]))?$/i,
     (fields, [servers]) => [
       { kind: 'start', term: undefined, applied: undefined, last: undefined },
-      ...configurationIn(servers ?? textIn(fields, 'servers')),
+      ...configurationIn(servers ?? getStringField(fields, 'servers')),
     ],
   ],
-  [/^updating configuration$/i, (fields) => configurationIn(textIn(fields, 'servers'))],
+  [/^updating configuration$/i, (fields) => configurationIn(getStringField(fields, 'servers'))],
   // Vault's first log line. Its Raft instance may start much later.
   [/^proxy environment$/i, () => [{ kind: 'begin' }]],
   // Vault logs its whole Raft configuration.
   [
     /^creating Raft$/i,
     (fields) => {
-      const [, id] = /\bLocalID:"([^"]+)"/.exec(textIn(fields, 'config')) ?? [];
+      const [, id] = /\bLocalID:"([^"]+)"/.exec(getStringField(fields, 'config')) ?? [];
       if (id === undefined) return [];
       // Vault generates a UUID if no node id is configured.
-      const called: Fact[] = UUID.test(id) ? [] : [{ kind: 'alias', refs: [id], called: id }];
+      const called: LogFact[] = UUID.test(id) ? [] : [{ kind: 'alias', refs: [id], called: id }];
       return [{ kind: 'self', member: id }, ...called];
     },
   ],
@@ -46,8 +46,8 @@ export const MEMBER_SENTENCES: readonly Sentence[] = [
   [
     /^adding (?:LAN )?server:? ?(?:(\S+) \(Addr: (\S+)\).*)?$/i,
     (fields, [name, address]) => {
-      const [, told = name ?? textIn(fields, 'name'), at = address ?? addressOf(fields['addr'])] =
-        /^(\S+) \(Addr: (\S+)\)/.exec(textIn(fields, 'server')) ?? [];
+      const [, told = name ?? getStringField(fields, 'name'), at = address ?? addressOf(fields['addr'])] =
+        /^(\S+) \(Addr: (\S+)\)/.exec(getStringField(fields, 'server')) ?? [];
       if (told === '' || at === '') return [];
       const called = shortName(told);
       return [{ kind: 'alias', refs: [at.replace(/^tcp\//, ''), nameRef(called)], called }];
@@ -56,7 +56,7 @@ export const MEMBER_SENTENCES: readonly Sentence[] = [
   [
     /^new leader elected(?:: (\S+))?$/i,
     (fields, [name]) => {
-      const leader = name ?? textIn(fields, 'payload');
+      const leader = name ?? getStringField(fields, 'payload');
       const ref = nameRef(shortName(leader));
       return leader === '' ? [] : [{ kind: 'leader', leader: ref, term: undefined, isHearsay: true }];
     },
@@ -74,21 +74,21 @@ function shortName(name: string): string {
 /** Returns an address such as `10.0.0.1:4647`. JSON logs have the IP and port as separate fields. */
 function addressOf(value: unknown): string {
   if (typeof value === 'string') return value;
-  const { IP, Port } = (value ?? {}) as Fields;
+  const { IP, Port } = (value ?? {}) as LogFields;
   return typeof IP === 'string' && typeof Port === 'number' ? `${IP}:${Port}` : '';
 }
 
 /** Parses a server list: `[{Suffrage:Voter ID:… Address:…} …]`. */
-function configurationIn(servers: string): Fact[] {
+function configurationIn(servers: string): LogFact[] {
   const voters: MemberRef[] = [];
   const learners: MemberRef[] = [];
-  const aliases: Fact[] = [];
+  const aliases: LogFact[] = [];
   for (const [, suffrage, id = '', address = ''] of servers.matchAll(
     /\{Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)\}/g,
   )) {
     (suffrage === 'Voter' ? voters : learners).push(id);
     aliases.push({ kind: 'alias', refs: [id, address] });
   }
-  const members: ToldMembers = { voters, outgoing: [], learners, learnersNext: [], autoLeave: false };
+  const members: LoggedMembers = { voters, outgoing: [], learners, learnersNext: [], autoLeave: false };
   return [...aliases, { kind: 'members', members }];
 }

@@ -3,13 +3,13 @@
  * leadership is inferred from its followers.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
-import type { SharedFact, Told } from './log-survey.ts';
-import type { Members } from './members.ts';
+import type { SharedFact, TimedFact } from './log-survey.ts';
+import type { MemberRegistry } from './members.ts';
 
 /** One server's election facts, in order, on the common clock. */
-export interface Teller {
+export interface ServerFacts {
   readonly node: NodeId;
-  readonly told: readonly Told<SharedFact>[];
+  readonly timedFacts: readonly TimedFact<SharedFact>[];
 }
 
 export interface Leadership {
@@ -19,7 +19,7 @@ export interface Leadership {
   /** Absent if no log shows that the leadership ended. */
   readonly toUs?: number;
   /** True if the leader's own log records this leadership. */
-  readonly isTold: boolean;
+  readonly isLogged: boolean;
   /** True if no line gives the term, so it is guessed from a follower's next candidacy. */
   readonly isTermAssumed: boolean;
 }
@@ -35,16 +35,16 @@ interface Following {
 }
 
 /** Returns all leaderships, sorted by term. */
-export function leadershipsOf(tellers: readonly Teller[], members: Members): Leadership[] {
-  const told = tellers.flatMap(ownLeaderships);
-  const terms = new Map(told.map((leadership) => [leadership.term, leadership]));
-  const followings = tellers.flatMap((teller) => followingsOf(teller, members));
+export function findLeaderships(serverFacts: readonly ServerFacts[], members: MemberRegistry): Leadership[] {
+  const timedFacts = serverFacts.flatMap(ownLeaderships);
+  const terms = new Map(timedFacts.map((leadership) => [leadership.term, leadership]));
+  const followings = serverFacts.flatMap((oneServer) => followingsOf(oneServer, members));
   for (const { leader, term, isTermAssumed, sinceUs, untilUs } of followings) {
     if (term === undefined) continue;
     const known = terms.get(term);
     if (known === undefined)
-      terms.set(term, { leader, term, fromUs: sinceUs, ...until(untilUs), isTold: false, isTermAssumed });
-    else if (!known.isTold && known.leader === leader)
+      terms.set(term, { leader, term, fromUs: sinceUs, ...until(untilUs), isLogged: false, isTermAssumed });
+    else if (!known.isLogged && known.leader === leader)
       terms.set(term, {
         ...known,
         isTermAssumed: known.isTermAssumed && isTermAssumed,
@@ -55,38 +55,38 @@ export function leadershipsOf(tellers: readonly Teller[], members: Members): Lea
   }
   const inOrder = [...terms.values()].sort((a, b) => a.term - b.term);
   return inOrder.map((leadership, at) =>
-    leadership.isTold ? leadership : between(leadership, inOrder[at - 1], inOrder[at + 1]),
+    leadership.isLogged ? leadership : between(leadership, inOrder[at - 1], inOrder[at + 1]),
   );
 }
 
-function ownLeaderships({ node, told }: Teller): Leadership[] {
+function ownLeaderships({ node, timedFacts }: ServerFacts): Leadership[] {
   const found: Leadership[] = [];
-  let stoodFor: Term | undefined;
+  let candidateTerm: Term | undefined;
   let leads: Leadership | undefined;
-  for (const { fact, atUs } of told) {
+  for (const { fact, atUs } of timedFacts) {
     if (fact.kind !== 'role' && fact.kind !== 'start') continue;
     if (leads !== undefined) found.push({ ...leads, toUs: atUs });
     leads = undefined;
     if (fact.kind === 'start') continue;
-    if (fact.to === 'candidate') stoodFor = fact.term;
-    const term = fact.term ?? stoodFor;
+    if (fact.to === 'candidate') candidateTerm = fact.term;
+    const term = fact.term ?? candidateTerm;
     if (fact.to === 'leader' && term !== undefined)
-      leads = { leader: node, term, fromUs: atUs, isTold: true, isTermAssumed: false };
+      leads = { leader: node, term, fromUs: atUs, isLogged: true, isTermAssumed: false };
   }
   return leads === undefined ? found : [...found, leads];
 }
 
-function followingsOf({ node, told }: Teller, members: Members): Following[] {
+function followingsOf({ node, timedFacts }: ServerFacts, members: MemberRegistry): Following[] {
   const found: Following[] = [];
   let quietSinceUs: number | undefined;
-  for (const [at, { fact, atUs }] of told.entries()) {
+  for (const [at, { fact, atUs }] of timedFacts.entries()) {
     if (fact.kind === 'start' || fact.kind === 'role') quietSinceUs = atUs;
     if (fact.kind !== 'leader' || fact.leader === undefined) continue;
     const leader = members.nodeOf(fact.leader);
     if (leader === node) continue;
-    const lost = told.slice(at + 1, at + 1 + LOOKED_AHEAD).find(({ fact: next }) => isEndOf(next));
+    const lost = timedFacts.slice(at + 1, at + 1 + LOOKAHEAD_MAX).find(({ fact: next }) => isEndOf(next));
     // A line without a term is logged when the leader is lost, or long after it became known.
-    const term = fact.term ?? termBefore(told, at);
+    const term = fact.term ?? inferTermFromNextElection(timedFacts, at);
     const sinceUs = fact.term === undefined ? (quietSinceUs ?? atUs) : atUs;
     found.push({ leader, term, isTermAssumed: fact.term === undefined, sinceUs, untilUs: lost?.atUs });
   }
@@ -94,15 +94,18 @@ function followingsOf({ node, told }: Teller, members: Members): Following[] {
 }
 
 /** The number of later facts to search. If there is a next election, it is close by. */
-const LOOKED_AHEAD = 200;
+const LOOKAHEAD_MAX = 200;
 
 function isEndOf(next: SharedFact): boolean {
   return next.kind === 'leader' || next.kind === 'start' || (next.kind === 'role' && next.to !== 'follower');
 }
 
 /** Infers the term of a fact from the server's next candidacy, which is one term higher. */
-export function termBefore(told: readonly Told<SharedFact>[], at: number): Term | undefined {
-  for (const { fact } of told.slice(at + 1, at + 1 + LOOKED_AHEAD)) {
+export function inferTermFromNextElection(
+  timedFacts: readonly TimedFact<SharedFact>[],
+  at: number,
+): Term | undefined {
+  for (const { fact } of timedFacts.slice(at + 1, at + 1 + LOOKAHEAD_MAX)) {
     if (fact.kind === 'start' || (fact.kind === 'leader' && fact.leader !== undefined)) return undefined;
     if (fact.kind === 'role' && fact.to === 'candidate')
       return fact.term === undefined ? undefined : fact.term - 1;

@@ -2,9 +2,9 @@
 import { statSync } from 'node:fs';
 import type { ImportJob } from '../importing.ts';
 import { readLines } from '../lines.ts';
-import { ExchangeRefused } from '../output-file.ts';
+import { ExchangeError } from '../output-file.ts';
 import { LINE_BYTES_MAX } from './log-survey.ts';
-import { systemOf, type LogSystem } from './log-system.ts';
+import { detectLogSystem, type LogSystem } from './log-system.ts';
 
 export interface LogFile {
   readonly file: string;
@@ -19,16 +19,16 @@ export interface LogFile {
  *
  * @throws ExchangeRefused
  */
-export function logFilesOf({ file, name, more }: ImportJob): LogFile[] {
+export function identifyLogFiles({ file, name, more }: ImportJob): LogFile[] {
   const files = [{ file, name }, ...more];
-  const systems = files.map((one) => systemOf(textsOf(one.file)));
+  const systems = files.map((one) => detectLogSystem(textsOf(one.file)));
   const [known, other] = new Set(systems.filter((system) => system !== undefined));
   if (known === undefined)
-    throw new ExchangeRefused(
+    throw new ExchangeError(
       `${file} contains no log lines from etcd or from a hashicorp/raft server (Consul, Nomad, Vault). Choose another file.`,
     );
   if (other !== undefined)
-    throw new ExchangeRefused(
+    throw new ExchangeError(
       `${files[systems.indexOf(other)]?.file} was written by ${other}, but ${files[systems.indexOf(known)]?.file} by ${known}. Import the logs of one cluster at a time.`,
     );
   return files.map((one) => ({ ...one, system: known }));
@@ -40,13 +40,13 @@ function* textsOf(file: string): Generator<string> {
 
 /** Reports progress in bytes across all files, each of which is read twice. */
 export class FilesProgress {
-  readonly #tell: ImportJob['progress'];
+  readonly #report: ImportJob['progress'];
   readonly #total: number;
   readonly #read = new Map<string, number>();
   #before = 0;
 
-  constructor(files: readonly LogFile[], tell: ImportJob['progress']) {
-    this.#tell = tell;
+  constructor(files: readonly LogFile[], report: ImportJob['progress']) {
+    this.#report = report;
     this.#total = files.reduce((sum, { file }) => sum + statSync(file).size, 0);
   }
 
@@ -54,11 +54,11 @@ export class FilesProgress {
     this.#read.set(file, bytes);
     let done = this.#before;
     for (const read of this.#read.values()) done += read;
-    this.#tell(done, 2 * this.#total);
+    this.#report(done, 2 * this.#total);
   };
 
   /** Starts the second pass. */
-  again(): void {
+  startSecondPass(): void {
     this.#before = this.#total;
     this.#read.clear();
   }

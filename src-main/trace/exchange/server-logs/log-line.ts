@@ -2,10 +2,10 @@
  * Parses one server log line. It supports zap and hclog as text or JSON, Go's standard logger and etcd's
  * older logger. The line may be bare, or wrapped by journald, syslog or a container runtime.
  */
-import { loggedNs } from '../logged-time.ts';
+import { parseLogTimestamp } from '../logged-time.ts';
 
 /** The fields of a line. JSON values keep their types, and values from text lines are strings. */
-export type Fields = Readonly<Record<string, unknown>>;
+export type LogFields = Readonly<Record<string, unknown>>;
 
 export interface LogLine {
   /** Microseconds since 1970 on the server's clock, or undefined if the line has no timestamp. */
@@ -18,7 +18,7 @@ export interface LogLine {
   /** True if the timestamp has a UTC offset. Otherwise it is treated as UTC and may be off by hours. */
   readonly isZoned: boolean;
   readonly message: string;
-  readonly fields: Fields;
+  readonly fields: LogFields;
   /** The component that logged the line, such as `raft`. Empty if the line does not name one. */
   readonly part: string;
 }
@@ -30,12 +30,12 @@ interface Stamp {
 }
 
 /** A line with one wrapper removed, and the wrapper's timestamp. */
-interface Carried {
+interface UnwrappedLine {
   readonly rest: string;
   readonly stamp: Stamp | undefined;
 }
 
-const NO_FIELDS: Fields = {};
+const NO_FIELDS: LogFields = {};
 const ISO = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?`;
 /**
  * Matches the journald or syslog prefix: a date with or without a year, then the host, program and process
@@ -72,7 +72,7 @@ const HALF_YEAR_US = 182 * 86_400 * 1_000_000;
  * Parses consecutive lines. It is stateful because some wrappers omit the year, which is then taken from the
  * previous line.
  */
-export class LogLines {
+export class LogLineParser {
   #lastUs: number;
 
   /** @param year The initial year for lines that have none. */
@@ -100,7 +100,7 @@ export class LogLines {
     return undefined;
   }
 
-  #carriedIn(text: string): Carried | undefined {
+  #carriedIn(text: string): UnwrappedLine | undefined {
     const compose = COMPOSE.exec(text);
     if (compose !== null) return { rest: text.slice(compose[0].length), stamp: undefined };
     const found = SYSLOG.exec(text) ?? CONTAINER.exec(text);
@@ -124,24 +124,24 @@ export class LogLines {
 }
 
 /** Unwraps a line from the JSON of journald or a container runtime. */
-function carriedInJson(fields: Fields): Carried | undefined {
+function carriedInJson(fields: LogFields): UnwrappedLine | undefined {
   const rest = fields['log'] ?? fields['MESSAGE'];
   if (typeof rest !== 'string') return undefined;
   return { rest: rest.trim(), stamp: stampOf(fields['time'] ?? fields['__REALTIME_TIMESTAMP']) };
 }
 
-function ofJson(fields: Fields): LogLine | undefined {
+function ofJson(fields: LogFields): LogLine | undefined {
   const message = fields['@message'] ?? fields['msg'] ?? fields['message'];
   if (typeof message !== 'string') return undefined;
   const part = fields['@module'] ?? fields['logger'];
   const stamp = stampOf(fields['@timestamp'] ?? fields['ts'] ?? fields['time'] ?? fields['timestamp']);
-  return spoken(stamp, typeof part === 'string' ? part : '', message, fields);
+  return createLogLine(stamp, typeof part === 'string' ? part : '', message, fields);
 }
 
 function ofText(text: string, isCarried: boolean): LogLine | undefined {
   const capnslog = CAPNSLOG.exec(text);
   if (capnslog !== null)
-    return spoken(stampOf(capnslog[1]), capnslog[2], text.slice(capnslog[0].length), NO_FIELDS);
+    return createLogLine(stampOf(capnslog[1]), capnslog[2], text.slice(capnslog[0].length), NO_FIELDS);
   const hclog = HCLOG.exec(text);
   if (hclog !== null) return ofHclog(stampOf(hclog[1]), hclog[3], text.slice(hclog[0].length));
   const zap = ZAP_TEXT.exec(text);
@@ -149,25 +149,30 @@ function ofText(text: string, isCarried: boolean): LogLine | undefined {
   const go = GO_LOG.exec(text);
   if (go !== null) {
     const [whole, raft, year = '', month = '', day = '', time = '', part = raft] = go;
-    return spoken(stampOf(`${year}-${month}-${day}T${time}`), part, text.slice(whole.length), NO_FIELDS);
+    return createLogLine(
+      stampOf(`${year}-${month}-${day}T${time}`),
+      part,
+      text.slice(whole.length),
+      NO_FIELDS,
+    );
   }
   if (!isCarried) return undefined;
   // In journald, only the level and component remain in front of the message.
   const bare = text.replace(/^\[[A-Z]+\] +/, '');
   const part = PART.exec(bare);
   return part === null
-    ? spoken(undefined, '', bare, NO_FIELDS)
+    ? createLogLine(undefined, '', bare, NO_FIELDS)
     : ofHclog(undefined, part[1], bare.slice(part[0].length));
 }
 
 /** Parses an hclog message, which ends at the colon that precedes the fields. */
 function ofHclog(stamp: Stamp | undefined, part: string | undefined, text: string): LogLine {
   const colon = /: (?=[\w-]+=)/.exec(text);
-  if (colon === null) return spoken(stamp, part, text, NO_FIELDS);
+  if (colon === null) return createLogLine(stamp, part, text, NO_FIELDS);
   const fields: Record<string, unknown> = {};
   for (const [, name = '', value = ''] of text.slice(colon.index + 1).matchAll(PAIR))
     fields[name] = value.startsWith('"') ? value.slice(1, -1).replaceAll(String.raw`\"`, '"') : value;
-  return spoken(stamp, part, text.slice(0, colon.index), fields);
+  return createLogLine(stamp, part, text.slice(0, colon.index), fields);
 }
 
 function ofZapText(stamp: Stamp | undefined, text: string): LogLine {
@@ -175,24 +180,24 @@ function ofZapText(stamp: Stamp | undefined, text: string): LogLine {
   const last = parts.at(-1) ?? '';
   const fields = last.startsWith('{') ? objectIn(last) : undefined;
   const message = parts.at(fields === undefined ? -1 : -2) ?? '';
-  return spoken(stamp, parts.length > 2 ? parts[0] : '', message, fields ?? NO_FIELDS);
+  return createLogLine(stamp, parts.length > 2 ? parts[0] : '', message, fields ?? NO_FIELDS);
 }
 
-function spoken(
+function createLogLine(
   stamp: Stamp | undefined,
   part: string | undefined,
   message: string,
-  fields: Fields,
+  fields: LogFields,
 ): LogLine {
   const { atUs, withinUs = 0, isZoned = false } = stamp ?? {};
   return { atUs, withinUs, isZoned, message, fields, part: part ?? '' };
 }
 
-function objectIn(text: string): Fields | undefined {
+function objectIn(text: string): LogFields | undefined {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? (value as Fields)
+      ? (value as LogFields)
       : undefined;
   } catch {
     // The line is truncated or is not JSON.
@@ -201,7 +206,7 @@ function objectIn(text: string): Fields | undefined {
 }
 
 function stampOf(time: unknown): Stamp | undefined {
-  const ns = loggedNs(time);
+  const ns = parseLogTimestamp(time);
   if (ns === undefined) return undefined;
   const atUs = Number(ns / 1_000n);
   if (typeof time === 'number') return { atUs, withinUs: 1, isZoned: true };

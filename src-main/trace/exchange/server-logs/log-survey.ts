@@ -4,11 +4,11 @@
  */
 import { statSync } from 'node:fs';
 import { readLines } from '../lines.ts';
-import type { Fact, MemberRef } from './facts.ts';
-import { LogLines, type LogLine } from './log-line.ts';
+import type { LogFact, MemberRef } from './facts.ts';
+import { LogLineParser, type LogLine } from './log-line.ts';
 import type { LogSystem } from './log-system.ts';
-import { factsOf } from './log-system.ts';
-import { refKindOf, type Members, type RefKind } from './members.ts';
+import { parseLogFacts } from './log-system.ts';
+import { refKindOf, type MemberRegistry, type RefKind } from './members.ts';
 
 export const LINE_BYTES_MAX = 4 * 1024 * 1024;
 /**
@@ -28,10 +28,10 @@ const RETURNS_MAX = 10;
  * Thrown if a file is not the log of a single server. The message completes a sentence that starts with the
  * file name.
  */
-export class NotOneServer extends Error {}
+export class MixedServerLogError extends Error {}
 
 /** A fact with the timestamp of its line, on its server's clock. */
-export interface Told<F extends Fact = Fact> {
+export interface TimedFact<F extends LogFact = LogFact> {
   readonly fact: F;
   readonly atUs: number;
   readonly withinUs: number;
@@ -39,7 +39,7 @@ export interface Told<F extends Fact = Fact> {
 
 /** The facts that can be matched with another server's log, or that describe another server. */
 export type SharedFact = Extract<
-  Fact,
+  LogFact,
   { kind: 'ask' | 'cast' | 'answer' | 'leader' | 'follower' | 'role' | 'start' }
 >;
 
@@ -64,7 +64,7 @@ export interface SurveyedLog {
   readonly others: ReadonlySet<MemberRef>;
   /** References to all members mentioned, including the server itself. */
   readonly met: ReadonlySet<MemberRef>;
-  readonly shared: readonly Told<SharedFact>[];
+  readonly shared: readonly TimedFact<SharedFact>[];
   /** The longest intervals without lines. */
   readonly silences: readonly Silence[];
   /** The times at which the server, as leader, found that it had no quorum. */
@@ -82,7 +82,7 @@ export interface SurveyedLog {
   readonly version: string | undefined;
 }
 
-const SHARED: ReadonlySet<Fact['kind']> = new Set<SharedFact['kind']>([
+const SHARED: ReadonlySet<LogFact['kind']> = new Set<SharedFact['kind']>([
   'ask',
   'cast',
   'answer',
@@ -95,32 +95,32 @@ const SHARED: ReadonlySet<Fact['kind']> = new Set<SharedFact['kind']>([
 /** Runs the first pass over a log. Returns undefined if no line has a timestamp. */
 export function surveyLog(
   { file, name, system }: Pick<SurveyedLog, 'file' | 'name' | 'system'>,
-  members: Members,
+  members: MemberRegistry,
   progress: (bytesRead: number) => void,
 ): SurveyedLog | undefined {
   const survey = new Survey(members);
-  const reading = new LogLines(yearOf(file));
+  const reading = new LogLineParser(fileModifiedYear(file));
   for (const { text } of readLines(file, { lineBytesMax: LINE_BYTES_MAX, progress })) {
     const line = reading.read(text);
-    if (line !== undefined) survey.take(line, factsOf(system, line));
+    if (line !== undefined) survey.take(line, parseLogFacts(system, line));
   }
   return survey.found({ file, name, system });
 }
 
 /** Returns the year in which the file was last modified, for syslog lines that have no year. */
-export function yearOf(file: string): number {
+export function fileModifiedYear(file: string): number {
   return statSync(file).mtime.getUTCFullYear();
 }
 
 class Survey {
-  readonly #members: Members;
+  readonly #members: MemberRegistry;
   readonly #self = new Set<MemberRef>();
   /** The server's most recent reference to itself, for each kind of reference. */
   readonly #speaking = new Map<RefKind, MemberRef>();
   #returns = 0;
   readonly #others = new Set<MemberRef>();
   readonly #met = new Set<MemberRef>();
-  readonly #shared: Told<SharedFact>[] = [];
+  readonly #shared: TimedFact<SharedFact>[] = [];
   #silences: Silence[] = [];
   readonly #aloneUs = new Set<number>();
   #lines = 0;
@@ -135,19 +135,19 @@ class Survey {
   /** The number of lines that are later than the line before, minus the number that are earlier. */
   #trend = 0;
   /** True if the process has just started and has not discovered any member yet. */
-  #knowsNobody = false;
+  #awaitsFirstMember = false;
   readonly #passingMembers = new Set<number>();
   #configurations = 0;
   #configuredUs = -Infinity;
   #version: string | undefined;
 
-  constructor(members: Members) {
+  constructor(members: MemberRegistry) {
     this.#members = members;
   }
 
-  take({ atUs, withinUs, isZoned }: LogLine, facts: readonly Fact[]): void {
+  take({ atUs, withinUs, isZoned }: LogLine, facts: readonly LogFact[]): void {
     this.#lines++;
-    if (atUs !== undefined) this.#hear(atUs, isZoned);
+    if (atUs !== undefined) this.#noteTimestamp(atUs, isZoned);
     for (const fact of facts) {
       this.#learn(fact);
       if (fact.kind === 'role') this.#noteRole(fact, atUs ?? this.#lastUs);
@@ -182,7 +182,7 @@ class Survey {
     };
   }
 
-  #hear(atUs: number, isZoned: boolean): void {
+  #noteTimestamp(atUs: number, isZoned: boolean): void {
     this.#isZoned &&= isZoned;
     this.#trend += Math.sign(atUs - (this.#previousUs ?? atUs));
     this.#previousUs = atUs;
@@ -191,58 +191,58 @@ class Survey {
     this.#lastUs = Math.max(this.#lastUs, atUs);
   }
 
-  #noteRole({ to, mayBePre }: Extract<Fact, { kind: 'role' }>, atUs: number): void {
+  #noteRole({ to, mayBePre }: Extract<LogFact, { kind: 'role' }>, atUs: number): void {
     if (to === 'leader' && this.#mayBePreUs !== undefined) this.#wonDirectlyUs.add(this.#mayBePreUs);
     this.#mayBePreUs = mayBePre === true ? atUs : undefined;
   }
 
   /** Records a self-reference. A server may restart with a new id, but never returns to an earlier one. */
-  #speak(member: MemberRef): void {
+  #noteSelf(member: MemberRef): void {
     const kind = refKindOf(member);
     if (this.#speaking.get(kind) === member) return;
     // An address may be reassigned.
     if (this.#self.has(member) && (kind !== 'address' || ++this.#returns > RETURNS_MAX))
-      throw new NotOneServer('contains lines from several servers');
+      throw new MixedServerLogError('contains lines from several servers');
     this.#speaking.set(kind, member);
     this.#self.add(member);
   }
 
   /** Records a member that the log mentions. */
-  #meet(member: MemberRef): void {
+  #noteMember(member: MemberRef): void {
     if (member === '' || this.#met.has(member)) return;
     if (this.#met.size >= MEMBERS_MAX)
-      throw new NotOneServer('mentions more members than a cluster can have');
+      throw new MixedServerLogError('mentions more members than a cluster can have');
     this.#met.add(member);
     this.#members.know(member);
   }
 
   #noteSilence(silence: Silence): void {
     const shortest = this.#silences.at(-1);
-    const length = lengthOf(silence);
+    const length = silenceDuration(silence);
     if (
       length <= 0 ||
-      (this.#silences.length >= SILENCES_MAX && shortest !== undefined && length <= lengthOf(shortest))
+      (this.#silences.length >= SILENCES_MAX && shortest !== undefined && length <= silenceDuration(shortest))
     )
       return;
     this.#silences = [...this.#silences, silence]
-      .sort((a, b) => lengthOf(b) - lengthOf(a))
+      .sort((a, b) => silenceDuration(b) - silenceDuration(a))
       .slice(0, SILENCES_MAX);
   }
 
-  #learn(fact: Fact): void {
+  #learn(fact: LogFact): void {
     switch (fact.kind) {
       case 'self':
-        this.#speak(fact.member);
+        this.#noteSelf(fact.member);
         break;
       case 'other':
         if (fact.member !== '') this.#others.add(fact.member);
         break;
       case 'start':
-        this.#knowsNobody = true;
+        this.#awaitsFirstMember = true;
         break;
       case 'joined':
-        if (this.#knowsNobody) this.#speak(fact.member);
-        this.#knowsNobody = false;
+        if (this.#awaitsFirstMember) this.#noteSelf(fact.member);
+        this.#awaitsFirstMember = false;
         break;
       case 'because':
         if (fact.isAlone) this.#aloneUs.add(this.#lastUs);
@@ -255,20 +255,20 @@ class Survey {
         this.#configurations++;
         this.#configuredUs = this.#lastUs;
         for (const refs of [fact.members.voters, fact.members.learners])
-          for (const ref of refs) this.#meet(ref);
+          for (const ref of refs) this.#noteMember(ref);
         break;
       case 'ask':
-        this.#meet(fact.to);
+        this.#noteMember(fact.to);
         break;
       case 'cast':
-        this.#meet(fact.candidate);
+        this.#noteMember(fact.candidate);
         break;
       case 'answer':
-        this.#meet(fact.voter);
+        this.#noteMember(fact.voter);
         break;
       case 'leader':
         // A name in a gossip payload may differ from the one in the member list.
-        if (fact.isHearsay !== true) this.#meet(fact.leader ?? '');
+        if (fact.isHearsay !== true) this.#noteMember(fact.leader ?? '');
         break;
       case 'preVotes':
         this.#hasPreVotes = true;
@@ -282,10 +282,10 @@ class Survey {
   }
 }
 
-export function lengthOf({ fromUs, toUs }: Silence): number {
+export function silenceDuration({ fromUs, toUs }: Silence): number {
   return toUs - fromUs;
 }
 
-function isShared(fact: Fact): fact is SharedFact {
+function isShared(fact: LogFact): fact is SharedFact {
   return SHARED.has(fact.kind) && !('isHearsay' in fact);
 }

@@ -9,16 +9,16 @@ import type { MemberRef } from './facts.ts';
 const NAME_LENGTH_MAX = 32;
 
 /** All references to one member. */
-interface Known {
+interface MemberIdentity {
   readonly refs: Set<MemberRef>;
   /** The member's first id. */
   id: MemberRef | undefined;
   called: string | undefined;
 }
 
-export class Members {
-  readonly #known = new Map<MemberRef, Known>();
-  #names: ReadonlyMap<Known, NodeId> | undefined;
+export class MemberRegistry {
+  readonly #known = new Map<MemberRef, MemberIdentity>();
+  #names: ReadonlyMap<MemberIdentity, NodeId> | undefined;
 
   /** Merges the references to the server that wrote one log. It may have restarted with a different id. */
   joinOwn(refs: readonly MemberRef[]): void {
@@ -68,7 +68,7 @@ export class Members {
     );
   }
 
-  #of(ref: MemberRef): Known {
+  #of(ref: MemberRef): MemberIdentity {
     let known = this.#known.get(ref);
     if (known === undefined) {
       known = { refs: new Set([ref]), id: refKindOf(ref) === 'id' ? ref : undefined, called: undefined };
@@ -78,7 +78,7 @@ export class Members {
     return known;
   }
 
-  #merge(into: Known, other: Known): void {
+  #merge(into: MemberIdentity, other: MemberIdentity): void {
     if (into === other) return;
     into.called ??= other.called;
     into.id ??= other.id;
@@ -89,8 +89,8 @@ export class Members {
     }
   }
 
-  #nameAll(): Map<Known, NodeId> {
-    const names = new Map<Known, NodeId>();
+  #nameAll(): Map<MemberIdentity, NodeId> {
+    const names = new Map<MemberIdentity, NodeId>();
     const taken = new Set<NodeId>();
     for (const known of new Set(this.#known.values())) {
       const [ref = ''] = known.refs;

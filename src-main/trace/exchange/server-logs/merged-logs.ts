@@ -4,15 +4,15 @@
  */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { readLines } from '../lines.ts';
-import { effectIn, causeIn, type Cause, type Placed } from './causes.ts';
-import { commonUs, type ServerClock } from './clocks.ts';
-import type { Fact } from './facts.ts';
-import { LogLines } from './log-line.ts';
-import { LINE_BYTES_MAX, yearOf } from './log-survey.ts';
-import { factsOf } from './log-system.ts';
-import type { Members } from './members.ts';
+import { requiredCause, producedCause, type CauseKey, type CauseOccurrence } from './causes.ts';
+import { toCommonClock, type ServerClock } from './clocks.ts';
+import type { LogFact } from './facts.ts';
+import { LogLineParser } from './log-line.ts';
+import { LINE_BYTES_MAX, fileModifiedYear } from './log-survey.ts';
+import { parseLogFacts } from './log-system.ts';
+import type { MemberRegistry } from './members.ts';
 import { resolveCandidacy } from './pre-votes.ts';
-import { knownUntilUs, type LoggingServer } from './servers.ts';
+import { duplicatesEndUs, type LoggingServer } from './servers.ts';
 
 const SECOND_US = 1_000_000;
 /** The maximum skew between aligned clocks. A matching line that is later than this is unrelated. */
@@ -21,50 +21,50 @@ const QUIET_US = 50_000;
 const STARTS_WITHIN_US = 5 * SECOND_US;
 
 /** Marks the end of an incarnation: either the server restarts after this, or its log ends. */
-export interface Ended {
+export interface IncarnationEnd {
   readonly kind: 'ended';
   readonly isLast: boolean;
 }
 
 /** The facts of one line, or an end marker. */
-export interface Heard {
+export interface MergedLine {
   readonly node: NodeId;
   /** Microseconds since 1970, on the common clock. */
   readonly atUs: number;
-  readonly facts: readonly (Fact | Ended)[];
+  readonly facts: readonly (LogFact | IncarnationEnd)[];
 }
 
-export interface Merging {
+export interface MergeInput {
   readonly servers: readonly LoggingServer[];
   readonly clocks: readonly ServerClock[];
-  readonly members: Members;
+  readonly members: MemberRegistry;
   /** The actions of each server that are visible in other logs. */
-  readonly causes: ReadonlyMap<Cause, Placed>;
+  readonly causes: ReadonlyMap<CauseKey, CauseOccurrence>;
   /** Receives the progress of reading each file. */
   readonly progress: (file: string, bytesRead: number) => void;
 }
 
-export function* mergedLogs(merging: Merging): Generator<Heard> {
+export function* mergeLogs(merging: MergeInput): Generator<MergedLine> {
   yield* new Merge(merging).all();
 }
 
 class Merge {
-  readonly #members: Members;
-  readonly #streams: Generator<Heard>[];
-  readonly #heads: (Heard | undefined)[];
-  readonly #causes: ReadonlyMap<Cause, Placed>;
+  readonly #members: MemberRegistry;
+  readonly #streams: Generator<MergedLine>[];
+  readonly #heads: (MergedLine | undefined)[];
+  readonly #causes: ReadonlyMap<CauseKey, CauseOccurrence>;
   /** The number of times that each cause was emitted. `#shown` counts its effects. */
-  readonly #told = new Map<Cause, number>();
-  readonly #shown = new Map<Cause, number>();
+  readonly #emitted = new Map<CauseKey, number>();
+  readonly #shown = new Map<CauseKey, number>();
 
-  constructor(merging: Merging) {
+  constructor(merging: MergeInput) {
     this.#members = merging.members;
     this.#causes = merging.causes;
-    this.#streams = merging.servers.map((server, at) => heardFrom(server, merging.clocks[at], merging));
+    this.#streams = merging.servers.map((server, at) => readServerFacts(server, merging.clocks[at], merging));
     this.#heads = this.#streams.map(nextOf);
   }
 
-  *all(): Generator<Heard> {
+  *all(): Generator<MergedLine> {
     for (let first = this.#first(); first !== undefined; first = this.#first())
       yield* this.#take(first, new Set());
   }
@@ -78,7 +78,7 @@ class Merge {
   }
 
   /** @param waiting The servers whose next line is waiting for this one. */
-  *#take(server: number, waiting: ReadonlySet<number>): Generator<Heard> {
+  *#take(server: number, waiting: ReadonlySet<number>): Generator<MergedLine> {
     const head = this.#heads[server];
     if (head === undefined) return;
     const behind = new Set(waiting).add(server);
@@ -89,64 +89,65 @@ class Merge {
       // Two servers are waiting for each other, so a clock must have changed in between.
       if (behind.has(at)) continue;
       const isNear = (): boolean => (this.#heads[at]?.atUs ?? Infinity) < head.atUs + WAITS_MAX_US;
-      while ((this.#told.get(cause) ?? 0) < Math.min(shown, times) && isNear()) yield* this.#take(at, behind);
+      while ((this.#emitted.get(cause) ?? 0) < Math.min(shown, times) && isNear())
+        yield* this.#take(at, behind);
     }
     this.#heads[server] = nextOf(this.#streams[server]);
     this.#pass(head);
     yield head;
   }
 
-  #causesOf({ node, facts }: Heard): Cause[] {
+  #causesOf({ node, facts }: MergedLine): CauseKey[] {
     return facts.flatMap((fact) => {
-      const cause = fact.kind === 'ended' ? undefined : effectIn(fact, node, this.#members);
+      const cause = fact.kind === 'ended' ? undefined : requiredCause(fact, node, this.#members);
       return cause === undefined ? [] : [cause];
     });
   }
 
-  #pass({ node, facts }: Heard): void {
+  #pass({ node, facts }: MergedLine): void {
     for (const fact of facts) {
-      const cause = fact.kind === 'ended' ? undefined : causeIn(fact, node, this.#members);
-      if (cause !== undefined) this.#told.set(cause, (this.#told.get(cause) ?? 0) + 1);
+      const cause = fact.kind === 'ended' ? undefined : producedCause(fact, node, this.#members);
+      if (cause !== undefined) this.#emitted.set(cause, (this.#emitted.get(cause) ?? 0) + 1);
     }
   }
 }
 
-function nextOf(stream: Generator<Heard> | undefined): Heard | undefined {
+function nextOf(stream: Generator<MergedLine> | undefined): MergedLine | undefined {
   const next = stream?.next();
   return next === undefined || next.done === true ? undefined : next.value;
 }
 
 /** Yields the facts of one server, skipping lines that have none. */
-function* heardFrom(
+function* readServerFacts(
   { node, logs }: LoggingServer,
   clock: ServerClock | undefined,
-  { progress }: Merging,
-): Generator<Heard> {
+  { progress }: MergeInput,
+): Generator<MergedLine> {
   let lastUs = -Infinity;
   let isUp = false;
   let isBeginning = false;
-  let tellsBegins = false;
+  let logsProcessStart = false;
   // The last interval without lines. A process may log a few lines before the one that marks its start.
   let quiet = { fromUs: -Infinity, toUs: -Infinity };
-  const at = (us: number): number => (clock === undefined ? us : commonUs(clock, us));
+  const at = (us: number): number => (clock === undefined ? us : toCommonClock(clock, us));
   for (const log of logs) {
     const { file, system, passingMembers } = log;
     let members = 0;
-    const reading = new LogLines(yearOf(file));
-    const knownUs = knownUntilUs(log, lastUs);
+    const reading = new LogLineParser(fileModifiedYear(file));
+    const knownUs = duplicatesEndUs(log, lastUs);
     const options = { lineBytesMax: LINE_BYTES_MAX, progress: (bytes: number) => progress(file, bytes) };
     for (const { text } of readLines(file, options)) {
       const line = reading.read(text);
       if (line === undefined) continue;
       const ownUs = Math.max(line.atUs ?? lastUs, lastUs);
       if ((line.atUs ?? lastUs) <= knownUs) continue;
-      const facts = factsOf(system, line).filter(
+      const facts = parseLogFacts(system, line).filter(
         (fact) => fact.kind !== 'members' || !passingMembers.has(++members),
       );
-      tellsBegins ||= facts.some(({ kind }) => kind === 'begin');
+      logsProcessStart ||= facts.some(({ kind }) => kind === 'begin');
       // Vault can recreate its Raft instance without restarting the process.
       const begins =
-        !isBeginning && facts.some(({ kind }) => kind === 'begin' || (kind === 'start' && !tellsBegins));
+        !isBeginning && facts.some(({ kind }) => kind === 'begin' || (kind === 'start' && !logsProcessStart));
       const isBehindQuiet = ownUs - lastUs <= QUIET_US && quiet.toUs > ownUs - STARTS_WITHIN_US;
       const endedUs = isBehindQuiet ? quiet.fromUs : lastUs;
       // All earlier lines may belong to the startup of this same process.

@@ -2,7 +2,7 @@
  * Distinguishes pre-votes from real candidacies. hashicorp/raft logs "entering candidate state" with the next
  * term for both, although a pre-vote does not enter that term.
  */
-import type { Fact } from './facts.ts';
+import type { LogFact } from './facts.ts';
 import type { SurveyedLog } from './log-survey.ts';
 
 /**
@@ -13,7 +13,10 @@ export function resolvePreVotes(logs: readonly SurveyedLog[]): readonly Surveyed
   if (!logs.some(({ hasPreVotes }) => hasPreVotes)) return logs;
   return logs.map((surveyed) => {
     const log = { ...surveyed, hasPreVotes: true };
-    const shared = log.shared.map((told) => ({ ...told, fact: resolveCandidacy(told.fact, told.atUs, log) }));
+    const shared = log.shared.map((timed) => ({
+      ...timed,
+      fact: resolveCandidacy(timed.fact, timed.atUs, log),
+    }));
     return { ...log, shared };
   });
 }
@@ -22,11 +25,11 @@ export function resolvePreVotes(logs: readonly SurveyedLog[]): readonly Surveyed
  * Returns the fact, or the pre-candidacy that it represents. `atUs` is the time of its line on its server's
  * clock.
  */
-export function resolveCandidacy<F extends Fact>(
+export function resolveCandidacy<F extends LogFact>(
   fact: F,
   atUs: number,
   { hasPreVotes, wonDirectlyUs }: SurveyedLog,
-): F | Extract<Fact, { kind: 'role' }> {
+): F | Extract<LogFact, { kind: 'role' }> {
   if (!hasPreVotes || fact.kind !== 'role' || fact.mayBePre !== true || wonDirectlyUs.has(atUs)) return fact;
   return { kind: 'role', to: 'pre-candidate', term: fact.term === undefined ? undefined : fact.term - 1 };
 }

@@ -3,22 +3,22 @@
  * were off.
  */
 import type { NodeId } from '../../../consensus/replica.ts';
-import { clockTime, commonUs, type Setting, type ServerClock } from './clocks.ts';
-import type { Hole } from './holes.ts';
+import { formatUtcTime, toCommonClock, type ClockOffset, type ServerClock } from './clocks.ts';
+import type { LogGap } from './holes.ts';
 import type { LoggingServer } from './servers.ts';
 
-export interface Remark {
+export interface ImportNote {
   readonly text: string;
   /** The time range that the note refers to, on the common clock. Absent if it refers to the whole run. */
   readonly fromUs?: number;
   readonly toUs?: number;
 }
 
-export interface Remarked {
+export interface ImportNotesInput {
   readonly nodes: readonly NodeId[];
   readonly servers: readonly LoggingServer[];
   readonly clocks: readonly ServerClock[];
-  readonly holes: readonly Hole[];
+  readonly holes: readonly LogGap[];
 }
 
 const SECOND_US = 1_000_000;
@@ -27,7 +27,7 @@ const MINUTE_US = 60 * SECOND_US;
 const NOTABLE_US = SECOND_US / 4;
 const SURE_US = 2 * SECOND_US;
 
-export function remarksOn({ nodes, servers, clocks, holes }: Remarked): Remark[] {
+export function buildImportNotes({ nodes, servers, clocks, holes }: ImportNotesInput): ImportNote[] {
   const logging = new Set(servers.map(({ node }) => node));
   const missing = nodes.filter((node) => !logging.has(node));
   return [
@@ -45,13 +45,13 @@ export function remarksOn({ nodes, servers, clocks, holes }: Remarked): Remark[]
   ];
 }
 
-function remarkOnName({ node }: LoggingServer): Remark {
+function remarkOnName({ node }: LoggingServer): ImportNote {
   return {
     text: `The log of ${node} does not identify the member that wrote it, so the node is named after its file.`,
   };
 }
 
-function remarkOnLevel({ node }: LoggingServer): Remark {
+function remarkOnLevel({ node }: LoggingServer): ImportNote {
   return {
     text: `The log of ${node} contains no election messages. Servers log them at level INFO or a more detailed one.`,
   };
@@ -59,58 +59,60 @@ function remarkOnLevel({ node }: LoggingServer): Remark {
 
 function remarksOnClock(
   node: NodeId,
-  settings: readonly Setting[],
+  settings: readonly ClockOffset[],
   isZoned: boolean,
   servers: number,
-): Remark[] {
+): ImportNote[] {
   const [first] = settings;
   const last = settings.at(-1);
   if (first === undefined || last === undefined || servers < 2) return [];
-  const remarks: Remark[] = [];
+  const remarks: ImportNote[] = [];
   const isMoved = Math.abs(first.aheadUs - last.aheadUs) >= NOTABLE_US;
   if (isMoved)
     remarks.push({
-      text: `The clock of ${node} was changed or drifted during the run. It was ${offWords(first.aheadUs)} at first and ${offWords(last.aheadUs)} at the end.`,
+      text: `The clock of ${node} was changed or drifted during the run. It was ${formatOffset(first.aheadUs)} at first and ${formatOffset(last.aheadUs)} at the end.`,
       fromUs: last.fromUs,
       toUs: last.fromUs,
     });
   else if (Math.abs(last.aheadUs) >= NOTABLE_US) {
     const zone = isZoned ? '' : ', including any time zone difference, because its log has no time zone';
-    remarks.push({ text: `The clock of ${node} was ${offWords(last.aheadUs)}${sureWords(last)}${zone}.` });
+    remarks.push({
+      text: `The clock of ${node} was ${formatOffset(last.aheadUs)}${formatUncertainty(last)}${zone}.`,
+    });
   }
-  if (last.sureUs === Infinity)
+  if (last.uncertaintyUs === Infinity)
     remarks.push({
       text: `The clock of ${node} could not be verified against other logs, so its timestamps are trusted.`,
     });
-  else if (last.sureUs > SURE_US && Math.abs(last.aheadUs) < NOTABLE_US)
+  else if (last.uncertaintyUs > SURE_US && Math.abs(last.aheadUs) < NOTABLE_US)
     remarks.push({
-      text: `The clock of ${node} is assumed to be correct, but may have been off by up to ${span(last.sureUs)}.`,
+      text: `The clock of ${node} is assumed to be correct, but may have been off by up to ${span(last.uncertaintyUs)}.`,
     });
   return remarks;
 }
 
-function offWords(aheadUs: number): string {
+function formatOffset(aheadUs: number): string {
   if (Math.abs(aheadUs) < NOTABLE_US) return 'correct';
   return `${span(Math.abs(aheadUs))} ${aheadUs > 0 ? 'ahead' : 'behind'}`;
 }
 
-function sureWords({ sureUs }: Setting): string {
-  return sureUs === Infinity ? '' : ` (± ${span(Math.max(sureUs, 1_000))})`;
+function formatUncertainty({ uncertaintyUs }: ClockOffset): string {
+  return uncertaintyUs === Infinity ? '' : ` (± ${span(Math.max(uncertaintyUs, 1_000))})`;
 }
 
-function remarkOnHole({ node, fromUs, toUs }: Hole): Remark {
+function remarkOnHole({ node, fromUs, toUs }: LogGap): ImportNote {
   if (fromUs === -Infinity)
     return {
-      text: `The log of ${node} starts at ${clockTime(toUs)}, but the server was active earlier. An older log file may be missing.`,
+      text: `The log of ${node} starts at ${formatUtcTime(toUs)}, but the server was active earlier. An older log file may be missing.`,
       toUs,
     };
   if (toUs === Infinity)
     return {
-      text: `The log of ${node} ends at ${clockTime(fromUs)}, but the server was active later. A newer log file may be missing.`,
+      text: `The log of ${node} ends at ${formatUtcTime(fromUs)}, but the server was active later. A newer log file may be missing.`,
       fromUs,
     };
   return {
-    text: `The log of ${node} is missing lines between ${clockTime(fromUs)} and ${clockTime(toUs)}. Other servers responded to it during that time.`,
+    text: `The log of ${node} is missing lines between ${formatUtcTime(fromUs)} and ${formatUtcTime(toUs)}. Other servers responded to it during that time.`,
     fromUs,
     toUs,
   };
@@ -120,9 +122,9 @@ function remarkOnHole({ node, fromUs, toUs }: Hole): Remark {
 function remarksOnEnds(
   servers: readonly LoggingServer[],
   clocks: readonly ServerClock[],
-  holes: readonly Hole[],
-): Remark[] {
-  const stretches = servers.map(({ node, logs }, at) => {
+  holes: readonly LogGap[],
+): ImportNote[] {
+  const ranges = servers.map(({ node, logs }, at) => {
     const clock = clocks[at] ?? { settings: [] };
     const longestUs = Math.max(
       0,
@@ -130,22 +132,22 @@ function remarksOnEnds(
     );
     return {
       node,
-      fromUs: commonUs(clock, logs[0]?.firstUs ?? 0),
-      toUs: commonUs(clock, logs.at(-1)?.lastUs ?? 0),
+      fromUs: toCommonClock(clock, logs[0]?.firstUs ?? 0),
+      toUs: toCommonClock(clock, logs.at(-1)?.lastUs ?? 0),
       usualUs: Math.max(MINUTE_US, longestUs),
     };
   });
-  const firstUs = Math.min(...stretches.map(({ fromUs }) => fromUs));
-  const lastUs = Math.max(...stretches.map(({ toUs }) => toUs));
-  return stretches.flatMap(({ node, fromUs, toUs, usualUs }) => {
-    const told = holes.filter((hole) => hole.node === node);
-    const remarks: Remark[] = [];
-    if (fromUs - firstUs > usualUs && !told.some((hole) => hole.fromUs === -Infinity))
+  const firstUs = Math.min(...ranges.map(({ fromUs }) => fromUs));
+  const lastUs = Math.max(...ranges.map(({ toUs }) => toUs));
+  return ranges.flatMap(({ node, fromUs, toUs, usualUs }) => {
+    const nodeGaps = holes.filter((hole) => hole.node === node);
+    const remarks: ImportNote[] = [];
+    if (fromUs - firstUs > usualUs && !nodeGaps.some((hole) => hole.fromUs === -Infinity))
       remarks.push({
         text: `The log of ${node} starts ${span(fromUs - firstUs)} later than the earliest log.`,
         toUs: fromUs,
       });
-    if (lastUs - toUs > usualUs && !told.some((hole) => hole.toUs === Infinity))
+    if (lastUs - toUs > usualUs && !nodeGaps.some((hole) => hole.toUs === Infinity))
       remarks.push({
         text: `The log of ${node} ends ${span(lastUs - toUs)} earlier than the latest log.`,
         fromUs: toUs,

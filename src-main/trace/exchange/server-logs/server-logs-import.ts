@@ -3,16 +3,16 @@
  * and the leaders. The second merges all lines and converts them to events.
  */
 import { v7 as uuid } from 'uuid';
-import { importedHeader } from '../imported-header.ts';
+import { createImportedHeader } from '../imported-header.ts';
 import type { ImportedRun, ImportJob } from '../importing.ts';
-import { ExchangeRefused } from '../output-file.ts';
+import { ExchangeError } from '../output-file.ts';
 import { SourceClock } from '../source-clock.ts';
 import { surveyCluster, type SurveyedCluster } from './cluster-survey.ts';
-import { FilesProgress, logFilesOf } from './log-files.ts';
-import { mergedLogs } from './merged-logs.ts';
-import { remarksOn, type Remark } from './remarks.ts';
-import { ServerRun, type Recording } from './server-run.ts';
-import { silencedLeaders } from './silenced-leaders.ts';
+import { FilesProgress, identifyLogFiles } from './log-files.ts';
+import { mergeLogs } from './merged-logs.ts';
+import { buildImportNotes, type ImportNote } from './remarks.ts';
+import { ServerRun, type EventSink } from './server-run.ts';
+import { findSilentLeaders } from './silenced-leaders.ts';
 
 const DAY_US = 86_400 * 1_000_000;
 /** The longest time range that a trace can represent. */
@@ -21,26 +21,26 @@ const TITLE_LENGTH_MAX = 120;
 
 /** @throws ExchangeRefused with the file at fault and a suggested fix. */
 export function importServerLogs(job: ImportJob): ImportedRun {
-  const files = logFilesOf(job);
+  const files = identifyLogFiles(job);
   const progress = new FilesProgress(files, job.progress);
   const cluster = surveyCluster(files, progress);
   const clock = new SourceClock(job.spools);
   const recording = new RunClock(clock, cluster);
   const run = new ServerRun(cluster, recording);
   const between = tasksBetweenLines(cluster, run);
-  progress.again();
-  for (const heard of mergedLogs({ ...cluster, progress: progress.of })) {
-    for (let task = between.at(-1); task !== undefined && task.atUs <= heard.atUs; task = between.at(-1)) {
+  progress.startSecondPass();
+  for (const line of mergeLogs({ ...cluster, progress: progress.of })) {
+    for (let task = between.at(-1); task !== undefined && task.atUs <= line.atUs; task = between.at(-1)) {
       between.pop();
       task.run();
     }
-    run.take(heard);
+    run.take(line);
   }
   run.finish();
   clock.record('lab', { kind: 'run-stopped', reason: 'end of the logs' });
   job.spools.close();
-  const remarks = remarksOn(cluster);
-  const header = importedHeader(
+  const remarks = buildImportNotes(cluster);
+  const header = createImportedHeader(
     { ...job, name: files.map(({ name }) => name).join(', ') },
     {
       format: 'server-logs',
@@ -75,12 +75,12 @@ interface Task {
 /** Returns the inferred changes that have no log line of their own, latest first. */
 function tasksBetweenLines(cluster: SurveyedCluster, run: ServerRun): Task[] {
   const { leaderships, holes } = cluster;
-  const tasks: Task[] = silencedLeaders(cluster).map(({ leadership, atUs, reason }) => ({
+  const tasks: Task[] = findSilentLeaders(cluster).map(({ leadership, atUs, reason }) => ({
     atUs,
     run: () => run.silence(leadership, atUs, reason),
   }));
   for (const leadership of leaderships) {
-    if (leadership.isTold) continue;
+    if (leadership.isLogged) continue;
     const { fromUs, toUs } = leadership;
     tasks.push({ atUs: fromUs, run: () => run.lead(leadership, fromUs, true) });
     if (toUs !== undefined) tasks.push({ atUs: toUs, run: () => run.lead(leadership, toUs, false) });
@@ -91,7 +91,7 @@ function tasksBetweenLines(cluster: SurveyedCluster, run: ServerRun): Task[] {
 }
 
 /** Converts common-clock times to run times, which start at the first line. */
-class RunClock implements Recording {
+class RunClock implements EventSink {
   readonly #clock: SourceClock;
   readonly #nodes: SurveyedCluster['nodes'];
   #startUs: number | undefined;
@@ -105,22 +105,22 @@ class RunClock implements Recording {
     const isFirst = this.#startUs === undefined;
     this.#startUs ??= atUs;
     if (atUs - this.#startUs > LASTS_MAX_US)
-      throw new ExchangeRefused(
+      throw new ExchangeError(
         `The logs cover more than the maximum run length of ${LASTS_MAX_US / DAY_US} days. Import only the days around the incident.`,
       );
     this.#clock.lineAt(this.#ns(atUs), this.#startUs / 1e6);
     if (isFirst) this.#clock.record('lab', { kind: 'run-started', nodes: this.#nodes });
   }
 
-  readonly begin: Recording['begin'] = (source) => this.#clock.begin(source);
+  readonly begin: EventSink['begin'] = (source) => this.#clock.begin(source);
 
-  readonly record: Recording['record'] = (source, event, cause) =>
+  readonly record: EventSink['record'] = (source, event, cause) =>
     this.#clock.record(source, event, cause ?? null);
 
-  readonly miss: Recording['miss'] = (source) => this.#clock.miss(source);
+  readonly miss: EventSink['miss'] = (source) => this.#clock.miss(source);
 
   /** Converts a note to a bookmark row, so that it is visible when the run is opened. */
-  bookmark({ text, fromUs, toUs }: Remark, now: string): Record<string, string | number | null> {
+  bookmark({ text, fromUs, toUs }: ImportNote, now: string): Record<string, string | number | null> {
     const fromNs = fromUs === undefined ? null : this.#ns(fromUs);
     const toNs = toUs === undefined ? null : this.#ns(toUs);
     const [title = text, ...rest] = text.split(/(?<=\.) /);

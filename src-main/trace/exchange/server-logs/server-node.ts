@@ -1,15 +1,15 @@
 /** Tracks one member from its own log or from other members' logs, and converts facts to events. */
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../consensus/replica.ts';
-import type { EventPayload, Provenance, Via } from '../../model/events.ts';
+import type { EventPayload, Provenance, EventDerivation } from '../../model/events.ts';
 import type { LogRun } from '../../model/state.ts';
 import { UNKNOWN_TERM } from '../etcd-log.ts';
 import type { LogEnd } from './facts.ts';
 
 /** A node's event with its provenance. */
-export type Known = EventPayload & Provenance & { readonly via: Via };
+export type ServerEvent = EventPayload & Provenance & { readonly via: EventDerivation };
 
 /** The initial state of a member, as far as its log reports it. */
-interface Found {
+interface InitialState {
   readonly term?: Term | undefined;
   readonly applied?: LogIndex | undefined;
   readonly last?: LogEnd | undefined;
@@ -40,7 +40,7 @@ export class ServerNode {
   }
 
   /** Starts the member. This is also used when it is found running without a logged start. */
-  start({ term = this.term, applied = 0, last }: Found, via: Via): Known {
+  start({ term = this.term, applied = 0, last }: InitialState, via: EventDerivation): ServerEvent {
     this.isUp = true;
     this.term = term;
     this.role = 'follower';
@@ -70,9 +70,9 @@ export class ServerNode {
   /** Enters a higher term. Returns no events if the member is already in that term or a later one. */
   enterTerm(
     term: Term | undefined,
-    via: Via,
+    via: EventDerivation,
     reason = this.#reason ?? 'it learned of a higher term',
-  ): Known[] {
+  ): ServerEvent[] {
     if (term === undefined || term <= this.term) return [];
     const from = this.term;
     this.term = term;
@@ -81,7 +81,7 @@ export class ServerNode {
   }
 
   /** @param isAssumed True if `term` is a guess. */
-  become(to: Role, term: Term | undefined, via: Via, isAssumed = false): Known[] {
+  become(to: Role, term: Term | undefined, via: EventDerivation, isAssumed = false): ServerEvent[] {
     const reason = this.#reason ?? this.#ownReason(to);
     const events = this.enterTerm(term, via, reason);
     // A candidate that starts another election gets a role event even though its role is unchanged.
@@ -107,7 +107,12 @@ export class ServerNode {
   }
 
   /** @param isAssumed True if `term` is a guess. */
-  follow(leader: NodeId | null, term: Term | undefined, via: Via, isAssumed = false): Known[] {
+  follow(
+    leader: NodeId | null,
+    term: Term | undefined,
+    via: EventDerivation,
+    isAssumed = false,
+  ): ServerEvent[] {
     const events = this.enterTerm(
       term,
       via,
@@ -119,7 +124,7 @@ export class ServerNode {
     return [...events, { kind: 'leader', term: this.term, leader, via, ...assumed }];
   }
 
-  vote(candidate: NodeId, term: Term, reason: string, via: Via): Known[] {
+  vote(candidate: NodeId, term: Term, reason: string, via: EventDerivation): ServerEvent[] {
     const events = this.enterTerm(term, via, `${candidate} requested its vote`);
     if (term < this.term || this.#votedFor === candidate) return events;
     this.#votedFor = candidate;
@@ -127,17 +132,24 @@ export class ServerNode {
   }
 
   /** Counts a vote reply that this candidate received. */
-  count(voter: NodeId, term: Term, isPre: boolean, granted: boolean, needed: number, via: Via): Known {
+  count(
+    voter: NodeId,
+    term: Term,
+    isPre: boolean,
+    granted: boolean,
+    needed: number,
+    via: EventDerivation,
+  ): ServerEvent {
     if (granted) this.#granted.add(voter);
     const votes = this.#granted.size;
     return { kind: 'tally', term, ...(isPre ? { pre: true } : {}), voter, granted, votes, needed, via };
   }
 
   /** Sets the configuration. Returns no events if it is unchanged. */
-  configure(configuration: Configuration, via: Via): Known[] {
+  configure(configuration: Configuration, via: EventDerivation): ServerEvent[] {
     if (JSON.stringify(configuration) === JSON.stringify(this.#configuration)) return [];
     this.#configuration = configuration;
-    const events: Known[] = [
+    const events: ServerEvent[] = [
       { kind: 'configuration', stage: 'committed', index: this.last.index, configuration, via },
     ];
     const isLearner = configuration.learners.includes(this.id);
@@ -154,7 +166,7 @@ export class ServerNode {
   }
 
   /** Sets the state of a link. Returns no events if it is unchanged. */
-  link(peer: NodeId, isUp: boolean, reason: string): Known[] {
+  link(peer: NodeId, isUp: boolean, reason: string): ServerEvent[] {
     if (this.#links.get(peer) === isUp) return [];
     this.#links.set(peer, isUp);
     return [{ kind: 'link', peer, state: isUp ? 'up' : 'down', reason, via: 'log' }];

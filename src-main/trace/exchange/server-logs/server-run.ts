@@ -1,28 +1,28 @@
 /** Converts the merged facts of a cluster's servers to the events of a run. */
 import type { Configuration, NodeId } from '../../../consensus/replica.ts';
 import type { EventId } from '../../model/events.ts';
-import { byNumber } from '../../model/reducer.ts';
+import { compareNodeIds } from '../../model/reducer.ts';
 import type { SurveyedCluster } from './cluster-survey.ts';
-import { Complaints } from './complaints.ts';
-import type { Fact, MemberRef, ToldMembers } from './facts.ts';
+import { WarningBursts } from './complaints.ts';
+import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
 import type { Leadership } from './leaderships.ts';
-import type { Ended, Heard } from './merged-logs.ts';
-import { ServerNode, type Known } from './server-node.ts';
+import type { IncarnationEnd, MergedLine } from './merged-logs.ts';
+import { ServerNode, type ServerEvent } from './server-node.ts';
 import { VoteMessages } from './vote-messages.ts';
 
 /** The destination for events. Each event gets the time most recently passed to `moment`. */
-export interface Recording {
+export interface EventSink {
   moment(atUs: number): void;
   /** Starts a new incarnation of the source. */
   begin(source: string): void;
-  record(source: string, event: Known, cause?: EventId): EventId;
+  record(source: string, event: ServerEvent, cause?: EventId): EventId;
   /** Records a gap for something that the source did but did not log. */
   miss(source: string): void;
 }
 
 /** The facts that only a running member can log. */
-type ToldOfRunning = Extract<
-  Fact,
+type RunningNodeFact = Extract<
+  LogFact,
   {
     kind:
       | 'because'
@@ -43,10 +43,10 @@ type RunFacts = Pick<SurveyedCluster, 'members' | 'nodes' | 'servers' | 'counted
 
 export class ServerRun {
   readonly #facts: RunFacts;
-  readonly #to: Recording;
+  readonly #to: EventSink;
   readonly #logging: ReadonlySet<NodeId>;
   readonly #nodes = new Map<NodeId, ServerNode>();
-  readonly #complaints = new Map<NodeId, Complaints>();
+  readonly #complaints = new Map<NodeId, WarningBursts>();
   readonly #messages: VoteMessages;
   /** The incarnations whose log has ended but whose exit has not been confirmed yet. */
   readonly #silent = new Map<NodeId, { incarnation: number }>();
@@ -58,19 +58,19 @@ export class ServerRun {
   /** The nodes whose current incarnation has a logged start. */
   readonly #started = new Set<NodeId>();
 
-  constructor(facts: RunFacts, to: Recording) {
+  constructor(facts: RunFacts, to: EventSink) {
     this.#facts = facts;
     this.#logging = new Set(facts.servers.map(({ node }) => node));
     this.#to = to;
-    const telling = facts.servers.filter(({ logs }) => logs.every(({ system }) => system === 'etcd'));
-    this.#messages = new VoteMessages(to, facts.counted, new Set(telling.map(({ node }) => node)));
+    const etcdServers = facts.servers.filter(({ logs }) => logs.every(({ system }) => system === 'etcd'));
+    this.#messages = new VoteMessages(to, facts.counted, new Set(etcdServers.map(({ node }) => node)));
   }
 
   /** Processes one line. Lines must be passed in time order. */
-  take({ node: id, atUs, facts }: Heard): void {
+  take({ node: id, atUs, facts }: MergedLine): void {
     this.#to.moment(atUs);
-    this.#endCrowds(atUs);
-    for (const fact of facts) this.#told(this.#node(id), fact, atUs);
+    this.#flushWarnings(atUs);
+    for (const fact of facts) this.#applyFact(this.#node(id), fact, atUs);
   }
 
   /** Starts or ends a leadership that is inferred from other servers' logs. */
@@ -105,10 +105,10 @@ export class ServerRun {
   }
 
   finish(): void {
-    this.#endCrowds(Infinity);
+    this.#flushWarnings(Infinity);
   }
 
-  #told(node: ServerNode, fact: Fact | Ended, atUs: number): void {
+  #applyFact(node: ServerNode, fact: LogFact | IncarnationEnd, atUs: number): void {
     switch (fact.kind) {
       case 'start':
         this.#beginning.delete(node.id);
@@ -147,7 +147,7 @@ export class ServerRun {
     }
   }
 
-  #change(node: ServerNode, fact: ToldOfRunning, atUs: number): void {
+  #change(node: ServerNode, fact: RunningNodeFact, atUs: number): void {
     const { members } = this.#facts;
     switch (fact.kind) {
       case 'because':
@@ -211,7 +211,7 @@ export class ServerRun {
   }
 
   /** Infers the candidacy of a member without a log from the vote requests that others received. */
-  #meetCandidate(id: NodeId, { pre, term }: Extract<Fact, { kind: 'cast' }>): void {
+  #meetCandidate(id: NodeId, { pre, term }: Extract<LogFact, { kind: 'cast' }>): void {
     if (pre || term === undefined || this.#logging.has(id)) return;
     const candidate = this.#running(id, term - 1);
     if (candidate.term < term) this.#recordAll(candidate, candidate.become('candidate', term, 'derived'));
@@ -219,7 +219,7 @@ export class ServerRun {
 
   #follow(
     node: ServerNode,
-    { leader, term, isHearsay }: Extract<Fact, { kind: 'leader' }>,
+    { leader, term, isHearsay }: Extract<LogFact, { kind: 'leader' }>,
     atUs: number,
   ): void {
     if (leader === undefined) {
@@ -243,7 +243,7 @@ export class ServerRun {
       this.#recordAll(follower, follower.become('follower', undefined, 'derived'));
   }
 
-  #count(node: ServerNode, { voter: ref, term, pre, granted }: Extract<Fact, { kind: 'answer' }>): void {
+  #count(node: ServerNode, { voter: ref, term, pre, granted }: Extract<LogFact, { kind: 'answer' }>): void {
     const voter = this.#facts.members.nodeOf(ref);
     const cause =
       voter === node.id
@@ -254,7 +254,7 @@ export class ServerRun {
     this.#to.record(node.id, node.count(voter, asked, pre, granted, needed, 'log'), cause);
   }
 
-  #begin(node: ServerNode, started: Known): void {
+  #begin(node: ServerNode, started: ServerEvent): void {
     this.#incarnations.set(node.id, (this.#incarnations.get(node.id) ?? 0) + 1);
     this.#to.begin(node.id);
     this.#to.record(node.id, started);
@@ -309,12 +309,12 @@ export class ServerRun {
     this.#to.record('lab', { kind: 'process-exited', node: id, of, code: null, ...how });
   }
 
-  #endCrowds(nowUs: number): void {
+  #flushWarnings(nowUs: number): void {
     for (const [id, complaints] of this.#complaints)
-      for (const event of complaints.over(nowUs)) this.#to.record(id, event);
+      for (const event of complaints.takeEnded(nowUs)) this.#to.record(id, event);
   }
 
-  #recordAll(node: ServerNode, events: readonly Known[]): void {
+  #recordAll(node: ServerNode, events: readonly ServerEvent[]): void {
     for (const event of events) this.#to.record(node.id, event);
   }
 
@@ -327,18 +327,18 @@ export class ServerRun {
     return node;
   }
 
-  #complaintsOf(id: NodeId): Complaints {
+  #complaintsOf(id: NodeId): WarningBursts {
     let complaints = this.#complaints.get(id);
     if (complaints === undefined) {
-      complaints = new Complaints();
+      complaints = new WarningBursts();
       this.#complaints.set(id, complaints);
     }
     return complaints;
   }
 
-  #configurationOf({ voters, outgoing, learners, learnersNext, autoLeave }: ToldMembers): Configuration {
+  #configurationOf({ voters, outgoing, learners, learnersNext, autoLeave }: LoggedMembers): Configuration {
     const named = (refs: readonly MemberRef[]): NodeId[] =>
-      refs.map((ref) => this.#facts.members.nodeOf(ref)).sort(byNumber);
+      refs.map((ref) => this.#facts.members.nodeOf(ref)).sort(compareNodeIds);
     return {
       voters: named(voters),
       outgoing: named(outgoing),

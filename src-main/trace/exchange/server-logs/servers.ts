@@ -1,9 +1,9 @@
 /** Groups log files by server. A rotated log has several files, and some logs never identify their server. */
 import type { NodeId } from '../../../consensus/replica.ts';
-import { byNumber } from '../../model/reducer.ts';
+import { compareNodeIds } from '../../model/reducer.ts';
 import type { MemberRef } from './facts.ts';
 import type { SurveyedLog } from './log-survey.ts';
-import { refKindOf, type Members } from './members.ts';
+import { refKindOf, type MemberRegistry } from './members.ts';
 import { nameRef } from './values.ts';
 
 /** A server whose log was provided. */
@@ -21,28 +21,28 @@ const SECOND_US = 1_000_000;
  * Returns the time up to which a file's lines duplicate those of earlier files. If the file merely continues
  * the previous one, nothing is skipped, because both may contain the same timestamp.
  */
-export function knownUntilUs({ firstUs }: Pick<SurveyedLog, 'firstUs'>, lastUs: number): number {
+export function duplicatesEndUs({ firstUs }: Pick<SurveyedLog, 'firstUs'>, lastUs: number): number {
   return firstUs < lastUs - SECOND_US ? lastUs : -Infinity;
 }
 
 /** Returns the server's election facts without duplicates. */
-export function sharedIn({ logs }: LoggingServer): SurveyedLog['shared'] {
+export function collectSharedFacts({ logs }: LoggingServer): SurveyedLog['shared'] {
   let lastUs = -Infinity;
   return logs.flatMap((log) => {
-    const knownUs = knownUntilUs(log, lastUs);
+    const knownUs = duplicatesEndUs(log, lastUs);
     lastUs = Math.max(lastUs, log.lastUs);
     return log.shared.filter(({ atUs }) => atUs > knownUs);
   });
 }
 
-export function serversOf(logs: readonly SurveyedLog[], members: Members): LoggingServer[] {
+export function groupLogsByServer(logs: readonly SurveyedLog[], members: MemberRegistry): LoggingServer[] {
   const owners = ownersOf(logs, members);
   nameByFiles(owners, members);
   const byNode = new Map<NodeId, { logs: SurveyedLog[]; isNamedByFile: boolean }>();
   for (const log of logs) {
     const owner = owners.get(log);
-    const ref = owner ?? nameRef(stemOf(log.name));
-    if (owner === undefined) members.join([ref], stemOf(log.name));
+    const ref = owner ?? nameRef(logFileStem(log.name));
+    if (owner === undefined) members.join([ref], logFileStem(log.name));
     const node = members.nodeOf(ref);
     const server = byNode.get(node) ?? { logs: [], isNamedByFile: owner === undefined };
     server.logs.push(log);
@@ -54,17 +54,17 @@ export function serversOf(logs: readonly SurveyedLog[], members: Members): Loggi
       logs: own.sort((a, b) => a.firstUs - b.firstUs || a.lastUs - b.lastUs),
       isNamedByFile,
     }))
-    .sort((a, b) => byNumber(a.node, b.node));
+    .sort((a, b) => compareNodeIds(a.node, b.node));
 }
 
 /**
  * Names servers after their files if each has a distinct file name, which is more readable than a
  * 36-character id.
  */
-function nameByFiles(owners: ReadonlyMap<SurveyedLog, MemberRef>, members: Members): void {
+function nameByFiles(owners: ReadonlyMap<SurveyedLog, MemberRef>, members: MemberRegistry): void {
   const byStem = new Map<string, MemberRef>();
   for (const [{ name }, owner] of owners) {
-    const stem = stemOf(name);
+    const stem = logFileStem(name);
     const other = byStem.get(stem);
     if (other !== undefined && !members.isSame(other, owner)) return;
     byStem.set(stem, owner);
@@ -76,7 +76,7 @@ function nameByFiles(owners: ReadonlyMap<SurveyedLog, MemberRef>, members: Membe
  * Determines which member wrote each log. A JSON log from hashicorp/raft names only its peers, so its owner
  * is found by elimination.
  */
-function ownersOf(logs: readonly SurveyedLog[], members: Members): Map<SurveyedLog, MemberRef> {
+function ownersOf(logs: readonly SurveyedLog[], members: MemberRegistry): Map<SurveyedLog, MemberRef> {
   const owners = new Map<SurveyedLog, MemberRef>();
   for (const log of logs) {
     const refs = [...log.self];
@@ -100,7 +100,7 @@ function ownersOf(logs: readonly SurveyedLog[], members: Members): Map<SurveyedL
 function candidatesFor(
   log: SurveyedLog,
   owners: ReadonlyMap<SurveyedLog, MemberRef>,
-  members: Members,
+  members: MemberRegistry,
 ): MemberRef[] {
   const isOther = (ref: MemberRef): boolean => [...log.others].some((other) => members.isSame(other, ref));
   // A log that overlaps in time must belong to a different server.
@@ -125,7 +125,7 @@ function isIn(node: NodeId, fileName: string): boolean {
  * Removes extensions and rotation suffixes: `consul-1.log.2` and `consul-1-2024-05-01T10-00-00.000.log` both
  * give `consul-1`.
  */
-export function stemOf(fileName: string): string {
+export function logFileStem(fileName: string): string {
   const stem = fileName
     .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[T_-][\d.-]+)?(?=\.|$)/, '')
     .replace(/(?:\.(?:log|txt|json|ndjson|out|\d+))+$/i, '');

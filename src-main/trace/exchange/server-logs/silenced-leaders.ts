@@ -1,12 +1,12 @@
 /** Finds leaders that were replaced while their own logs were silent, because they had stalled or exited. */
-import { clockTime, commonUs } from './clocks.ts';
+import { formatUtcTime, toCommonClock } from './clocks.ts';
 import type { SurveyedCluster } from './cluster-survey.ts';
 import type { Leadership } from './leaderships.ts';
 
 /** A running, connected leader logs a new leader or the loss of its followers within this time. */
 const HEARD_WITHIN_US = 1_000_000;
 
-export interface Silenced {
+export interface SilentLeader {
   readonly leadership: Leadership;
   /** The time at which the next leader took over. */
   readonly atUs: number;
@@ -15,10 +15,10 @@ export interface Silenced {
 
 type Surveyed = Pick<SurveyedCluster, 'leaderships' | 'servers' | 'clocks' | 'holes'>;
 
-export function silencedLeaders(cluster: Surveyed): Silenced[] {
+export function findSilentLeaders(cluster: Surveyed): SilentLeader[] {
   return cluster.leaderships.flatMap((leadership, at) => {
     const next = cluster.leaderships[at + 1];
-    if (!leadership.isTold || next === undefined || next.leader === leadership.leader) return [];
+    if (!leadership.isLogged || next === undefined || next.leader === leadership.leader) return [];
     const toUs = endOfSilence(leadership.leader, next.fromUs, cluster);
     if (toUs === undefined) return [];
     const isMissing = cluster.holes.some(
@@ -27,7 +27,7 @@ export function silencedLeaders(cluster: Surveyed): Silenced[] {
     const reason =
       isMissing || toUs === Infinity
         ? 'another leader was elected while its log was silent'
-        : `it stalled and logged nothing until ${clockTime(toUs)}`;
+        : `it stalled and logged nothing until ${formatUtcTime(toUs)}`;
     return [{ leadership, atUs: next.fromUs, reason }];
   });
 }
@@ -50,7 +50,8 @@ function endOfSilence(
     ...logs.map(({ lastUs }, index) => ({ fromUs: lastUs, toUs: logs[index + 1]?.firstUs ?? Infinity })),
   ];
   const silence = silences.find(
-    ({ fromUs, toUs }) => commonUs(clock, fromUs) <= atUs && commonUs(clock, toUs) >= atUs + HEARD_WITHIN_US,
+    ({ fromUs, toUs }) =>
+      toCommonClock(clock, fromUs) <= atUs && toCommonClock(clock, toUs) >= atUs + HEARD_WITHIN_US,
   );
-  return silence && commonUs(clock, silence.toUs);
+  return silence && toCommonClock(clock, silence.toUs);
 }

@@ -1,5 +1,5 @@
 /** Parses values as Go programs write them in logs. */
-import type { Fields } from './log-line.ts';
+import type { LogFields } from './log-line.ts';
 
 const UNITS_MS: Readonly<Record<string, number>> = {
   h: 3_600_000,
@@ -13,7 +13,7 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 };
 
 /** Converts a Go duration such as `1m2.5s` to milliseconds. Returns undefined if it is invalid. */
-export function durationMs(text: string): number | undefined {
+export function parseGoDuration(text: string): number | undefined {
   if (!/^(?:\d+(?:\.\d+)?(?:h|ms|m|s|us|µs|μs|ns))+$/.test(text)) return undefined;
   let ms = 0;
   for (const [, count, unit = ''] of text.matchAll(/(\d+(?:\.\d+)?)(ms|us|µs|μs|ns|h|m|s)/g))
@@ -22,30 +22,30 @@ export function durationMs(text: string): number | undefined {
 }
 
 /** Returns a field as a string, or an empty string if it is absent or is neither a string nor a number. */
-export function textIn(fields: Fields, name: string): string {
+export function getStringField(fields: LogFields, name: string): string {
   const value = fields[name];
   return typeof value === 'string' ? value : typeof value === 'number' ? String(value) : '';
 }
 
 /** Returns a field as a non-negative integer, or undefined if it is not one. The field may be a string. */
-export function countIn(fields: Fields, name: string): number | undefined {
-  const text = textIn(fields, name);
-  return text === '' ? undefined : countOf(text);
+export function getIntegerField(fields: LogFields, name: string): number | undefined {
+  const text = getStringField(fields, name);
+  return text === '' ? undefined : parseCount(text);
 }
 
 /** Parses an index or term. Returns undefined if the text is not a valid one. */
-export function countOf(text: string | undefined): number | undefined {
+export function parseCount(text: string | undefined): number | undefined {
   const count = text !== undefined && /^\d{1,16}$/.test(text) ? Number(text) : NaN;
   return Number.isSafeInteger(count) ? count : undefined;
 }
 
 /** Normalises an etcd member id, which etcd logs both with and without leading zeros. */
-export function idOf(hex: string | undefined): string {
+export function normalizeEtcdId(hex: string | undefined): string {
   return (hex ?? '').replace(/^0+(?=.)/, '');
 }
 
 /** Converts Go's signal description, such as `terminated`, to a signal name. */
-export function signalOf(text: string): string {
+export function toSignalName(text: string): string {
   return /interrupt/i.test(text) ? 'SIGINT' : 'SIGTERM';
 }
 

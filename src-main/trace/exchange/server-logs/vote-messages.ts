@@ -2,18 +2,18 @@
  * Reconstructs vote requests and replies as messages from the lines that the candidate and the voter logged.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
-import type { EventId, Via } from '../../model/events.ts';
-import { answerOf, type Cause } from './causes.ts';
-import type { Fact } from './facts.ts';
+import type { EventId, EventDerivation } from '../../model/events.ts';
+import { voteReplyKey, type CauseKey } from './causes.ts';
+import type { LogFact } from './facts.ts';
 import type { ServerNode } from './server-node.ts';
-import type { Recording } from './server-run.ts';
+import type { EventSink } from './server-run.ts';
 
-type Ask = Extract<Fact, { kind: 'ask' }>;
-type Cast = Pick<Extract<Fact, { kind: 'cast' }>, 'pre' | 'term' | 'granted' | 'reason' | 'behind'>;
-type Answer = Pick<Extract<Fact, { kind: 'answer' }>, 'term' | 'pre' | 'granted'>;
+type Ask = Extract<LogFact, { kind: 'ask' }>;
+type Cast = Pick<Extract<LogFact, { kind: 'cast' }>, 'pre' | 'term' | 'granted' | 'reason' | 'behind'>;
+type Answer = Pick<Extract<LogFact, { kind: 'answer' }>, 'term' | 'pre' | 'granted'>;
 
 /** The limit on in-flight messages. Beyond it, the oldest are treated as lost. */
-const UNDER_WAY_MAX = 10_000;
+const IN_FLIGHT_MAX = 10_000;
 
 /**
  * Records vote messages. A message whose arrival would not be logged is omitted, because it would look lost.
@@ -21,32 +21,38 @@ const UNDER_WAY_MAX = 10_000;
  * the election.
  */
 export class VoteMessages {
-  readonly #to: Recording;
-  readonly #counted: ReadonlySet<Cause>;
+  readonly #to: EventSink;
+  readonly #counted: ReadonlySet<CauseKey>;
   /** The members that log every vote request that they receive. */
-  readonly #telling: ReadonlySet<NodeId>;
-  readonly #underWay = new Map<string, EventId>();
+  readonly #votersWithLogs: ReadonlySet<NodeId>;
+  readonly #inFlight = new Map<string, EventId>();
   /** The term of the latest request, keyed by type, candidate and voter. */
   readonly #asked = new Map<string, Term>();
   #unsent = 0;
 
-  constructor(to: Recording, counted: ReadonlySet<Cause>, telling: ReadonlySet<NodeId>) {
+  constructor(to: EventSink, counted: ReadonlySet<CauseKey>, votersWithLogs: ReadonlySet<NodeId>) {
     this.#to = to;
     this.#counted = counted;
-    this.#telling = telling;
+    this.#votersWithLogs = votersWithLogs;
   }
 
   ask(candidate: ServerNode, to: NodeId, { pre, term, last }: Ask): void {
     const type = pre ? 'PreVote' : 'RequestVote';
     const asked = pre ? term + 1 : term;
     this.#asked.set(`${type} ${candidate.id}>${to}`, asked);
-    if (!this.#telling.has(to) && !this.#counted.has(answerOf(to, candidate.id, term, pre))) return;
+    if (!this.#votersWithLogs.has(to) && !this.#counted.has(voteReplyKey(to, candidate.id, term, pre)))
+      return;
     const body = last === undefined ? {} : { lastLogIndex: last.index, lastLogTerm: last.term };
     this.#send(candidate.id, to, type, asked, body, 'log');
   }
 
   /** Records the delivery of a request and the sending of its reply. */
-  cast(voter: ServerNode, candidate: NodeId, { pre, term, granted, reason, behind }: Cast, via: Via): void {
+  cast(
+    voter: ServerNode,
+    candidate: NodeId,
+    { pre, term, granted, reason, behind }: Cast,
+    via: EventDerivation,
+  ): void {
     const type = pre ? 'PreVote' : 'RequestVote';
     const asked = this.#askedIn(type, candidate, voter.id, term);
     if (asked === undefined) return;
@@ -61,7 +67,7 @@ export class VoteMessages {
         { kind: 'refuse', what: type, peer: candidate, reason, ...code, via },
         request,
       );
-    if (!this.#counted.has(answerOf(voter.id, candidate, pre ? asked - 1 : asked, pre))) return;
+    if (!this.#counted.has(voteReplyKey(voter.id, candidate, pre ? asked - 1 : asked, pre))) return;
     const body = granted ? { granted } : { granted, reason };
     this.#send(voter.id, candidate, `${type}Reply`, asked, body, 'derived', request);
   }
@@ -70,7 +76,7 @@ export class VoteMessages {
   answer(candidate: ServerNode, voter: ServerNode, { term, pre, granted }: Answer): EventId {
     const type = pre ? 'PreVoteReply' : 'RequestVoteReply';
     const asked = pre ? term + 1 : term;
-    if (!this.#underWay.has(keyOf(type, asked, voter.id, candidate.id))) {
+    if (!this.#inFlight.has(keyOf(type, asked, voter.id, candidate.id))) {
       const reason = `${candidate.id} logged its reply`;
       this.cast(voter, candidate.id, { pre, term: asked, granted, reason }, 'derived');
     }
@@ -86,19 +92,27 @@ export class VoteMessages {
     return this.#asked.get(`${type} ${candidate}>${voter}`) ?? term;
   }
 
-  #send(from: NodeId, to: NodeId, type: string, term: Term, body: object, via: Via, cause?: EventId): void {
+  #send(
+    from: NodeId,
+    to: NodeId,
+    type: string,
+    term: Term,
+    body: object,
+    via: EventDerivation,
+    cause?: EventId,
+  ): void {
     const id = this.#to.record(from, { kind: 'send', to, type, term, bytes: 0, body, via }, cause);
-    this.#underWay.set(keyOf(type, term, from, to), id);
-    if (this.#underWay.size <= UNDER_WAY_MAX) return;
-    const oldest = this.#underWay.keys().next();
-    if (!oldest.done) this.#underWay.delete(oldest.value);
+    this.#inFlight.set(keyOf(type, term, from, to), id);
+    if (this.#inFlight.size <= IN_FLIGHT_MAX) return;
+    const oldest = this.#inFlight.keys().next();
+    if (!oldest.done) this.#inFlight.delete(oldest.value);
   }
 
   /** Records a delivery. If no log has the send, the message gets an id that no event has. */
-  #deliver(from: NodeId, to: NodeId, type: string, term: Term, via: Via): EventId {
+  #deliver(from: NodeId, to: NodeId, type: string, term: Term, via: EventDerivation): EventId {
     const key = keyOf(type, term, from, to);
-    const message = this.#underWay.get(key) ?? `${from}/0/${++this.#unsent}`;
-    this.#underWay.delete(key);
+    const message = this.#inFlight.get(key) ?? `${from}/0/${++this.#unsent}`;
+    this.#inFlight.delete(key);
     this.#to.record(to, { kind: 'deliver', message, from, type, term, via }, message);
     return message;
   }

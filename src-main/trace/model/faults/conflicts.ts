@@ -1,20 +1,20 @@
 /** Detects faults that cannot be active at the same time. */
-import type { ActingFault, Fault, FaultType, LinkFault, LinkName, NodeFault } from './fault.ts';
+import type { InjectedFault, Fault, FaultType, LinkFault, LinkName, NodeFault } from './fault.ts';
 import { isLinkFault } from './fault.ts';
-import { keepsMessages, stopsMessages } from './stopping.ts';
+import { holdsBackMessages, blocksMessages } from './stopping.ts';
 
-const OF_CLOCKS: readonly FaultType[] = ['clock-drift', 'clock-strobe', 'clock-freeze'];
+const CLOCK_FAULTS: readonly FaultType[] = ['clock-drift', 'clock-strobe', 'clock-freeze'];
 
 /**
  * Returns a sentence that explains why `fault` conflicts with an active fault, or undefined if there is no
  * conflict.
  */
-export function conflictOf(fault: Fault, acting: readonly ActingFault[]): string | undefined {
-  for (const { id, fault: other } of acting) {
+export function findFaultConflict(fault: Fault, active: readonly InjectedFault[]): string | undefined {
+  for (const { id, fault: other } of active) {
     if (isLinkFault(fault)) {
       if (!isLinkFault(other) || !contradict(fault, other)) continue;
       const shared = fault.links.find((link) => other.links.includes(link));
-      if (shared !== undefined && messagesMeet(fault, other))
+      if (shared !== undefined && messageTypesOverlap(fault, other))
         return `Cannot inject ${fault.type} on ${shared}: it conflicts with fault ${id} (${other.type}) on the same link. Heal that fault first.`;
     } else if (!isLinkFault(other) && other.node === fault.node && contradictOnNode(fault, other))
       return `Cannot inject ${fault.type} on ${fault.node}: it conflicts with fault ${id} (${other.type}) on the same node. Heal that fault first.`;
@@ -23,33 +23,33 @@ export function conflictOf(fault: Fault, acting: readonly ActingFault[]): string
 }
 
 /** True if `fault` would block messages that an active fault of another type already blocks. */
-export function isStoppedAlready(fault: Fault, acting: readonly ActingFault[]): boolean {
+export function isAlreadyBlocked(fault: Fault, active: readonly InjectedFault[]): boolean {
   if (!isLinkFault(fault) || !stops(fault)) return false;
-  return acting.some(
+  return active.some(
     ({ fault: other }) =>
       isLinkFault(other) &&
       other.type !== fault.type &&
       stops(other) &&
       fault.links.some((link) => other.links.includes(link)) &&
-      messagesMeet(fault, other),
+      messageTypesOverlap(fault, other),
   );
 }
 
 /** Returns the `links` on which no active fault is holding back messages. */
-export function linksNotKept(links: readonly LinkName[], acting: readonly ActingFault[]): LinkName[] {
+export function linksWithoutHold(links: readonly LinkName[], active: readonly InjectedFault[]): LinkName[] {
   const kept = new Set(
-    acting.flatMap(({ fault }) => (isLinkFault(fault) && keepsMessages(fault.type) ? fault.links : [])),
+    active.flatMap(({ fault }) => (isLinkFault(fault) && holdsBackMessages(fault.type) ? fault.links : [])),
   );
   return links.filter((link) => !kept.has(link));
 }
 
-const stops = (fault: Fault): boolean => stopsMessages({ type: fault.type, parameters: fault });
+const stops = (fault: Fault): boolean => blocksMessages({ type: fault.type, parameters: fault });
 
 function contradict(one: LinkFault, other: LinkFault): boolean {
   if (one.type === other.type) return one.type !== 'partition';
   if (one.type === 'partition' || other.type === 'partition')
     return one.type === 'half-open' || other.type === 'half-open';
-  return keepsMessages(one.type) && keepsMessages(other.type);
+  return holdsBackMessages(one.type) && holdsBackMessages(other.type);
 }
 
 /**
@@ -58,10 +58,10 @@ function contradict(one: LinkFault, other: LinkFault): boolean {
  */
 function contradictOnNode(one: NodeFault, other: NodeFault): boolean {
   if (one.type === 'kill' && other.type === 'kill') return one.point === other.point;
-  return one.type === other.type || (OF_CLOCKS.includes(one.type) && OF_CLOCKS.includes(other.type));
+  return one.type === other.type || (CLOCK_FAULTS.includes(one.type) && CLOCK_FAULTS.includes(other.type));
 }
 
-function messagesMeet(one: LinkFault, other: LinkFault): boolean {
+function messageTypesOverlap(one: LinkFault, other: LinkFault): boolean {
   const of = (fault: LinkFault): readonly string[] | undefined =>
     'messages' in fault ? fault.messages : undefined;
   const some = of(one);

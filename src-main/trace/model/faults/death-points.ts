@@ -5,7 +5,7 @@
  * which a write passes them. *Before* and *in* a write, none of it is durable. *After* a write, all of it is,
  * but the replica has not been notified.
  */
-export const DEATH_POINT_NOTES = {
+export const FAILPOINT_DESCRIPTIONS = {
   receive: 'A message was delivered but had no effect yet. The sender knows only that it was sent.',
   'vote-before-write':
     'The node has decided to vote for another node. The vote is not durable, and no other node has seen it.',
@@ -58,5 +58,5 @@ export const DEATH_POINT_NOTES = {
     'A new configuration is active on this node, because it takes effect when appended, but it is not durable.',
   'configuration-after-write': 'The new configuration is durable, but no node has counted that yet.',
 } as const;
-export type DeathPoint = keyof typeof DEATH_POINT_NOTES;
-export const DEATH_POINTS = Object.keys(DEATH_POINT_NOTES) as readonly DeathPoint[];
+export type FailpointName = keyof typeof FAILPOINT_DESCRIPTIONS;
+export const FAILPOINT_NAMES = Object.keys(FAILPOINT_DESCRIPTIONS) as readonly FailpointName[];

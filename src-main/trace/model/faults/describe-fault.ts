@@ -4,14 +4,14 @@ import { isLinkFault } from './fault.ts';
 
 /** Describes a fault as a lower-case phrase without a full stop: `loss of 10% on n1>n2`. */
 export function describeFault(fault: Fault): string {
-  if (!isLinkFault(fault)) return phrase`${nodeWords(fault)} on ${fault.node}`;
+  if (!isLinkFault(fault)) return phrase`${describeNodeFault(fault)} on ${fault.node}`;
   const { links } = fault;
   const shown = links.length > 4 ? `${links.length} links` : links.map(field).join(', ');
   const only =
     'messages' in fault && fault.messages !== undefined
       ? ` (${fault.messages.map(field).join(' and ')} only)`
       : '';
-  return phrase`${linkWords(fault)}${only} on ${shown}`;
+  return phrase`${describeLinkFault(fault)}${only} on ${shown}`;
 }
 
 /**
@@ -19,7 +19,7 @@ export function describeFault(fault: Fault): string {
  * in external or newer traces. This avoids the fault schema, which takes longer to load than the rest of a
  * reader.
  */
-export function describeRecorded(fault: unknown): string | undefined {
+export function describeRecordedFault(fault: unknown): string | undefined {
   try {
     return describeFault(fault as Fault);
   } catch {
@@ -44,7 +44,7 @@ export function describeDistribution(distribution: Distribution): string {
   }
 }
 
-function linkWords(fault: Extract<Fault, { links: unknown }>): string {
+function describeLinkFault(fault: Extract<Fault, { links: unknown }>): string {
   switch (fault.type) {
     case 'partition':
       return fault.shape === undefined ? 'partition' : phrase`partition (${fault.shape})`;
@@ -77,7 +77,7 @@ function linkWords(fault: Extract<Fault, { links: unknown }>): string {
   }
 }
 
-function nodeWords(fault: Exclude<Fault, { links: unknown }>): string {
+function describeNodeFault(fault: Exclude<Fault, { links: unknown }>): string {
   switch (fault.type) {
     case 'kill':
       return fault.point === undefined ? 'kill' : phrase`kill at ${fault.point}${times(fault.nth)}`;

@@ -4,12 +4,12 @@
  */
 import type { FaultType } from './fault.ts';
 
-export interface FaultNote {
+export interface FaultDoc {
   readonly does: string;
   readonly promised: string;
 }
 
-export const FAULT_NOTES: Readonly<Record<FaultType, FaultNote>> = {
+export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   kill: {
     does: 'Sends SIGKILL, either immediately or the `nth` time (default: the first) that the node reaches the failpoint `point`. Data that SQLite has written survives, because the page cache outlives the process.',
     promised:

@@ -1,7 +1,7 @@
 /** The schemas that validate faults in external input. Nodes do not load this module; they use `fault.ts`. */
 import { z } from 'zod';
-import { withLimits } from '../limit-words.ts';
-import { DEATH_POINTS } from './death-points.ts';
+import { errorWithLimits } from '../limit-words.ts';
+import { FAILPOINT_NAMES } from './death-points.ts';
 import { REGIONS } from './regions.ts';
 
 // This must run before any schema is created. Zod's probe for `eval` would violate the content security
@@ -75,7 +75,7 @@ const links = {
 const messages = { messages: z.array(z.string().min(1).max(32)).min(1).max(32).optional() };
 
 /** Faults that the receiver's inbound fault filter (its "door") applies to arriving messages. */
-const doorFaults = [
+const messageFaults = [
   /** Blocks all messages. `shape` is only a label for display. */
   z.strictObject({ type: z.literal('partition'), ...links, shape: z.string().max(80).optional() }),
   z.strictObject({ type: z.literal('delay'), ...links, ...messages, delay: distributionSchema }),
@@ -104,7 +104,7 @@ const doorFaults = [
     type: z.literal('rate'),
     ...links,
     bytesPerSecond: z
-      .int(withLimits('a number of bytes per second'))
+      .int(errorWithLimits('a number of bytes per second'))
       .min(100, 'the rate must be at least 100 bytes per second')
       .max(1e9),
   }),
@@ -153,7 +153,7 @@ const nth = { nth: z.int().min(1, 'nth must be at least 1').max(1_000_000).optio
 
 const processFaults = [
   /** Sends SIGKILL immediately, or the `nth` time from now that the node reaches `point`. */
-  z.strictObject({ type: z.literal('kill'), ...node, point: z.enum(DEATH_POINTS).optional(), ...nth }),
+  z.strictObject({ type: z.literal('kill'), ...node, point: z.enum(FAILPOINT_NAMES).optional(), ...nth }),
   z.strictObject({ type: z.literal('stop'), ...node }),
   z.strictObject({ type: z.literal('pause'), ...node }),
   /** Blocks the node's thread for `busyMs` every `everyMs`. */
@@ -180,7 +180,7 @@ const clockFaults = [
   z.strictObject({
     type: z.literal('clock-step'),
     ...node,
-    byMs: z.number(withLimits('the step must be a number of milliseconds')).min(-HOUR_MS).max(HOUR_MS),
+    byMs: z.number(errorWithLimits('the step must be a number of milliseconds')).min(-HOUR_MS).max(HOUR_MS),
   }),
   /** The clock runs at `rate` times real time. */
   z.strictObject({
@@ -234,7 +234,7 @@ const diskFaults = [
 ] as const;
 
 export const faultSchema = z.discriminatedUnion('type', [
-  ...doorFaults,
+  ...messageFaults,
   ...transportFaults,
   ...processFaults,
   ...clockFaults,
@@ -245,7 +245,7 @@ export type Fault = z.infer<typeof faultSchema>;
 type TypesOf<S extends readonly { readonly shape: { readonly type: { readonly value: string } } }[]> =
   S[number]['shape']['type']['value'];
 
-export type DoorFaultType = TypesOf<typeof doorFaults>;
+export type MessageFaultType = TypesOf<typeof messageFaults>;
 export type TransportFaultType = TypesOf<typeof transportFaults>;
 export type ClockFaultType = TypesOf<typeof clockFaults>;
 export type DiskFaultType = TypesOf<typeof diskFaults>;

@@ -5,7 +5,7 @@
 import type {
   ClockFaultType,
   DiskFaultType,
-  DoorFaultType,
+  MessageFaultType,
   Fault,
   TransportFaultType,
 } from './fault-schema.ts';
@@ -15,15 +15,15 @@ export type { Distribution, Fault, LinkName } from './fault-schema.ts';
 export type FaultType = Fault['type'];
 export type FaultOf<T extends FaultType> = Extract<Fault, { readonly type: T }>;
 
-export type DoorFault = FaultOf<DoorFaultType>;
+export type MessageFault = FaultOf<MessageFaultType>;
 export type TransportFault = FaultOf<TransportFaultType>;
-export type LinkFault = DoorFault | TransportFault;
+export type LinkFault = MessageFault | TransportFault;
 export type ClockFault = FaultOf<ClockFaultType>;
 export type DiskFault = FaultOf<DiskFaultType>;
 export type NodeFault = Exclude<Fault, LinkFault>;
 
 /** The fault types that take a node down until it is restarted. */
-export const DOWN_TYPES = [
+export const NODE_DOWN_FAULT_TYPES = [
   'kill',
   'stop',
   'failing-sync',
@@ -34,7 +34,7 @@ export const DOWN_TYPES = [
   'wiped-disk',
 ] as const satisfies readonly FaultType[];
 
-const DOOR_TYPES: Readonly<Record<DoorFaultType, true>> = {
+const MESSAGE_FAULT_TYPES: Readonly<Record<MessageFaultType, true>> = {
   partition: true,
   delay: true,
   loss: true,
@@ -46,8 +46,8 @@ const DOOR_TYPES: Readonly<Record<DoorFaultType, true>> = {
   hold: true,
 };
 
-export function isDoorFault(fault: Fault): fault is DoorFault {
-  return fault.type in DOOR_TYPES;
+export function isMessageFault(fault: Fault): fault is MessageFault {
+  return fault.type in MESSAGE_FAULT_TYPES;
 }
 
 const TRANSPORT_TYPES: Readonly<Record<TransportFaultType, true>> = {
@@ -63,8 +63,8 @@ export function isTransportFault(fault: Fault): fault is TransportFault {
 }
 
 /** True if the fault takes its node down, either immediately or at a failpoint. */
-export function isDown(fault: { readonly type: string }): boolean {
-  return DOWN_TYPES.some((type) => type === fault.type);
+export function takesNodeDown(fault: { readonly type: string }): boolean {
+  return NODE_DOWN_FAULT_TYPES.some((type) => type === fault.type);
 }
 
 export function isLinkFault(fault: Fault): fault is LinkFault {
@@ -72,17 +72,17 @@ export function isLinkFault(fault: Fault): fault is LinkFault {
 }
 
 /** Returns the receiving nodes of the fault's links, which is where the fault is applied. */
-export function receiversOf(fault: LinkFault): string[] {
+export function getFaultReceivers(fault: LinkFault): string[] {
   return [...new Set(fault.links.map((link) => link.slice(link.indexOf('>') + 1)))];
 }
 
 /** Returns the fault's links or node, as recorded in the trace. */
-export function targetsOf(fault: Fault): readonly string[] {
+export function getFaultTargets(fault: Fault): readonly string[] {
   return isLinkFault(fault) ? fault.links : [fault.node];
 }
 
 /** Returns all fields except the type and the targets, as recorded in the trace. */
-export function parametersOf(fault: Fault): object {
+export function getFaultParameters(fault: Fault): object {
   const {
     type: _,
     links: __,
@@ -93,7 +93,7 @@ export function parametersOf(fault: Fault): object {
 }
 
 /** An active fault as it is sent to a node, with its id in the trace. */
-export interface ActingFault {
+export interface InjectedFault {
   readonly id: string;
   readonly fault: Fault;
 }

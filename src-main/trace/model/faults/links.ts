@@ -6,7 +6,7 @@ export function linkName(from: NodeId, to: NodeId): LinkName {
   return `${from}>${to}`;
 }
 
-export function endsOf(link: LinkName): { from: NodeId; to: NodeId } {
+export function parseLinkName(link: LinkName): { from: NodeId; to: NodeId } {
   const at = link.indexOf('>');
   return { from: link.slice(0, at), to: link.slice(at + 1) };
 }
@@ -23,7 +23,7 @@ export function allLinks(nodes: readonly NodeId[]): LinkName[] {
 /**
  * Returns the links in both directions between every pair of groups. A node that is in no group is isolated.
  */
-export function cutsBetweenGroups(
+export function linksBetweenGroups(
   groups: readonly (readonly NodeId[])[],
   nodes: readonly NodeId[],
 ): LinkName[] {
@@ -38,7 +38,7 @@ export function cutsBetweenGroups(
  * Returns the links to block so that two halves can communicate only through `bridge` (as in Cloudflare's
  * outage of 2020-11-02).
  */
-export function cutsAroundBridge(bridge: NodeId, nodes: readonly NodeId[]): LinkName[] {
+export function bridgePartitionLinks(bridge: NodeId, nodes: readonly NodeId[]): LinkName[] {
   const others = nodes.filter((node) => node !== bridge);
   const half = Math.floor(others.length / 2);
   return [
@@ -51,7 +51,7 @@ export function cutsAroundBridge(bridge: NodeId, nodes: readonly NodeId[]): Link
  * Returns the links to block so that each node hears only its neighbours in a ring. Every node then sees a
  * different majority (Jepsen's majorities-ring).
  */
-export function cutsOfMajorityRing(nodes: readonly NodeId[]): LinkName[] {
+export function majorityRingPartitionLinks(nodes: readonly NodeId[]): LinkName[] {
   const size = nodes.length;
   const reach = Math.floor((Math.floor(size / 2) + 1) / 2);
   return nodes.flatMap((node, at) =>

@@ -2,13 +2,13 @@
 import { faultSchema, type Fault } from './fault-schema.ts';
 
 /** The origin recorded for a node exit that the lab did not cause. */
-export const OUTSIDE = 'outside the lab';
+export const EXTERNAL_ORIGIN = 'outside the lab';
 
 /**
  * Parses a recorded fault. Returns undefined for external causes (`crash`) and for unknown faults in external
  * or newer traces.
  */
-export function recordedFault(
+export function parseRecordedFault(
   type: string,
   targets: readonly string[],
   parameters: object,

@@ -1,7 +1,7 @@
 /** Checks whether a node's state allows a fault to be injected. */
 import type { NodeFault } from './fault.ts';
 
-export interface NodeAsFound {
+export interface NodeProcessStatus {
   readonly alive: boolean;
   /** True once the node has finished starting. */
   readonly ready: boolean;
@@ -12,7 +12,10 @@ export interface NodeAsFound {
  * Returns a sentence that explains why the fault cannot be injected in the node's current state, or undefined
  * if it can.
  */
-export function refusalOf({ node: id, type }: NodeFault, node: NodeAsFound): string | undefined {
+export function checkFaultPrecondition(
+  { node: id, type }: NodeFault,
+  node: NodeProcessStatus,
+): string | undefined {
   if (!node.alive)
     return type === 'kill' || type === 'stop'
       ? `${id} is already down.`
@@ -22,10 +25,10 @@ export function refusalOf({ node: id, type }: NodeFault, node: NodeAsFound): str
   return node.paused ? `${id} is already paused.` : undefined;
 }
 
-export function noSuchFault(fault: string, underWay: readonly string[]): string {
-  return `Fault ${fault} is not active. Active faults: ${underWay.join(', ') || 'none'}.`;
+export function unknownFaultMessage(fault: string, active: readonly string[]): string {
+  return `Fault ${fault} is not active. Active faults: ${active.join(', ') || 'none'}.`;
 }
 
-export function noSuchNode(id: string, there: readonly string[]): string {
-  return `There is no node ${id} in this cluster. Its nodes are ${there.join(', ')}.`;
+export function unknownNodeMessage(id: string, nodes: readonly string[]): string {
+  return `There is no node ${id} in this cluster. Its nodes are ${nodes.join(', ')}.`;
 }

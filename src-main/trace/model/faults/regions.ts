@@ -12,7 +12,7 @@ export const REGIONS = [
 export type Region = (typeof REGIONS)[number];
 
 /** The minimum, mean and maximum one-way latency. */
-export interface WayTimes {
+export interface OneWayLatency {
   readonly minMs: number;
   readonly meanMs: number;
   readonly maxMs: number;
@@ -63,7 +63,7 @@ const ROUND_TRIPS: Readonly<Record<string, readonly [min: number, mean: number, 
  *
  * @throws If both regions are the same.
  */
-export function wayBetween(from: Region, to: Region): WayTimes {
+export function latencyBetweenRegions(from: Region, to: Region): OneWayLatency {
   const trip = ROUND_TRIPS[`${from} ${to}`] ?? ROUND_TRIPS[`${to} ${from}`];
   if (trip === undefined) throw new Error(`no latency was measured from ${from} to ${to}`);
   const [min, mean, max] = trip;

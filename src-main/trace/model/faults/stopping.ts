@@ -12,22 +12,22 @@ export interface RecordedEffect {
 /**
  * Fault types that hold back every message while they are active. A link can have only one of them at a time.
  */
-const KEEPING: readonly string[] = ['clog', 'hold', 'half-open'];
+const HOLDING_TYPES: readonly string[] = ['clog', 'hold', 'half-open'];
 /** Fault types that drop a fraction of the messages, and so block a link if the fraction is 1. */
-const LOSING: readonly string[] = ['loss', 'corrupt'];
+const DROPPING_TYPES: readonly string[] = ['loss', 'corrupt'];
 
-export function keepsMessages(type: string): boolean {
-  return KEEPING.includes(type);
+export function holdsBackMessages(type: string): boolean {
+  return HOLDING_TYPES.includes(type);
 }
 
 /** True if the fault blocks every message that it applies to. */
-export function stopsMessages({ type, parameters }: RecordedEffect): boolean {
-  if (LOSING.includes(type)) return (parameters as { share?: unknown }).share === 1;
-  return type === 'partition' || keepsMessages(type);
+export function blocksMessages({ type, parameters }: RecordedEffect): boolean {
+  if (DROPPING_TYPES.includes(type)) return (parameters as { share?: unknown }).share === 1;
+  return type === 'partition' || holdsBackMessages(type);
 }
 
 /** True if the fault blocks one of the given message types or, if none are given, all messages. */
-export function stopsLink(fault: RecordedEffect, types: readonly string[] = []): boolean {
+export function blocksLink(fault: RecordedEffect, types: readonly string[] = []): boolean {
   const { messages } = fault.parameters as { messages?: unknown };
-  return stopsMessages(fault) && (!Array.isArray(messages) || types.some((type) => messages.includes(type)));
+  return blocksMessages(fault) && (!Array.isArray(messages) || types.some((type) => messages.includes(type)));
 }

@@ -6,7 +6,7 @@ import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { SlotSpan } from '../../model/ballot-answers.ts';
 import type { EventHead, Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
-import { writeAfter } from './durable.ts';
+import { findWriteAfter } from './durable.ts';
 
 /** The longest range of slots that a lookup allows for. By default, a message carries at most 256. */
 const SLOTS_AT_ONCE_MAX = 10_000;
@@ -22,7 +22,7 @@ export interface HeldValues extends Readonly<SlotSpan> {
 }
 
 /** Returns all values that a node has held in these slots up to `atNs`. */
-export function heldUpTo(
+export function readHeldValues(
   trace: TraceConnection,
   node: NodeId,
   { first, last }: SlotSpan,
@@ -42,7 +42,7 @@ export type Acceptance = Pick<EventHead, 'source' | 'incarnation' | 'seq' | 'atN
  * Finds the event in which a node accepted a value. Returns undefined if it learned the value from a peer or
  * loaded it from disk.
  */
-export function acceptanceOf(
+export function findAcceptance(
   trace: TraceConnection,
   { node, fromNs }: HeldValues,
   slot: LogIndex,
@@ -66,9 +66,9 @@ export function wasOnDisk(
   slot: LogIndex,
   atNs: Nanoseconds,
 ): boolean {
-  const accepted = acceptanceOf(trace, held, slot);
+  const accepted = findAcceptance(trace, held, slot);
   if (accepted === undefined) return true;
-  const writtenNs = writeAfter(trace, accepted, slot)?.atNs;
+  const writtenNs = findWriteAfter(trace, accepted, slot)?.atNs;
   if (writtenNs !== undefined && writtenNs <= atNs) return true;
   // A process can die after the write but before recording it. The next incarnation then finds the value on
   // disk.

@@ -1,9 +1,9 @@
 /** Determines the voters of a Paxos run and the quorum size for each phase of a ballot. */
 import type { Quorums } from '../../../consensus/paxos/options.ts';
-import { quorumsAmong } from '../../../consensus/paxos/options.ts';
+import { resolveQuorumSizes } from '../../../consensus/paxos/options.ts';
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { ClusterState } from '../../model/state.ts';
-import { quorumsOf } from '../../run-row.ts';
+import { readRunQuorums } from '../../run-row.ts';
 import type { TraceConnection } from '../connection.ts';
 
 export interface BallotQuorums extends Quorums {
@@ -12,7 +12,8 @@ export interface BallotQuorums extends Quorums {
 
 /** Returns the voters and quorum sizes. The state can be from any time, because Paxos membership is fixed. */
 export function ballotQuorums(trace: TraceConnection, { nodes }: Pick<ClusterState, 'nodes'>): BallotQuorums {
-  const told = nodes.find(({ configuration }) => configuration !== null)?.configuration?.configuration.voters;
-  const voters = told ?? nodes.map(({ id }) => id);
-  return { voters, ...quorumsAmong(voters.length, quorumsOf(trace.database)) };
+  const recorded = nodes.find(({ configuration }) => configuration !== null)?.configuration?.configuration
+    .voters;
+  const voters = recorded ?? nodes.map(({ id }) => id);
+  return { voters, ...resolveQuorumSizes(voters.length, readRunQuorums(trace.database)) };
 }

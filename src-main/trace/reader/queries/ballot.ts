@@ -1,34 +1,35 @@
 /** Computes the progress of a Paxos ballot: which acceptors promised, and which accepted its value. */
 import { proposerOf } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import type { AnswerStage, BallotAnswers, TakenUp } from '../../model/ballot-answers.ts';
+import type { ReplyStage, BallotProgress, RecoveredSlots } from '../../model/ballot-answers.ts';
 import type { EventId, MessageId, Nanoseconds } from '../../model/events.ts';
-import { nobodyLeads } from '../../model/protocols.ts';
+import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { QueryParams } from '../../model/queries.ts';
 import type { ClusterState } from '../../model/state.ts';
 import { RANK_ENTRIES } from '../../recorder/message-facts.ts';
 import { MESSAGE_SPANS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { acceptanceOf, heldUpTo } from './acceptances.ts';
+import { findAcceptance, readHeldValues } from './acceptances.ts';
 import type { Acceptance } from './acceptances.ts';
 import { ballotQuorums } from './ballot-quorums.ts';
-import { writeAfter } from './durable.ts';
-import { messageBodyOf } from './messages.ts';
-import { ownBallot } from './own-ballot.ts';
-import { phaseOf } from './phases.ts';
+import { findWriteAfter } from './durable.ts';
+import { readMessageBody } from './messages.ts';
+import { basicPaxosBallotProgress } from './own-ballot.ts';
+import { buildBallotPhase } from './phases.ts';
 import { stateAt } from './state-at.ts';
-import { takenUp } from './taken-up.ts';
+import { findRecoveredSlots } from './taken-up.ts';
 
 /** The maximum number of replies to examine. An acceptor replies again to every retransmission. */
 const ANSWERS_MAX = 2_000;
 
 /** Implements the `ballot` query. Returns null if no node started the ballot. */
-export function ballot(
+export function queryBallot(
   trace: TraceConnection,
   { ballot: number, atNs, slot: wanted }: QueryParams<'ballot'>,
-): BallotAnswers | null {
+): BallotProgress | null {
   const proposer = proposerOf(number);
-  if (proposer !== null && nobodyLeads(trace.protocol)) return ownBallot(trace, proposer, number, atNs);
+  if (proposer !== null && isLeaderlessProtocol(trace.protocol))
+    return basicPaxosBallotProgress(trace, proposer, number, atNs);
   const begunNs = proposer === null ? undefined : begunAt(trace, number, proposer);
   if (proposer === null || begunNs === undefined) return null;
   // The proposer's log shows its proposals only until it leaves the ballot. It may accept other values at
@@ -39,24 +40,24 @@ export function ballot(
   const slot = slotOf(state, proposer, number, wanted);
   const accepted =
     slot === null
-      ? new Map<NodeId, AnswerStage>()
+      ? new Map<NodeId, ReplyStage>()
       : acceptancesOf(trace, state, atNs, { number, proposer, slot, untilNs });
   return {
     ballot: number,
     proposer,
-    promises: phaseOf(prepare, voters, promisesOf(trace, number, atNs)),
+    promises: buildBallotPhase(prepare, voters, promisesOf(trace, number, atNs)),
     slot,
-    acceptances: phaseOf(accept, voters, accepted),
-    takenUp: takenUpBy(trace, number, atNs),
+    acceptances: buildBallotPhase(accept, voters, accepted),
+    takenUp: slotsRecoveredBy(trace, number, atNs),
   };
 }
 
-function takenUpBy(trace: TraceConnection, number: Term, atNs: Nanoseconds): TakenUp | null {
+function slotsRecoveredBy(trace: TraceConnection, number: Term, atNs: Nanoseconds): RecoveredSlots | null {
   const elected = trace
     .statement('SELECT event FROM election WHERE term = ? AND elected_ns <= ?')
     .pluck()
     .get(number, atNs) as EventId | undefined;
-  return elected === undefined ? null : takenUp(trace, elected);
+  return elected === undefined ? null : findRecoveredSlots(trace, elected);
 }
 
 /** Returns when the proposer promised the ballot to itself, which is the ballot's first event. */
@@ -86,22 +87,22 @@ function leftAt(trace: TraceConnection, proposer: NodeId, begunNs: Nanoseconds):
   return left ?? Infinity;
 }
 
-interface SaidOfPromise {
+interface PromiseEvent {
   kind: 'vote' | 'tally';
   node: NodeId;
   granted: number | null;
 }
 
-function promisesOf(trace: TraceConnection, number: Term, atNs: Nanoseconds): Map<NodeId, AnswerStage> {
-  const said = trace
+function promisesOf(trace: TraceConnection, number: Term, atNs: Nanoseconds): Map<NodeId, ReplyStage> {
+  const events = trace
     .statement(
       `SELECT kind, CASE kind WHEN 'vote' THEN source ELSE body ->> '$.voter' END AS node, body ->> '$.granted' AS granted
       FROM event INDEXED BY event_by_kind
       WHERE kind IN ('vote', 'tally') AND at_ns <= ? AND term = ? ORDER BY at_ns, incarnation, seq`,
     )
-    .all(atNs, number) as SaidOfPromise[];
-  const stages = new Map<NodeId, AnswerStage>();
-  for (const { kind, node, granted } of said) {
+    .all(atNs, number) as PromiseEvent[];
+  const stages = new Map<NodeId, ReplyStage>();
+  for (const { kind, node, granted } of events) {
     if (stages.get(node) === 'counted') continue;
     const stage = kind === 'vote' ? 'given' : granted === 1 ? 'counted' : 'refused';
     // Reinsert the key, so that counted replies stay in the order in which they were counted.
@@ -141,16 +142,16 @@ function acceptancesOf(
   { nodes }: ClusterState,
   atNs: Nanoseconds,
   proposal: Proposal,
-): Map<NodeId, AnswerStage> {
+): Map<NodeId, ReplyStage> {
   const { proposer, slot, untilNs } = proposal;
   const own = acceptedBy(trace, proposer, untilNs, proposal);
-  const heard = own === undefined ? [] : heardOf(trace, own.atNs, proposal);
-  const stages = new Map<NodeId, AnswerStage>(heard.map((node) => [node, 'counted']));
+  const heard = own === undefined ? [] : receivedAcceptances(trace, own.atNs, proposal);
+  const stages = new Map<NodeId, ReplyStage>(heard.map((node) => [node, 'counted']));
   for (const { id } of nodes) {
     if (!stages.has(id) && acceptedBy(trace, id, atNs, proposal) !== undefined) stages.set(id, 'given');
   }
   // The proposer counts its own acceptance once it is on disk.
-  const writtenNs = own && writeAfter(trace, own, slot)?.atNs;
+  const writtenNs = own && findWriteAfter(trace, own, slot)?.atNs;
   if (writtenNs !== undefined && writtenNs <= untilNs) stages.set(proposer, 'counted');
   return stages;
 }
@@ -162,14 +163,14 @@ function acceptedBy(
   atNs: Nanoseconds,
   { number, slot }: Proposal,
 ): Acceptance | undefined {
-  const [first] = heldUpTo(trace, node, { first: slot, last: slot }, atNs)
+  const [first] = readHeldValues(trace, node, { first: slot, last: slot }, atNs)
     .filter(({ ballot: accepted }) => accepted === number)
     .sort((a, b) => a.fromNs - b.fromNs);
-  return first && acceptanceOf(trace, first, slot);
+  return first && findAcceptance(trace, first, slot);
 }
 
 /** Returns the nodes whose Accepted replies reached the proposer, in order of arrival. */
-function heardOf(
+function receivedAcceptances(
   trace: TraceConnection,
   proposedNs: Nanoseconds,
   { number, proposer, slot, untilNs }: Proposal,
@@ -184,7 +185,7 @@ function heardOf(
     .all(proposedNs, untilNs, proposer, number, untilNs) as { id: MessageId; sender: NodeId }[];
   const heard = new Set<NodeId>();
   for (const { id: answer, sender } of answers)
-    if (!heard.has(sender) && holds(messageBodyOf(trace, answer), slot)) heard.add(sender);
+    if (!heard.has(sender) && holds(readMessageBody(trace, answer), slot)) heard.add(sender);
   return [...heard];
 }
 

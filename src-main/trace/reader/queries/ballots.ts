@@ -2,37 +2,37 @@
 import { describeCommand } from '../../../consensus/kv/command.ts';
 import { proposerOf } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import { BallotFold } from '../../model/ballots.ts';
-import type { BallotCount, BallotCrowd, BallotRow, ProposedValue, Proposal } from '../../model/ballots.ts';
+import { BallotTracker } from '../../model/ballots.ts';
+import type { BallotCount, BallotBucket, BallotRow, ProposedValue, Proposal } from '../../model/ballots.ts';
 import type { Nanoseconds, TraceEvent } from '../../model/events.ts';
 import { BALLOT_MARKS } from '../../model/lane-marks.ts';
-import { nobodyLeads } from '../../model/protocols.ts';
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
-import { byNumber } from '../../model/reducer.ts';
+import { isLeaderlessProtocol } from '../../model/protocols.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
+import { compareNodeIds } from '../../model/reducer.ts';
 import { COARSE_SLOTS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, IN_ORDER, eventOf } from '../rows.ts';
+import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { bucketOf, isFew, isForgotten, slotsFor } from './slots.ts';
-import type { Buckets } from './slots.ts';
-import { endNs, stateAt } from './state-at.ts';
+import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './slots.ts';
+import type { BucketedRange } from './slots.ts';
+import { traceEndNs, stateAt } from './state-at.ts';
 
 /** The number of events per ballot: begun, proposed and ended. */
-const EVENTS_A_BALLOT = 3;
+const EVENTS_PER_BALLOT = 3;
 /** How many events after the time range are searched for the end of a ballot that is still open. */
-const BEHIND_MAX = 5_000;
+const LOOKAHEAD_MAX = 5_000;
 
 const MARKS = BALLOT_MARKS.map((kind) => `'${kind}'`).join(', ');
 const OF_BALLOTS = `FROM event INDEXED BY event_by_kind WHERE kind = 'ballot' AND at_ns >= ? AND at_ns < ?`;
 
-export function ballots(trace: TraceConnection, params: QueryParams<'ballots'>): QueryAnswer<'ballots'> {
+export function queryBallots(trace: TraceConnection, params: QueryParams<'ballots'>): QueryResult<'ballots'> {
   const { fromNs, toNs, limit, buckets } = params;
-  if (!nobodyLeads(trace.protocol) || toNs <= fromNs) return { ballots: [], crowds: [], total: 0 };
-  const isMany = !isFew(trace, OF_BALLOTS, [fromNs, toNs], limit * EVENTS_A_BALLOT);
+  if (!isLeaderlessProtocol(trace.protocol) || toNs <= fromNs) return { ballots: [], crowds: [], total: 0 };
+  const isMany = !hasAtMostRows(trace, OF_BALLOTS, [fromNs, toNs], limit * EVENTS_PER_BALLOT);
   if (buckets !== undefined) {
     const cut = { fromNs, toNs, buckets };
-    const slots = slotsFor(cut, COARSE_SLOTS_NS);
-    if (isMany || (slots !== undefined && isForgotten(trace, params, slots.slotNs))) {
+    const slots = selectTimeSlots(cut, COARSE_SLOTS_NS);
+    if (isMany || (slots !== undefined && overlapsDiscardedRange(trace, params, slots.slotNs))) {
       const crowds = slots === undefined ? crowdsExactly(trace, cut) : crowdsBySlots(trace, cut, slots);
       return { ballots: [], crowds, total: totalOf(crowds) };
     }
@@ -42,7 +42,7 @@ export function ballots(trace: TraceConnection, params: QueryParams<'ballots'>):
 }
 
 /** Counts each node's ballots over the whole run, using the precomputed marks. */
-export function ballotCounts(trace: TraceConnection): BallotCount[] {
+export function countBallots(trace: TraceConnection): BallotCount[] {
   const widestNs = Math.max(...COARSE_SLOTS_NS);
   const rows = trace
     .statement(
@@ -50,17 +50,17 @@ export function ballotCounts(trace: TraceConnection): BallotCount[] {
       FROM mark WHERE slot_ns = ? AND kind IN (${MARKS}) GROUP BY node`,
     )
     .all(widestNs) as BallotCount[];
-  return rows.sort((a, b) => byNumber(a.node, b.node));
+  return rows.sort((a, b) => compareNodeIds(a.node, b.node));
 }
 
 /** Reconstructs one ballot from its events, starting at `begunNs`. Returns undefined if it is not found. */
-export function ballotOf(
+export function readBallot(
   trace: TraceConnection,
   proposer: NodeId,
   ballot: Term,
   begunNs: Nanoseconds,
 ): BallotRow | undefined {
-  const fold = new BallotFold((proposal) => valueOf(trace, proposal));
+  const fold = new BallotTracker((proposal) => valueOf(trace, proposal));
   for (const event of eventsBetween(trace, begunNs, Infinity, proposer)) {
     fold.feed(event);
     if (fold.rows.length > 0 && fold.open.length === 0) break;
@@ -69,7 +69,7 @@ export function ballotOf(
 }
 
 function ballotsIn(trace: TraceConnection, { fromNs, toNs }: Window, limit: number): BallotRow[] {
-  const fold = new BallotFold((proposal) => valueOf(trace, proposal));
+  const fold = new BallotTracker((proposal) => valueOf(trace, proposal));
   for (const event of before(trace, fromNs)) fold.feed(event);
   let hasRoom = true;
   for (const event of eventsBetween(trace, fromNs, toNs)) {
@@ -80,16 +80,16 @@ function ballotsIn(trace: TraceConnection, { fromNs, toNs }: Window, limit: numb
   }
   for (const node of fold.open) {
     let looked = 0;
-    for (const event of eventsBetween(trace, toNs, endNs(trace) + 1)) {
+    for (const event of eventsBetween(trace, toNs, traceEndNs(trace) + 1)) {
       const isIts = event.source === node || (event.kind === 'process-exited' && event.node === node);
       if (isIts) fold.feed(event);
-      if (!fold.open.includes(node) || ++looked > BEHIND_MAX) break;
+      if (!fold.open.includes(node) || ++looked > LOOKAHEAD_MAX) break;
     }
   }
-  return fold.rows.sort((a, b) => a.begunNs - b.begunNs || byNumber(a.proposer, b.proposer));
+  return fold.rows.sort((a, b) => a.begunNs - b.begunNs || compareNodeIds(a.proposer, b.proposer));
 }
 
-type Window = Pick<Buckets, 'fromNs' | 'toNs'>;
+type Window = Pick<BucketedRange, 'fromNs' | 'toNs'>;
 
 /** Returns the earlier events of ballots that are in progress or backing off at `fromNs`. */
 function before(trace: TraceConnection, fromNs: Nanoseconds): TraceEvent[] {
@@ -97,8 +97,8 @@ function before(trace: TraceConnection, fromNs: Nanoseconds): TraceEvent[] {
   return stateAt(trace, fromNs - 1).nodes.flatMap(({ id, ownBallot }) => {
     if (ownBallot === undefined) return [];
     const { stage, begunNs, atNs, pauseMs = 0 } = ownBallot;
-    const goesOn = stage === 'begun' || stage === 'proposed' || atNs + pauseMs * 1e6 > fromNs;
-    return goesOn ? [...eventsBetween(trace, begunNs, fromNs, id)] : [];
+    const isActive = stage === 'begun' || stage === 'proposed' || atNs + pauseMs * 1e6 > fromNs;
+    return isActive ? [...eventsBetween(trace, begunNs, fromNs, id)] : [];
   });
 }
 
@@ -114,10 +114,10 @@ function* eventsBetween(
   let next = 0;
   for (const row of rowsOf(trace, "kind = 'ballot'", span)) {
     for (let end = ends[next]; end !== undefined && end.at_ns <= row.at_ns; end = ends[++next])
-      yield eventOf(end);
-    yield eventOf(row);
+      yield parseEventRow(end);
+    yield parseEventRow(row);
   }
-  for (const end of ends.slice(next)) yield eventOf(end);
+  for (const end of ends.slice(next)) yield parseEventRow(end);
 }
 
 function rowsOf(
@@ -129,7 +129,7 @@ function rowsOf(
   return trace.database
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind
-      WHERE ${kinds} AND at_ns >= ? AND at_ns < ? ${ofNode} ${IN_ORDER}`,
+      WHERE ${kinds} AND at_ns >= ? AND at_ns < ? ${ofNode} ${ORDER_BY_TIME}`,
     )
     .iterate(fromNs, toNs, ...(node === undefined ? [] : [node, node])) as Iterable<EventRow>;
 }
@@ -168,11 +168,11 @@ function commandOf(trace: TraceConnection, slot: LogIndex, term: Term): string |
 /** Counts ballots using the recorder's time slots, or the events if the range is too narrow for those. */
 function countIn(trace: TraceConnection, { fromNs, toNs }: Window): number {
   const cut = { fromNs, toNs, buckets: 1 };
-  const slots = slotsFor(cut, COARSE_SLOTS_NS);
+  const slots = selectTimeSlots(cut, COARSE_SLOTS_NS);
   return totalOf(slots === undefined ? crowdsExactly(trace, cut) : crowdsBySlots(trace, cut, slots));
 }
 
-function totalOf(crowds: readonly BallotCrowd[]): number {
+function totalOf(crowds: readonly BallotBucket[]): number {
   return crowds.reduce((sum, { chosen, outbid }) => sum + chosen + outbid, 0);
 }
 
@@ -184,9 +184,9 @@ interface Counted {
 
 function crowdsBySlots(
   trace: TraceConnection,
-  cut: Buckets,
-  { slotNs, first, end }: NonNullable<ReturnType<typeof slotsFor>>,
-): BallotCrowd[] {
+  cut: BucketedRange,
+  { slotNs, first, end }: NonNullable<ReturnType<typeof selectTimeSlots>>,
+): BallotBucket[] {
   const rows = trace
     .statement(
       `SELECT slot, node, kind, count FROM mark
@@ -195,12 +195,12 @@ function crowdsBySlots(
     .all(slotNs, first, end) as (Counted & { slot: number })[];
   return crowdsOf(
     cut,
-    rows.map((row) => ({ ...row, bucket: bucketOf(row.slot, slotNs, cut) })),
+    rows.map((row) => ({ ...row, bucket: bucketOfSlot(row.slot, slotNs, cut) })),
   );
 }
 
 /** Counts ballots from events, for buckets that are narrower than the recorder's time slots. */
-function crowdsExactly(trace: TraceConnection, cut: Buckets): BallotCrowd[] {
+function crowdsExactly(trace: TraceConnection, cut: BucketedRange): BallotBucket[] {
   const { fromNs, toNs, buckets } = cut;
   const rows = trace
     .statement(
@@ -212,11 +212,11 @@ function crowdsExactly(trace: TraceConnection, cut: Buckets): BallotCrowd[] {
 }
 
 function crowdsOf(
-  { fromNs, toNs, buckets }: Buckets,
+  { fromNs, toNs, buckets }: BucketedRange,
   rows: readonly (Counted & { readonly bucket: number })[],
-): BallotCrowd[] {
+): BallotBucket[] {
   const widthNs = (toNs - fromNs) / buckets;
-  const crowds = new Map<string, BallotCrowd>();
+  const crowds = new Map<string, BallotBucket>();
   for (const { bucket, node, kind, count } of rows) {
     const isChosen = kind === 'ballot-chosen';
     if (!isChosen && kind !== 'ballot-outbid') continue;

@@ -1,9 +1,9 @@
-import type { QueryAnswer } from '../../model/queries.ts';
+import type { QueryResult } from '../../model/queries.ts';
 import type { BookmarkRow } from '../../model/rows.ts';
 import { BOOKMARKS_MAX } from '../../bookmarks.ts';
 import type { TraceConnection } from '../connection.ts';
 
-export function bookmarks(trace: TraceConnection): QueryAnswer<'bookmarks'> {
+export function queryBookmarks(trace: TraceConnection): QueryResult<'bookmarks'> {
   return {
     bookmarks: trace
       .statement(

@@ -1,10 +1,10 @@
 import type { EventId, MessageId } from '../../model/events.ts';
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { EventDetail, MessageRow } from '../../model/rows.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, IN_ORDER, eventOf } from '../rows.ts';
+import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { detailOf, findEvent } from './event-rows.ts';
+import { toEventDetail, findEvent } from './event-rows.ts';
 import { messageById } from './messages.ts';
 
 const LENGTH_MAX = 1_000;
@@ -13,7 +13,7 @@ const LENGTH_MAX = 1_000;
  * Implements the `chain` query. Returns the nearest `limit` causes and the first `limit` effects, found
  * breadth first.
  */
-export function chain(trace: TraceConnection, params: QueryParams<'chain'>): QueryAnswer<'chain'> {
+export function queryChain(trace: TraceConnection, params: QueryParams<'chain'>): QueryResult<'chain'> {
   const limit = Math.min(params.limit, LENGTH_MAX);
   const causes = causesOf(trace, params.id, limit);
   const effects = effectsOf(trace, params.id, limit);
@@ -47,13 +47,15 @@ function causesOf(trace: TraceConnection, id: EventId, limit: number): EventDeta
 }
 
 function effectsOf(trace: TraceConnection, id: EventId, limit: number): EventDetail[] {
-  const caused = trace.statement(`SELECT ${EVENT_COLUMNS} FROM event WHERE cause = ? ${IN_ORDER} LIMIT ?`);
+  const caused = trace.statement(
+    `SELECT ${EVENT_COLUMNS} FROM event WHERE cause = ? ${ORDER_BY_TIME} LIMIT ?`,
+  );
   const effects: EventDetail[] = [];
   const seen = new Set<EventId>([id]);
   const waiting: EventId[] = [id];
   for (let next = waiting.shift(); next !== undefined && effects.length < limit; next = waiting.shift()) {
     for (const row of caused.all(next, limit - effects.length) as EventRow[]) {
-      const detail = detailOf(trace, eventOf(row));
+      const detail = toEventDetail(trace, parseEventRow(row));
       if (seen.has(detail.id)) continue;
       seen.add(detail.id);
       effects.push(detail);

@@ -1,17 +1,17 @@
 /** Pages through the state-changing events of a run, in order. */
 import { EVENT_KINDS, eventId } from '../../model/events.ts';
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
-import { isChange } from '../../model/reducer.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
+import { isStateChange } from '../../model/reducer.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, eventOf, IN_ORDER, type EventRow } from '../rows.ts';
+import { EVENT_COLUMNS, parseEventRow, ORDER_BY_TIME, type EventRow } from '../rows.ts';
 import { parseEventId } from './event-rows.ts';
 
-const KINDS = EVENT_KINDS.filter(isChange)
+const KINDS = EVENT_KINDS.filter(isStateChange)
   .map((kind) => `'${kind}'`)
   .join(', ');
 const BEFORE_ALL = { source: '', incarnation: 0, seq: 0 };
 
-export function changes(trace: TraceConnection, params: QueryParams<'changes'>): QueryAnswer<'changes'> {
+export function queryChanges(trace: TraceConnection, params: QueryParams<'changes'>): QueryResult<'changes'> {
   const { after, toNs, limit } = params;
   const fromNs = after?.atNs ?? 0;
   const { source, incarnation, seq } = (after && parseEventId(after.id)) ?? BEFORE_ALL;
@@ -19,10 +19,10 @@ export function changes(trace: TraceConnection, params: QueryParams<'changes'>):
     .statement(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time
       WHERE at_ns >= ? AND at_ns < ? AND kind IN (${KINDS})
-        AND (at_ns > ? OR (source, incarnation, seq) > (?, ?, ?)) ${IN_ORDER} LIMIT ?`,
+        AND (at_ns > ? OR (source, incarnation, seq) > (?, ?, ?)) ${ORDER_BY_TIME} LIMIT ?`,
     )
     .all(fromNs, toNs, fromNs, source, incarnation, seq, limit) as EventRow[];
-  const events = rows.map((row) => eventOf(row));
+  const events = rows.map((row) => parseEventRow(row));
   const last = events.at(-1);
   return {
     events,

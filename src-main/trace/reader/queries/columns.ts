@@ -5,27 +5,27 @@
 import type { TraceConnection } from '../connection.ts';
 
 /** Returns an SQL expression that aggregates a column of numbers or strings into one JSON array. */
-export function valuesOf(expression: string): string {
+export function aggregateValues(expression: string): string {
   return `json_group_array(${expression})`;
 }
 
 /** Returns an SQL expression that aggregates a column of JSON values into one JSON array. */
-export function jsonOf(column: string): string {
+export function aggregateJson(column: string): string {
   return `'[' || coalesce(group_concat(${column}, ','), '') || ']'`;
 }
 
 /**
- * Like {@link jsonOf}, but turns flat objects with numeric keys and values into `[key, value, …]` arrays,
+ * Like {@link aggregateJson}, but turns flat objects with numeric keys and values into `[key, value, …]` arrays,
  * which parse much faster.
  */
-export function pairsOf(column: string): string {
-  return `replace(replace(replace(replace(${jsonOf(column)}, '{', '['), '}', ']'), '"', ''), ':', ',')`;
+export function aggregatePairs(column: string): string {
+  return `replace(replace(replace(replace(${aggregateJson(column)}, '{', '['), '}', ']'), '"', ''), ':', ',')`;
 }
 
 /**
  * Runs a query and returns one array per column, in row order.
  *
- * @param columns Expressions built with {@link valuesOf} or {@link jsonOf}.
+ * @param columns Expressions built with {@link aggregateValues} or {@link aggregateJson}.
  * @param selection The rest of the query, starting with `FROM`.
  */
 export function readColumns(

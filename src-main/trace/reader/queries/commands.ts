@@ -6,7 +6,7 @@ import type { TraceConnection } from '../connection.ts';
 const COMMITS_READ = 1_000;
 
 /** Counts the commands that completed in [fromNs, toNs). */
-export type CommandsDone = (fromNs: Nanoseconds, toNs: Nanoseconds) => number;
+export type CommandCounter = (fromNs: Nanoseconds, toNs: Nanoseconds) => number;
 
 /**
  * Counts the acknowledged client operations that went through the log or, in a trace without clients, the
@@ -14,11 +14,11 @@ export type CommandsDone = (fromNs: Nanoseconds, toNs: Nanoseconds) => number;
  *
  * @param noOps The number of no-op entries, each of which costs as much as a command.
  */
-export function commandsIn(
+export function countCommands(
   trace: TraceConnection,
   endNs: Nanoseconds,
   noOps: number,
-): { readonly commands: number; readonly done: CommandsDone } {
+): { readonly commands: number; readonly done: CommandCounter } {
   const hasClients = trace
     .statement(`SELECT 1 FROM event INDEXED BY event_by_kind WHERE kind = 'invoke' LIMIT 1`)
     .get();
@@ -27,7 +27,7 @@ export function commandsIn(
   return { commands: hasClients === undefined || all === 0 ? all : all + noOps, done };
 }
 
-function acknowledged(trace: TraceConnection): CommandsDone {
+function acknowledged(trace: TraceConnection): CommandCounter {
   // A long run has too many operations to parse as JSON. Substring search is safe, because quotes in user
   // text are escaped.
   const counted = trace
@@ -39,7 +39,7 @@ function acknowledged(trace: TraceConnection): CommandsDone {
   return (fromNs, toNs) => counted.get(fromNs, toNs) as number;
 }
 
-function entriesOf(trace: TraceConnection): CommandsDone {
+function entriesOf(trace: TraceConnection): CommandCounter {
   const inheritedTo = inherited(trace);
   const committedBefore = (ns: Nanoseconds): number => Math.max(inheritedTo, committed(trace, ns));
   return (fromNs, toNs) => committedBefore(toNs) - committedBefore(fromNs);

@@ -1,10 +1,10 @@
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
-import { byNumber } from '../../model/reducer.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
+import { compareNodeIds } from '../../model/reducer.ts';
 import { DENSITY_SLOTS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { jsonOf, readColumns, valuesOf } from './columns.ts';
-import { bucketOf, isFew, isForgotten, slotsFor } from './slots.ts';
-import type { Buckets, SlotRange } from './slots.ts';
+import { aggregateJson, readColumns, aggregateValues } from './columns.ts';
+import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './slots.ts';
+import type { BucketedRange, TimeSlotRange } from './slots.ts';
 
 /**
  * The maximum number of events of one kind to read individually. Beyond that, the time slots are used, which
@@ -17,34 +17,35 @@ const [FINEST_NS = 0] = DENSITY_SLOTS_NS;
  * With many commits, the finest time slots are also used for buckets half as wide. Both buckets then get the
  * slot's value.
  */
-const BUCKETS_A_SLOT_MAX = 2;
+const BUCKETS_PER_SLOT_MAX = 2;
 
 const WHERE = 'FROM event INDEXED BY event_by_kind WHERE kind = ? AND at_ns >= ? AND at_ns < ?';
 
 /**
  * Implements the `commits` query: each node's commit index per bucket, and the buckets in which it appended.
  */
-export function commits(trace: TraceConnection, params: QueryParams<'commits'>): QueryAnswer<'commits'> {
+export function queryCommits(trace: TraceConnection, params: QueryParams<'commits'>): QueryResult<'commits'> {
   const { fromNs, toNs } = params;
-  const course = new LogCourse(params.buckets);
+  const progress = new LogProgressBuckets(params.buckets);
   if (toNs > fromNs) {
-    const slots = slotsFor(params) ?? slotsOverBuckets(params);
+    const slots = selectTimeSlots(params) ?? slotsOverBuckets(params);
     const isMany =
-      slots !== undefined && KINDS.some((kind) => !isFew(trace, WHERE, [kind, fromNs, toNs], EVENTS_MAX));
-    if (slots === undefined || !(isMany || isForgotten(trace, params, slots.slotNs)))
-      exactly(trace, params, course);
-    else bySlots(trace, params, slots, course);
+      slots !== undefined &&
+      KINDS.some((kind) => !hasAtMostRows(trace, WHERE, [kind, fromNs, toNs], EVENTS_MAX));
+    if (slots === undefined || !(isMany || overlapsDiscardedRange(trace, params, slots.slotNs)))
+      exactly(trace, params, progress);
+    else bySlots(trace, params, slots, progress);
   }
-  return course.answer();
+  return progress.answer();
 }
 
 /** Returns the finest time slots, or undefined if the buckets are much narrower than those. */
-function slotsOverBuckets({ fromNs, toNs, buckets }: Buckets): SlotRange | undefined {
-  if (FINEST_NS * buckets > (toNs - fromNs) * BUCKETS_A_SLOT_MAX) return undefined;
+function slotsOverBuckets({ fromNs, toNs, buckets }: BucketedRange): TimeSlotRange | undefined {
+  if (FINEST_NS * buckets > (toNs - fromNs) * BUCKETS_PER_SLOT_MAX) return undefined;
   return { slotNs: FINEST_NS, first: Math.floor(fromNs / FINEST_NS), end: Math.ceil(toNs / FINEST_NS) };
 }
 
-class LogCourse {
+class LogProgressBuckets {
   readonly #buckets: number;
   readonly #committed = new Map<string, (number | null)[]>();
   readonly #appended = new Map<string, Uint8Array>();
@@ -71,68 +72,70 @@ class LogCourse {
     grown[bucket] = 1;
   }
 
-  answer(): QueryAnswer<'commits'> {
+  answer(): QueryResult<'commits'> {
     return {
       nodes: inOrder(this.#committed).map(([node, indexes]) => ({ node, indexes })),
-      appended: inOrder(this.#appended).map(([node, grown]) => ({ node, buckets: stretchesOf(grown) })),
+      appended: inOrder(this.#appended).map(([node, grown]) => ({ node, buckets: encodeRuns(grown) })),
     };
   }
 }
 
 function inOrder<V>(byNode: Map<string, V>): [string, V][] {
-  return [...byNode].sort(([one], [other]) => byNumber(one, other));
+  return [...byNode].sort(([one], [other]) => compareNodeIds(one, other));
 }
 
 /** Returns the start and length of each run of ones, as a flat list. */
-function stretchesOf(flags: Uint8Array): number[] {
-  const stretches: number[] = [];
+function encodeRuns(flags: Uint8Array): number[] {
+  const runs: number[] = [];
   for (let at = flags.indexOf(1); at >= 0;) {
     const end = flags.indexOf(0, at);
-    stretches.push(at, (end < 0 ? flags.length : end) - at);
+    runs.push(at, (end < 0 ? flags.length : end) - at);
     at = end < 0 ? -1 : flags.indexOf(1, end);
   }
-  return stretches;
+  return runs;
 }
 
-function exactly(trace: TraceConnection, params: QueryParams<'commits'>, course: LogCourse): void {
+function exactly(trace: TraceConnection, params: QueryParams<'commits'>, progress: LogProgressBuckets): void {
   const { fromNs, toNs, buckets } = params;
   const bucketAt = (atNs = 0): number =>
     Math.min(buckets - 1, Math.floor(((atNs - fromNs) / (toNs - fromNs)) * buckets));
   const [nodes = [], times = [], indexes = []] = readColumns(
     trace,
-    [valuesOf('source'), valuesOf('at_ns'), valuesOf("json_extract(body, '$.to')")],
+    [aggregateValues('source'), aggregateValues('at_ns'), aggregateValues("json_extract(body, '$.to')")],
     WHERE,
     ['commit', fromNs, toNs],
   ) as [string[], number[], number[]];
-  for (const [row, node] of nodes.entries()) course.committed(node, bucketAt(times[row]), indexes[row] ?? 0);
-  const [growing = [], grownNs = []] = readColumns(trace, [valuesOf('source'), valuesOf('at_ns')], WHERE, [
-    'append',
-    fromNs,
-    toNs,
-  ]) as [string[], number[]];
-  for (const [row, node] of growing.entries()) course.appended(node, bucketAt(grownNs[row]));
+  for (const [row, node] of nodes.entries())
+    progress.committed(node, bucketAt(times[row]), indexes[row] ?? 0);
+  const [growing = [], grownNs = []] = readColumns(
+    trace,
+    [aggregateValues('source'), aggregateValues('at_ns')],
+    WHERE,
+    ['append', fromNs, toNs],
+  ) as [string[], number[]];
+  for (const [row, node] of growing.entries()) progress.appended(node, bucketAt(grownNs[row]));
 }
 
 function bySlots(
   trace: TraceConnection,
   params: QueryParams<'commits'>,
-  { slotNs, first, end }: SlotRange,
-  course: LogCourse,
+  { slotNs, first, end }: TimeSlotRange,
+  progress: LogProgressBuckets,
 ): void {
   const [slots = [], committed = [], appended = []] = readColumns(
     trace,
-    [valuesOf('slot'), jsonOf('committed'), jsonOf('appended')],
+    [aggregateValues('slot'), aggregateJson('committed'), aggregateJson('appended')],
     'FROM log_density WHERE slot_ns = ? AND slot >= ? AND slot < ?',
     [slotNs, first, end],
   ) as [number[], Record<string, number>[], Record<string, number>[]];
   const widthNs = (params.toNs - params.fromNs) / params.buckets;
   const covered = Math.max(1, Math.round(slotNs / widthNs));
   for (const [row, slot] of slots.entries()) {
-    const last = bucketOf(slot, slotNs, params);
+    const last = bucketOfSlot(slot, slotNs, params);
     const [indexes = {}, grown = {}] = [committed[row], appended[row]];
     for (let bucket = Math.max(0, last - covered + 1); bucket <= last; bucket++) {
-      for (const node in indexes) course.committed(node, bucket, indexes[node] ?? 0);
-      for (const node in grown) course.appended(node, bucket);
+      for (const node in indexes) progress.committed(node, bucket, indexes[node] ?? 0);
+      for (const node in grown) progress.appended(node, bucket);
     }
   }
 }

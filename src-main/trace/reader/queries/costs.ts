@@ -2,30 +2,30 @@
  * Computes the cost of consensus in a run. These are the metrics that experiments use, calculated in a way
  * that scales to any trace length.
  */
-import { certaintyOf, COST_MEASURES } from '../../model/certainty.ts';
+import { measureCertainty, COST_MEASURES } from '../../model/certainty.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { SlotSpan } from '../../model/ballot-answers.ts';
 import type { RunCosts } from '../../model/figures.ts';
-import { nobodyLeads } from '../../model/protocols.ts';
+import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { ElectionRow } from '../../model/rows.ts';
 import { MESSAGE_SPANS_NS } from '../../schema.ts';
 import { RANK_ELECTION, RANK_ENTRIES } from '../../recorder/message-facts.ts';
 import type { TraceConnection } from '../connection.ts';
 import { readElections, readLeaderless } from '../rows.ts';
-import { commandsIn } from './commands.ts';
-import { leaderlessCosts } from './leaderless-costs.ts';
-import { roundTrips } from './round-trips.ts';
-import { syncsACommand } from './syncs.ts';
-import { takenUp } from './taken-up.ts';
+import { countCommands } from './commands.ts';
+import { basicPaxosCosts } from './leaderless-costs.ts';
+import { medianRoundTrips } from './round-trips.ts';
+import { fsyncsPerCommand } from './syncs.ts';
+import { findRecoveredSlots } from './taken-up.ts';
 
 const ELECTIONS_MAX = 100_000;
 const SPANS = [...MESSAGE_SPANS_NS, Infinity].map((_, span) => span).join(', ');
 
 /** Implements the `costs` query. A cost is null if the trace does not record the data for it. */
-export function costs(trace: TraceConnection): RunCosts {
+export function queryCosts(trace: TraceConnection): RunCosts {
   const found = recordedCosts(trace);
   for (const [cost, measure] of Object.entries(COST_MEASURES))
-    if (certaintyOf(measure, trace.coverage) !== 'exact') found[cost as keyof RunCosts] = null;
+    if (measureCertainty(measure, trace.coverage) !== 'exact') found[cost as keyof RunCosts] = null;
   return found;
 }
 
@@ -40,18 +40,18 @@ function recordedCosts(trace: TraceConnection): RunCosts {
   const elections = readElections(trace.database, ELECTIONS_MAX).filter(
     ({ electedNs }) => electedNs <= endNs,
   );
-  const election = replacing(trace, endNs, elections);
+  const election = findFailover(trace, endNs, elections);
   const downtimeMs = election?.downtimeMs ?? null;
   if (!isWhole(trace)) return { ...UNKNOWN, downtimeMs };
   const taken = recovered(trace, elections);
   const protocol = trace.statement('SELECT protocol FROM run').pluck().get() as string;
-  const isLed = !nobodyLeads(protocol);
+  const isLed = !isLeaderlessProtocol(protocol);
   return {
     ...UNKNOWN,
-    ...ofCommands(trace, endNs, isLed, taken.noOps),
+    ...perCommandCosts(trace, endNs, isLed, taken.noOps),
     downtimeMs,
-    ...(election === undefined ? {} : ofChange(trace, endNs, election)),
-    ...(isLed ? taken : leaderlessCosts(trace, endNs)),
+    ...(election === undefined ? {} : leaderChangeCosts(trace, endNs, election)),
+    ...(isLed ? taken : basicPaxosCosts(trace, endNs)),
   };
 }
 
@@ -74,13 +74,13 @@ function isWhole(trace: TraceConnection): boolean {
   return trace.statement("SELECT 1 FROM event WHERE kind = 'forgotten' LIMIT 1").get() === undefined;
 }
 
-function ofCommands(
+function perCommandCosts(
   trace: TraceConnection,
   endNs: Nanoseconds,
   isLed: boolean,
   noOps: number,
 ): Partial<Pick<RunCosts, 'messages' | 'bytes' | 'roundTrips' | 'syncs'>> {
-  const { commands, done } = commandsIn(trace, endNs, noOps);
+  const { commands, done } = countCommands(trace, endNs, noOps);
   if (commands <= 0) return {};
   const { messages, bytes } = trace
     .statement(
@@ -89,11 +89,11 @@ function ofCommands(
     )
     // In basic Paxos each command needs its own promises, so those messages count too.
     .get(isLed ? RANK_ENTRIES : RANK_ELECTION, endNs) as { messages: number; bytes: number };
-  const syncs = syncsACommand(trace, endNs, done, isLed);
+  const syncs = fsyncsPerCommand(trace, endNs, done, isLed);
   return {
     messages: messages / commands,
     bytes: bytes / commands,
-    roundTrips: roundTrips(trace, endNs),
+    roundTrips: medianRoundTrips(trace, endNs),
     syncs: syncs === null ? null : (syncs * done(0, endNs + 1)) / commands,
   };
 }
@@ -102,7 +102,7 @@ function ofCommands(
  * Finds the election that replaced a leader lost to a fault. It uses the last such fault or, without one, the
  * first loss of a leader.
  */
-function replacing(
+function findFailover(
   trace: TraceConnection,
   endNs: Nanoseconds,
   elections: readonly ElectionRow[],
@@ -114,15 +114,15 @@ function replacing(
     )
     .pluck()
     .get(lost.at(-1)?.fromNs ?? 0) as Nanoseconds;
-  const stretch = lost.find(({ fromNs }) => fromNs >= faultNs);
-  return elections.find(({ number }) => number === stretch?.election);
+  const period = lost.find(({ fromNs }) => fromNs >= faultNs);
+  return elections.find(({ number }) => number === period?.election);
 }
 
 /**
  * Counts the messages of a leader change: votes or promises since the loss, and the new leader's catch-up.
  * Late votes for the lost leader do not count.
  */
-function ofChange(
+function leaderChangeCosts(
   trace: TraceConnection,
   endNs: Nanoseconds,
   { number, leader, term, lostNs, electedNs }: ElectionRow,
@@ -150,7 +150,7 @@ function recovered(
   trace: TraceConnection,
   elections: readonly ElectionRow[],
 ): { slotsRecovered: number; noOps: number } {
-  const taken = elections.map(({ event }) => takenUp(trace, event));
+  const taken = elections.map(({ event }) => findRecoveredSlots(trace, event));
   const sum = (spans: readonly SlotSpan[]): number =>
     spans.reduce((total, { first, last }) => total + last - first + 1, 0);
   return {

@@ -1,12 +1,12 @@
 /** Pages through the outline of a run, which is used to compare two runs. */
-import { CourseDigest, courseKey, courseKinds } from '../../model/course.ts';
-import type { CourseStep } from '../../model/course.ts';
+import { OutlineDigest, outlineKey, outlineEventKinds } from '../../model/course.ts';
+import type { OutlineStep } from '../../model/course.ts';
 import { describeEvent } from '../../model/describe.ts';
 import { eventId } from '../../model/events.ts';
 import type { EventId } from '../../model/events.ts';
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, eventOf } from '../rows.ts';
+import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { parseEventId } from './event-rows.ts';
 
@@ -14,10 +14,10 @@ import { parseEventId } from './event-rows.ts';
  * Implements the `course` query. It streams the source's events in sequence order, so memory use does not
  * depend on the length of the range.
  */
-export function course(trace: TraceConnection, params: QueryParams<'course'>): QueryAnswer<'course'> {
+export function queryOutline(trace: TraceConnection, params: QueryParams<'course'>): QueryResult<'course'> {
   const { source, scope, fromNs, limit } = params;
   const after = params.after === undefined ? undefined : parseEventId(params.after);
-  const kinds = courseKinds(scope);
+  const kinds = outlineEventKinds(scope);
   const rows = trace.database
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_id
@@ -25,14 +25,14 @@ export function course(trace: TraceConnection, params: QueryParams<'course'>): Q
         AND kind IN (${kinds.map(() => '?').join(', ')}) ORDER BY incarnation, seq`,
     )
     .iterate(source, after?.incarnation ?? 0, after?.seq ?? 0, fromNs, ...kinds) as Iterable<EventRow>;
-  const digest = new CourseDigest();
-  const steps: CourseStep[] = [];
+  const digest = new OutlineDigest();
+  const steps: OutlineStep[] = [];
   let count = 0;
   let last: EventId | null = null;
   let more = false;
   for (const row of rows) {
-    const event = eventOf(row);
-    const key = courseKey(event, scope);
+    const event = parseEventRow(row);
+    const key = outlineKey(event, scope);
     if (key === undefined) continue;
     if (count === limit) {
       more = true;

@@ -1,13 +1,13 @@
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { DensityBucket } from '../../model/timeline-rows.ts';
 import type { TraceConnection } from '../connection.ts';
-import { bucketOf, slotsFor } from './slots.ts';
-import type { SlotRange } from './slots.ts';
-import { endNs } from './state-at.ts';
+import { bucketOfSlot, selectTimeSlots } from './slots.ts';
+import type { TimeSlotRange } from './slots.ts';
+import { traceEndNs } from './state-at.ts';
 
-export function density(trace: TraceConnection, params: QueryParams<'density'>): QueryAnswer<'density'> {
+export function queryDensity(trace: TraceConnection, params: QueryParams<'density'>): QueryResult<'density'> {
   const { fromNs, toNs } = params;
-  if (toNs <= fromNs) return { buckets: [], endNs: endNs(trace) };
+  if (toNs <= fromNs) return { buckets: [], endNs: traceEndNs(trace) };
   const widthNs = (toNs - fromNs) / params.buckets;
   const buckets: DensityBucket[] = Array.from({ length: params.buckets }, (_, at) => ({
     fromNs: Math.round(fromNs + at * widthNs),
@@ -16,16 +16,16 @@ export function density(trace: TraceConnection, params: QueryParams<'density'>):
     messages: 0,
     operations: 0,
   }));
-  const slots = slotsFor(params);
+  const slots = selectTimeSlots(params);
   if (slots === undefined) countEvents(trace, params, widthNs, buckets);
   else addSlots(trace, params, slots, buckets);
-  return { buckets, endNs: endNs(trace) };
+  return { buckets, endNs: traceEndNs(trace) };
 }
 
 function addSlots(
   trace: TraceConnection,
   params: QueryParams<'density'>,
-  { slotNs, first, end }: SlotRange,
+  { slotNs, first, end }: TimeSlotRange,
   buckets: DensityBucket[],
 ): void {
   const rows = trace
@@ -35,7 +35,7 @@ function addSlots(
     .raw();
   for (const row of rows.iterate(slotNs, first, end)) {
     const [slot, events, messages, operations] = row as [number, number, number, number];
-    const bucket = buckets[bucketOf(slot, slotNs, params)];
+    const bucket = buckets[bucketOfSlot(slot, slotNs, params)];
     if (bucket === undefined) continue;
     bucket.events += events;
     bucket.messages += messages;

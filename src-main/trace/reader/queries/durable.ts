@@ -2,7 +2,7 @@
 import type { LogIndex } from '../../../consensus/replica.ts';
 import type { EventHead, TraceEvent } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, eventOf } from '../rows.ts';
+import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { EventRow } from '../rows.ts';
  * The start matters because Paxos also writes in the middle of the log. External traces do not record when
  * writes start, so there only the index is checked.
  */
-export function writeAfter(
+export function findWriteAfter(
   trace: TraceConnection,
   { source, incarnation, seq }: Pick<EventHead, 'source' | 'incarnation' | 'seq'>,
   index: LogIndex,
@@ -25,5 +25,5 @@ export function writeAfter(
       ORDER BY seq LIMIT 1`,
     )
     .get(source, incarnation, seq, index, seq) as EventRow | undefined;
-  return row && eventOf(row);
+  return row && parseEventRow(row);
 }

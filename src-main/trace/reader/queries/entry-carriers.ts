@@ -2,13 +2,13 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { MessageRow } from '../../model/rows.ts';
-import type { StoryMoment } from '../../model/stories.ts';
+import type { StoryStep } from '../../model/stories.ts';
 import { RANK_ENTRIES } from '../../recorder/message-facts.ts';
 import { MESSAGE_SPANS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { allNodes, endNs } from './state-at.ts';
-import { HOLDING } from './entry-missing.ts';
-import { messageBodyOf, messageById } from './messages.ts';
+import { readAllNodes, traceEndNs } from './state-at.ts';
+import { ENTRY_OBTAINED_STAGES } from './entry-missing.ts';
+import { readMessageBody, messageById } from './messages.ts';
 
 /**
  * The maximum number of messages to examine. An entry that a node never received may be retransmitted for the
@@ -27,17 +27,17 @@ interface RecordedEntries {
  * Returns the messages that carried an entry, in send order, from its creation until every node had it or the
  * run ended.
  */
-export function carriersOf(
+export function findCarrierMessages(
   trace: TraceConnection,
   index: LogIndex,
   term: Term,
-  moments: readonly StoryMoment[],
+  moments: readonly StoryStep[],
 ): MessageRow[] {
   const fromNs = moments[0]?.atNs ?? 0;
   const toNs = untilNs(trace, moments);
   const carriers: MessageRow[] = [];
   for (const id of candidates(trace, fromNs, toNs)) {
-    const body = messageBodyOf(trace, id) as { entries?: RecordedEntries };
+    const body = readMessageBody(trace, id) as { entries?: RecordedEntries };
     if (!carries(body.entries, index, term)) continue;
     const row = messageById(trace, id);
     if (row !== null) carriers.push(row);
@@ -46,16 +46,16 @@ export function carriersOf(
   return carriers;
 }
 
-function untilNs(trace: TraceConnection, moments: readonly StoryMoment[]): Nanoseconds {
+function untilNs(trace: TraceConnection, moments: readonly StoryStep[]): Nanoseconds {
   const got = new Map<string, Nanoseconds>();
   let sentNs = 0;
   for (const { where, stage, atNs } of moments) {
-    if (HOLDING.includes(stage) && !got.has(where)) got.set(where, atNs);
+    if (ENTRY_OBTAINED_STAGES.includes(stage) && !got.has(where)) got.set(where, atNs);
     // In a later ballot, Paxos resends a value to nodes that already have it.
     if (stage === 'appended' || stage === 'taught') sentNs = Math.max(sentNs, atNs);
   }
-  const everybody = allNodes(trace).every((node) => got.has(node));
-  return everybody ? Math.max(sentNs, ...got.values()) : endNs(trace);
+  const hasReachedAll = readAllNodes(trace).every((node) => got.has(node));
+  return hasReachedAll ? Math.max(sentNs, ...got.values()) : traceEndNs(trace);
 }
 
 /** Yields the ids of messages with entries that were sent between `fromNs` and `toNs`, inclusive. */

@@ -1,14 +1,14 @@
 /** Finds the steps that a log entry never completed. */
 import type { LogIndex, NodeId } from '../../../consensus/replica.ts';
 import type { MessageRow } from '../../model/rows.ts';
-import type { MissingStep, StoryMoment, StoryStage } from '../../model/stories.ts';
+import type { MissingStep, StoryStep, StoryStage } from '../../model/stories.ts';
 import type { NodeState } from '../../model/state.ts';
-import { wordsOf } from '../../model/protocols.ts';
+import { getVocabulary } from '../../model/protocols.ts';
 import type { TraceConnection } from '../connection.ts';
-import { endNs, stateAt } from './state-at.ts';
+import { traceEndNs, stateAt } from './state-at.ts';
 
 /** The stages in which a node obtains an entry or its effect. */
-export const HOLDING: readonly StoryStage[] = [
+export const ENTRY_OBTAINED_STAGES: readonly StoryStage[] = [
   'created',
   'adopted',
   'appended',
@@ -22,16 +22,16 @@ const GONE: readonly StoryStage[] = ['truncated', 'lost'];
  * Lists an entry's missing steps for the nodes that were members when it was created. Compaction does not
  * count as a missing step.
  */
-export function missingSteps(
+export function findMissingSteps(
   trace: TraceConnection,
   index: LogIndex,
-  moments: readonly StoryMoment[],
+  moments: readonly StoryStep[],
   messages: readonly MessageRow[],
 ): MissingStep[] {
   const first = moments[0];
   if (first === undefined) return [];
-  const end = stateAt(trace, endNs(trace));
-  const { committed } = wordsOf(trace.protocol);
+  const end = stateAt(trace, traceEndNs(trace));
+  const { committed } = getVocabulary(trace.protocol);
   const missing: MissingStep[] = [];
   if (!moments.some(({ stage }) => stage === 'committed' || stage === 'restored')) {
     const holders = new Set(moments.filter(({ stage }) => stage === 'durable').map(({ where }) => where));
@@ -43,7 +43,7 @@ export function missingSteps(
   }
   for (const node of membersAt(trace, first.atNs)) {
     const own = moments.filter(({ where }) => where === node).map(({ stage }) => stage);
-    const text = lacking(
+    const text = describeMissingStep(
       node,
       index,
       own,
@@ -65,7 +65,7 @@ function membersAt(trace: TraceConnection, atNs: number): NodeId[] {
   return [...new Set([...voters, ...outgoing, ...learners])].sort();
 }
 
-function lacking(
+function describeMissingStep(
   node: NodeId,
   index: LogIndex,
   own: readonly StoryStage[],
@@ -73,7 +73,7 @@ function lacking(
   end: NodeState | undefined,
   committed: string,
 ): string | undefined {
-  if (!own.some((stage) => HOLDING.includes(stage)))
+  if (!own.some((stage) => ENTRY_OBTAINED_STAGES.includes(stage)))
     return `never replicated to ${node}: ${whyNot(node, messages)}`;
   // A snapshot covers all earlier entries.
   if (own.includes('restored') || own.includes('compacted') || (end?.applied ?? 0) >= index) return undefined;

@@ -6,16 +6,16 @@ import { eventId } from '../../model/events.ts';
 import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../../model/events.ts';
 import { describeConfigurationEntry } from '../../model/members.ts';
 import type { QueryParams } from '../../model/queries.ts';
-import type { EntryStory, StoryMoment, StoryStage } from '../../model/stories.ts';
+import type { EntryStory, StoryStep, StoryStage } from '../../model/stories.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, eventOf } from '../rows.ts';
+import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { writeAfter } from './durable.ts';
-import { carriersOf } from './entry-carriers.ts';
-import { missingSteps } from './entry-missing.ts';
-import { detailOf, findEvent } from './event-rows.ts';
+import { findWriteAfter } from './durable.ts';
+import { findCarrierMessages } from './entry-carriers.ts';
+import { findMissingSteps } from './entry-missing.ts';
+import { toEventDetail, findEvent } from './event-rows.ts';
 import { messageById } from './messages.ts';
-import { allNodes, endNs } from './state-at.ts';
+import { readAllNodes, traceEndNs } from './state-at.ts';
 
 /** A period during which one node held the entry. */
 export interface HeldEntry {
@@ -38,7 +38,7 @@ interface StoredRange {
  * Implements the `entryStory` query. Returns null if no node ever held an entry at the index. Without a term,
  * it selects the committed entry, or else the latest.
  */
-export function entryStory(
+export function queryEntryStory(
   trace: TraceConnection,
   { index, term: wanted }: QueryParams<'entryStory'>,
 ): EntryStory | null {
@@ -48,12 +48,12 @@ export function entryStory(
   const held = ranges.filter((range) => range.term === term).map(heldOf);
   if (term === undefined || held.length === 0) return null;
   const moments = held.flatMap((one) => momentsOf(trace, index, one));
-  for (const node of allNodes(trace)) {
+  for (const node of readAllNodes(trace)) {
     if (!held.some((one) => one.node === node)) moments.push(...restoredMoment(trace, node, index, held));
   }
   // The sort is stable, so simultaneous stages on one node keep their order.
   moments.sort((a, b) => a.atNs - b.atNs);
-  const messages = carriersOf(trace, index, term, moments);
+  const messages = findCarrierMessages(trace, index, term, moments);
   const created = ranges.find((range) => range.term === term && range.commands !== null);
   const command = (JSON.parse(created?.commands ?? '[]') as string[])[index - (created?.first ?? index)];
   return {
@@ -68,7 +68,7 @@ export function entryStory(
       .filter(({ stage }) => stage === 'acknowledged')
       .map(({ event }) => messageById(trace, event))
       .filter((row) => row !== null),
-    missing: missingSteps(trace, index, moments, messages),
+    missing: findMissingSteps(trace, index, moments, messages),
   };
 }
 
@@ -77,7 +77,7 @@ function rangesAt(trace: TraceConnection, index: LogIndex): StoredRange[] {
     `SELECT node, first, term, from_ns, to_ns, commands FROM entry INDEXED BY entry_by_end
     WHERE node = ? AND last >= ? AND first <= ? ORDER BY from_ns`,
   );
-  return allNodes(trace).flatMap((node) => statement.all(node, index, index) as StoredRange[]);
+  return readAllNodes(trace).flatMap((node) => statement.all(node, index, index) as StoredRange[]);
 }
 
 function heldOf({ node, term, from_ns: fromNs, to_ns: toNs }: StoredRange): HeldEntry {
@@ -121,26 +121,26 @@ function applyOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): Trac
 }
 
 /** Lists the entry's stages on one node, from when the node obtained it. */
-function momentsOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): StoryMoment[] {
-  const moments: StoryMoment[] = [];
+function momentsOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): StoryStep[] {
+  const moments: StoryStep[] = [];
   const add = (stage: StoryStage, event: TraceEvent | undefined, message?: MessageId | null): void => {
-    if (event !== undefined) moments.push(momentOf(trace, stage, event, message ?? null));
+    if (event !== undefined) moments.push(toStoryStep(trace, stage, event, message ?? null));
   };
   const begun = beginning(trace, index, held);
   const commit = commitOf(trace, index, held);
-  add(stageOf(begun), begun, begun && messageBehind(trace, begun));
-  const written = isWritten(begun) ? writeAfter(trace, begun, index) : undefined;
+  add(stageOf(begun), begun, begun && triggeringMessage(trace, begun));
+  const written = isWritten(begun) ? findWriteAfter(trace, begun, index) : undefined;
   add('durable', written && written.atNs < (held.toNs ?? Infinity) ? written : undefined);
   // A leader sends no acknowledgement, and an entry found on disk was acknowledged earlier, so skip the
   // expensive search for those.
-  const tells = stageOf(begun) === 'appended';
-  const acknowledged = tells ? acknowledgedAt(trace, index, held) : undefined;
+  const sendsAcknowledgement = stageOf(begun) === 'appended';
+  const acknowledged = sendsAcknowledgement ? acknowledgedAt(trace, index, held) : undefined;
   add('acknowledged', acknowledged, acknowledged && eventId(acknowledged));
   add('committed', chosenBefore(trace, index, held, commit) ?? commit);
   const applied = applyOf(trace, index, held);
   if (applied?.kind === 'apply')
     moments.push({
-      ...momentOf(trace, 'applied', applied, null),
+      ...toStoryStep(trace, 'applied', applied, null),
       ...(applied.skipped?.includes(index) === true ? { isRepeated: true } : {}),
     });
   if (held.toNs !== null) {
@@ -150,13 +150,13 @@ function momentsOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): St
   return moments;
 }
 
-export function momentOf(
+export function toStoryStep(
   trace: TraceConnection,
   stage: StoryStage,
   event: TraceEvent,
   message: MessageId | null,
-): StoryMoment {
-  const { id, text } = detailOf(trace, event);
+): StoryStep {
+  const { id, text } = toEventDetail(trace, event);
   const outcome = event.kind === 'answer' || event.kind === 'complete' ? event.outcome : null;
   return {
     ...{ where: event.source, stage, atNs: event.atNs, event: id, message, outcome },
@@ -201,7 +201,7 @@ function stageOf(begun: TraceEvent | undefined): StoryStage {
 }
 
 /** Returns the message that the node was processing when it recorded the event. */
-function messageBehind(trace: TraceConnection, event: TraceEvent): MessageId | null {
+function triggeringMessage(trace: TraceConnection, event: TraceEvent): MessageId | null {
   const cause = event.cause === undefined ? undefined : findEvent(trace, event.cause)?.event;
   return cause?.kind === 'deliver' ? cause.message : null;
 }
@@ -249,18 +249,18 @@ function restoredMoment(
   node: NodeId,
   index: LogIndex,
   held: readonly HeldEntry[],
-): StoryMoment[] {
+): StoryStep[] {
   const fromNs = Math.min(...held.map((one) => one.fromNs));
   const where = "body ->> '$.stage' = 'installed' AND body ->> '$.index' >= ?";
   const event = firstEvent(trace, { node, fromNs, toNs: null }, 'snapshot', where, [index]);
-  return event === undefined ? [] : [momentOf(trace, 'restored', event, messageBehind(trace, event))];
+  return event === undefined ? [] : [toStoryStep(trace, 'restored', event, triggeringMessage(trace, event))];
 }
 
 /** Returns the client operation that the entry carries, as recorded by the node that created it. */
 function operationOf(
   trace: TraceConnection,
   index: LogIndex,
-  moments: readonly StoryMoment[],
+  moments: readonly StoryStep[],
 ): OperationId | null {
   const created = moments.find(({ stage }) => stage === 'created');
   const event = created && findEvent(trace, created.event)?.event;
@@ -307,7 +307,7 @@ function* eventsOf(
       WHERE kind = ? AND at_ns >= ? AND at_ns < ? AND source = ? AND ${where} ORDER BY at_ns, key`,
     )
     .iterate(kind, fromNs, toNs ?? lastOf(trace, node) + 1, node, ...values);
-  for (const row of rows) yield eventOf(row as EventRow);
+  for (const row of rows) yield parseEventRow(row as EventRow);
 }
 
 /** Returns the time of a node's last event, which bounds searches. */
@@ -318,5 +318,5 @@ function lastOf(trace: TraceConnection, node: NodeId): Nanoseconds {
     )
     .pluck()
     .get(node) as Nanoseconds | undefined;
-  return last ?? endNs(trace);
+  return last ?? traceEndNs(trace);
 }

@@ -4,10 +4,10 @@ import { eventId } from '../../model/events.ts';
 import type { EventId, TraceEvent } from '../../model/events.ts';
 import type { EventDetail } from '../../model/rows.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, eventOf } from '../rows.ts';
-import type { EventRow, Position } from '../rows.ts';
+import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
+import type { EventRow, TracePosition } from '../rows.ts';
 
-export function detailOf({ protocol }: TraceConnection, event: TraceEvent): EventDetail {
+export function toEventDetail({ protocol }: TraceConnection, event: TraceEvent): EventDetail {
   return { id: eventId(event), event, text: describeEvent(event, protocol) };
 }
 
@@ -17,11 +17,11 @@ export function findEvent(trace: TraceConnection, id: EventId): EventDetail | nu
   const row = trace
     .statement(`SELECT ${EVENT_COLUMNS} FROM event WHERE source = ? AND incarnation = ? AND seq = ?`)
     .get(parts.source, parts.incarnation, parts.seq) as EventRow | undefined;
-  return row === undefined ? null : detailOf(trace, eventOf(row));
+  return row === undefined ? null : toEventDetail(trace, parseEventRow(row));
 }
 
 /** Parses an event id. Returns undefined if the text is not a valid id. */
-export function parseEventId(id: EventId): Omit<Position, 'atNs'> | undefined {
+export function parseEventId(id: EventId): Omit<TracePosition, 'atNs'> | undefined {
   const [, source, incarnation, seq] = /^(.+)\/(\d{1,15})\/(\d{1,15})$/.exec(id) ?? [];
   if (source === undefined) return undefined;
   return { source, incarnation: Number(incarnation), seq: Number(seq) };

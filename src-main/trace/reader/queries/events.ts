@@ -1,15 +1,15 @@
 import type { EventKind, Nanoseconds, SourceId } from '../../model/events.ts';
-import { ASKED_BY_HAND, NOTABLE_STAGES } from '../../model/notable.ts';
-import type { EventFilter, QueryAnswer, QueryParams } from '../../model/queries.ts';
+import { OPERATOR_REQUEST_KINDS, NOTABLE_SNAPSHOT_STAGES } from '../../model/notable.ts';
+import type { EventFilter, QueryResult, QueryParams } from '../../model/queries.ts';
 import type { EventDetail } from '../../model/rows.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, IN_ORDER, IN_REVERSE, eventOf } from '../rows.ts';
+import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { detailOf, findEvent } from './event-rows.ts';
-import { NO_WHERE, eventsWhere } from './filter.ts';
-import type { PassingKind, Where } from './filter.ts';
-import { slicesOf } from './slices.ts';
-import { endNs } from './state-at.ts';
+import { toEventDetail, findEvent } from './event-rows.ts';
+import { NO_CONDITION, eventConditions } from './filter.ts';
+import type { KindCondition, SqlCondition } from './filter.ts';
+import { searchSlices } from './slices.ts';
+import { traceEndNs } from './state-at.ts';
 
 const ROWS_MAX = 50_000;
 /** A time range longer than 1/WIDE_SHARE of the trace has too many events to scan for a few matches. */
@@ -23,24 +23,24 @@ interface Window {
 }
 
 /** A subset of the events that can be read with one index. */
-export interface Selection {
+export interface EventSelection {
   index: 'event_by_time' | 'event_by_kind' | 'event_by_id' | 'event_by_cause';
   where: string;
   values: (string | number)[];
 }
 
-export function event(trace: TraceConnection, { id }: QueryParams<'event'>): EventDetail | null {
+export function queryEvent(trace: TraceConnection, { id }: QueryParams<'event'>): EventDetail | null {
   return findEvent(trace, id);
 }
 
-export function events(trace: TraceConnection, params: QueryParams<'events'>): QueryAnswer<'events'> {
+export function queryEvents(trace: TraceConnection, params: QueryParams<'events'>): QueryResult<'events'> {
   const { fromNs, toNs, filter = {}, newestFirst = false } = params;
   const window = { fromNs, toNs, newestFirst };
   const limit = Math.min(params.limit, ROWS_MAX);
-  const narrow = selectionsOf(filter, false);
+  const narrow = buildEventSelections(filter, false);
   if (filter.text !== undefined && filter.text !== '')
     return searchText(trace, narrow, window, limit, filter.text.toLowerCase());
-  const selections = selectionsOf(filter, (toNs - fromNs) * WIDE_SHARE > endNs(trace));
+  const selections = buildEventSelections(filter, (toNs - fromNs) * WIDE_SHARE > traceEndNs(trace));
   let total = 0;
   const rows: EventRow[] = [];
   for (const [at, selection] of selections.entries()) {
@@ -49,12 +49,12 @@ export function events(trace: TraceConnection, params: QueryParams<'events'>): Q
     // If there are many matches, the first ones are near the edge of the range, so a plain scan is faster
     // than a lookup by message.
     const near = count > MANY ? (narrow[at] ?? selection) : selection;
-    for (const row of rowsOf(trace, near, window, limit)) rows.push(row);
+    for (const row of readEventRows(trace, near, window, limit)) rows.push(row);
   }
   return {
     events: inOrder(rows, newestFirst)
       .slice(0, limit)
-      .map((row) => detailOf(trace, eventOf(row))),
+      .map((row) => toEventDetail(trace, parseEventRow(row))),
     total,
   };
 }
@@ -62,12 +62,12 @@ export function events(trace: TraceConnection, params: QueryParams<'events'>): Q
 /**
  * Splits a filter into one selection per event kind, so that a rare kind is found without reading the others.
  */
-export function selectionsOf(filter: EventFilter, wide: boolean): Selection[] {
+export function buildEventSelections(filter: EventFilter, wide: boolean): EventSelection[] {
   const { kinds, sources, term, notable } = filter;
-  const parts: Where[] = [];
+  const parts: SqlCondition[] = [];
   if (sources !== undefined) parts.push({ sql: `source IN (${marks(sources)})`, values: sources });
   if (term !== undefined) parts.push({ sql: 'term = ?', values: [term] });
-  const passing = eventsWhere(filter, kinds && [...new Set<EventKind>(kinds)], wide);
+  const passing = eventConditions(filter, kinds && [...new Set<EventKind>(kinds)], wide);
   if (!isList(passing)) {
     if (passing.sql !== '') parts.push(passing);
     if (kinds === undefined) {
@@ -75,9 +75,9 @@ export function selectionsOf(filter: EventFilter, wide: boolean): Selection[] {
       return [selection(index, parts)];
     }
   }
-  const ofKinds: PassingKind[] = isList(passing)
+  const ofKinds: KindCondition[] = isList(passing)
     ? passing
-    : [...new Set<EventKind>(kinds)].map((kind) => ({ kind, where: NO_WHERE, index: 'event_by_kind' }));
+    : [...new Set<EventKind>(kinds)].map((kind) => ({ kind, where: NO_CONDITION, index: 'event_by_kind' }));
   return ofKinds.map(({ kind, where, index }) =>
     selection(index, [
       { sql: 'kind = ?', values: [kind] },
@@ -88,7 +88,7 @@ export function selectionsOf(filter: EventFilter, wide: boolean): Selection[] {
   );
 }
 
-function selection(index: Selection['index'], parts: readonly Where[]): Selection {
+function selection(index: EventSelection['index'], parts: readonly SqlCondition[]): EventSelection {
   return {
     index,
     where: parts.map(({ sql }) => ` AND ${sql}`).join(''),
@@ -96,7 +96,7 @@ function selection(index: Selection['index'], parts: readonly Where[]): Selectio
   };
 }
 
-function isList(passing: ReturnType<typeof eventsWhere>): passing is PassingKind[] {
+function isList(passing: ReturnType<typeof eventConditions>): passing is KindCondition[] {
   return Array.isArray(passing);
 }
 
@@ -108,11 +108,11 @@ function notableWhere(kind: EventKind): string[] {
     case 'ballot':
       return ["body ->> '$.stage' = 'outbid'"];
     case 'snapshot':
-      return [`body ->> '$.stage' IN (${quoted(NOTABLE_STAGES)})`];
+      return [`body ->> '$.stage' IN (${quoted(NOTABLE_SNAPSHOT_STAGES)})`];
     case 'lease':
       return ["body ->> '$.held' = 0"];
     case 'refuse':
-      return [`body ->> '$.what' IN (${quoted(ASKED_BY_HAND)})`];
+      return [`body ->> '$.what' IN (${quoted(OPERATOR_REQUEST_KINDS)})`];
     default:
       return [];
   }
@@ -129,7 +129,7 @@ function isQuiet(source: SourceId): boolean {
 
 function countOf(
   trace: TraceConnection,
-  { index, where, values }: Selection,
+  { index, where, values }: EventSelection,
   { fromNs, toNs }: Window,
 ): number {
   return trace
@@ -138,16 +138,16 @@ function countOf(
     .get(fromNs, toNs, ...values) as number;
 }
 
-export function rowsOf(
+export function readEventRows(
   trace: TraceConnection,
-  { index, where, values }: Selection,
+  { index, where, values }: EventSelection,
   { fromNs, toNs, newestFirst }: Window,
   limit: number,
 ): Iterable<EventRow> {
   return trace.database
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY ${index} WHERE at_ns >= ? AND at_ns < ?${where}
-      ${newestFirst ? IN_REVERSE : IN_ORDER} LIMIT ?`,
+      ${newestFirst ? ORDER_BY_TIME_DESC : ORDER_BY_TIME} LIMIT ?`,
     )
     .iterate(fromNs, toNs, ...values, limit) as Iterable<EventRow>;
 }
@@ -158,34 +158,35 @@ export function rowsOf(
  */
 function searchText(
   trace: TraceConnection,
-  selections: readonly Selection[],
+  selections: readonly EventSelection[],
   window: Window,
   limit: number,
   text: string,
-): QueryAnswer<'events'> {
+): QueryResult<'events'> {
   const found: EventRow[] = [];
   let total = 0;
   let goOnNs: Nanoseconds | undefined;
-  for (const slice of slicesOf(trace, window, window.newestFirst)) {
+  for (const slice of searchSlices(trace, window, window.newestFirst)) {
     const rows: EventRow[] = [];
     for (const selection of selections)
-      for (const row of rowsOf(trace, selection, { ...window, ...slice }, -1))
-        if (holdsText(trace, row, text)) rows.push(row);
+      for (const row of readEventRows(trace, selection, { ...window, ...slice }, -1))
+        if (eventContainsText(trace, row, text)) rows.push(row);
     total += rows.length;
     found.push(...inOrder(rows, window.newestFirst).slice(0, limit - found.length));
     goOnNs = slice.goOnNs;
   }
   return {
-    events: found.map((row) => detailOf(trace, eventOf(row))),
+    events: found.map((row) => toEventDetail(trace, parseEventRow(row))),
     total,
     ...(goOnNs === undefined ? {} : { goOnNs }),
   };
 }
 
 /** True if the event's body or description contains `text`, which must be lower case. */
-export function holdsText(trace: TraceConnection, row: EventRow, text: string): boolean {
+export function eventContainsText(trace: TraceConnection, row: EventRow, text: string): boolean {
   return (
-    row.body.toLowerCase().includes(text) || detailOf(trace, eventOf(row)).text.toLowerCase().includes(text)
+    row.body.toLowerCase().includes(text) ||
+    toEventDetail(trace, parseEventRow(row)).text.toLowerCase().includes(text)
   );
 }
 

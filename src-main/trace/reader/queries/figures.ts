@@ -1,17 +1,17 @@
 /** Computes summary metrics for the whole run, for reports and run comparisons. */
 import type { Term } from '../../../consensus/replica.ts';
 import { percentileMs } from '../../model/latency.ts';
-import type { MessageFigures, OperationFigures, RunFigures } from '../../model/figures.ts';
-import { nobodyLeads } from '../../model/protocols.ts';
+import type { MessageMetrics, OperationMetrics, RunMetrics } from '../../model/figures.ts';
+import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { OperationRow } from '../../model/rows.ts';
 import type { TraceConnection } from '../connection.ts';
 
-export function figures(trace: TraceConnection): RunFigures {
+export function queryRunMetrics(trace: TraceConnection): RunMetrics {
   return { termMax: termMax(trace), messages: messages(trace), operations: operations(trace) };
 }
 
 function termMax(trace: TraceConnection): Term {
-  const [kind, field] = nobodyLeads(trace.protocol) ? ['ballot', 'ballot'] : ['term', 'to'];
+  const [kind, field] = isLeaderlessProtocol(trace.protocol) ? ['ballot', 'ballot'] : ['term', 'to'];
   const max = trace
     .statement(`SELECT max(body ->> '$.${field}') FROM event INDEXED BY event_by_kind WHERE kind = '${kind}'`)
     .pluck()
@@ -20,18 +20,18 @@ function termMax(trace: TraceConnection): Term {
 }
 
 /** Counts messages by type, most frequent first. Messages whose `send` event is missing are excluded. */
-function messages(trace: TraceConnection): MessageFigures[] {
+function messages(trace: TraceConnection): MessageMetrics[] {
   return trace
     .statement(
       `SELECT type, count(*) AS sent, count(delivered_ns) AS delivered, coalesce(sum(bytes), 0) AS bytes
       FROM message WHERE sent_ns IS NOT NULL AND type IS NOT NULL GROUP BY type ORDER BY sent DESC, type`,
     )
-    .all() as MessageFigures[];
+    .all() as MessageMetrics[];
 }
 
 const OUTCOMES = ['ok', 'fail', 'unknown', 'open'] as const satisfies readonly OperationRow['outcome'][];
 
-function operations(trace: TraceConnection): OperationFigures[] {
+function operations(trace: TraceConnection): OperationMetrics[] {
   const counts = new Map(
     trace.statement('SELECT outcome, count(*) FROM operation GROUP BY outcome').raw().all() as [
       string,

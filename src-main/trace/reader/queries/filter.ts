@@ -4,12 +4,12 @@ import type { EventKind } from '../../model/events.ts';
 import type { TimelineFilter } from '../../model/queries.ts';
 
 /** SQL conditions joined by AND, with their parameter values in order. */
-export interface Where {
+export interface SqlCondition {
   readonly sql: string;
   readonly values: readonly (string | number)[];
 }
 
-export const NO_WHERE: Where = { sql: '', values: [] };
+export const NO_CONDITION: SqlCondition = { sql: '', values: [] };
 const KINDS: ReadonlySet<string> = new Set(EVENT_KINDS);
 /** The kinds of events that belong to a message. Only the first three record its type. */
 const MESSAGE_KINDS: readonly EventKind[] = ['send', 'arrive', 'deliver', 'drop'];
@@ -29,13 +29,13 @@ export function isFiltering(filter: TimelineFilter | undefined): filter is Timel
 }
 
 /** True if the filter selects only by event kind, so that an index can find the nearest match directly. */
-export function isOfKinds({ nodes, types, terms, fates, text }: TimelineFilter): boolean {
+export function filtersOnlyByKind({ nodes, types, terms, fates, text }: TimelineFilter): boolean {
   return (nodes ?? terms ?? fates) === undefined && !text && types?.every((type) => KINDS.has(type)) === true;
 }
 
 /** Translates a filter into conditions on the `message` table. */
-export function messagesWhere({ nodes, types, terms, fates, text }: TimelineFilter): Where {
-  const parts: Where[] = [];
+export function messageConditions({ nodes, types, terms, fates, text }: TimelineFilter): SqlCondition {
+  const parts: SqlCondition[] = [];
   if (nodes) {
     const some = marks(nodes);
     parts.push({ sql: `(sender IN (${some}) OR receiver IN (${some}))`, values: [...nodes, ...nodes] });
@@ -60,9 +60,9 @@ const ID_PARTS = `sender, CAST(substr(id, length(sender) + 2) AS INTEGER),
 const MESSAGE_BODY = `lower(coalesce((SELECT body FROM event WHERE (source, incarnation, seq) = (${ID_PARTS})), ''))`;
 
 /** An event kind that can match a filter, with the remaining conditions on its rows. */
-export interface PassingKind {
+export interface KindCondition {
   readonly kind: EventKind;
-  readonly where: Where;
+  readonly where: SqlCondition;
   /** The index to use for this kind. */
   readonly index: 'event_by_kind' | 'event_by_id' | 'event_by_cause';
 }
@@ -74,12 +74,12 @@ export interface PassingKind {
  * Set `wide` for a large time range, so that message events are looked up through the `message` table instead
  * of scanned by kind.
  */
-export function eventsWhere(
+export function eventConditions(
   { nodes, types, terms, fates }: TimelineFilter,
   kinds: readonly EventKind[] | undefined,
   wide: boolean,
-): PassingKind[] | Where {
-  const everywhere: Where[] = [];
+): KindCondition[] | SqlCondition {
+  const everywhere: SqlCondition[] = [];
   if (nodes) {
     const some = marks(nodes);
     const ofProcess = PROCESS_KINDS.map((kind) => `'${kind}'`).join(', ');
@@ -92,7 +92,7 @@ export function eventsWhere(
   if (types === undefined && fates === undefined) return joined(everywhere);
   const ofKind = (types ?? []).filter((type): type is EventKind => KINDS.has(type));
   const ofMessage = (types ?? []).filter((type) => !KINDS.has(type));
-  const passing: PassingKind[] = [];
+  const passing: KindCondition[] = [];
   for (const kind of kinds ?? EVENT_KINDS) {
     const named = types === undefined || ofKind.includes(kind);
     const isMessage = MESSAGE_KINDS.includes(kind);
@@ -113,8 +113,8 @@ export function eventsWhere(
  * Returns a condition that matches the events of the wanted messages. A receipt's cause is the message id,
  * and a `send` event's own id is the message id.
  */
-function ofMessages(kind: EventKind, wanted: TimelineFilter, wide: boolean): Where {
-  const { sql, values } = messagesWhere(wanted);
+function ofMessages(kind: EventKind, wanted: TimelineFilter, wide: boolean): SqlCondition {
+  const { sql, values } = messageConditions(wanted);
   if (wide) {
     return kind === 'send'
       ? { sql: `(source, incarnation, seq) IN (SELECT ${ID_PARTS} FROM message WHERE ${sql})`, values }
@@ -124,12 +124,12 @@ function ofMessages(kind: EventKind, wanted: TimelineFilter, wide: boolean): Whe
   return { sql: `(SELECT ${sql} FROM message WHERE message.id = ${id})`, values };
 }
 
-function oneOf(column: string, values: readonly (string | number)[]): Where {
+function oneOf(column: string, values: readonly (string | number)[]): SqlCondition {
   return { sql: `${column} IN (${marks(values)})`, values };
 }
 
-function joined(parts: readonly Where[]): Where {
-  if (parts.length === 0) return NO_WHERE;
+function joined(parts: readonly SqlCondition[]): SqlCondition {
+  if (parts.length === 0) return NO_CONDITION;
   return { sql: parts.map(({ sql }) => sql).join(' AND '), values: parts.flatMap(({ values }) => values) };
 }
 

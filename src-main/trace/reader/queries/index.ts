@@ -1,65 +1,72 @@
 /** Maps each query name to its implementation. */
-import type { QueryAnswer, QueryName, QueryParams } from '../../model/queries.ts';
+import type { QueryResult, QueryName, QueryParams } from '../../model/queries.ts';
 import type { TraceConnection } from '../connection.ts';
-import { ballot } from './ballot.ts';
-import { ballots } from './ballots.ts';
-import { bookmarks } from './bookmarks.ts';
-import { chain } from './chain.ts';
-import { changes } from './changes.ts';
-import { commits } from './commits.ts';
-import { costs } from './costs.ts';
-import { course } from './course.ts';
-import { density } from './density.ts';
-import { entryStory } from './entry-story.ts';
-import { event, events } from './events.ts';
-import { figures } from './figures.ts';
-import { keyMoments } from './key-moments.ts';
-import { lanes } from './lanes.ts';
-import { logs } from './logs.ts';
-import { marks } from './marks.ts';
-import { message, messages } from './messages.ts';
-import { latencies, operationTaking } from './latencies.ts';
-import { operationBuckets, operations } from './operations.ts';
-import { operationStory } from './operation-story.ts';
-import { elections, faults, findings, info, leaderless, totals } from './overview.ts';
+import { queryBallot } from './ballot.ts';
+import { queryBallots } from './ballots.ts';
+import { queryBookmarks } from './bookmarks.ts';
+import { queryChain } from './chain.ts';
+import { queryChanges } from './changes.ts';
+import { queryCommits } from './commits.ts';
+import { queryCosts } from './costs.ts';
+import { queryOutline } from './course.ts';
+import { queryDensity } from './density.ts';
+import { queryEntryStory } from './entry-story.ts';
+import { queryEvent, queryEvents } from './events.ts';
+import { queryRunMetrics } from './figures.ts';
+import { queryKeyMoments } from './key-moments.ts';
+import { queryLanes } from './lanes.ts';
+import { queryLogs } from './logs.ts';
+import { queryMarks } from './marks.ts';
+import { queryMessage, queryMessages } from './messages.ts';
+import { queryLatencies, queryOperationByLatency } from './latencies.ts';
+import { queryOperationBuckets, queryOperations } from './operations.ts';
+import { queryOperationStory } from './operation-story.ts';
+import {
+  queryElections,
+  queryFaults,
+  queryFindings,
+  queryInfo,
+  queryLeaderless,
+  queryTotals,
+} from './overview.ts';
 import { stateAt } from './state-at.ts';
-import { step } from './step.ts';
-import { traffic } from './traffic.ts';
+import { queryStep } from './step.ts';
+import { queryTraffic } from './traffic.ts';
 
-export const answers: {
-  [Q in QueryName]: (trace: TraceConnection, params: QueryParams<Q>) => QueryAnswer<Q>;
+export const queryHandlers: {
+  [Q in QueryName]: (trace: TraceConnection, params: QueryParams<Q>) => QueryResult<Q>;
 } = {
-  info,
-  totals,
-  figures,
-  costs,
+  info: queryInfo,
+  totals: queryTotals,
+  figures: queryRunMetrics,
+  costs: queryCosts,
   stateAt: (trace, { atNs }) => stateAt(trace, atNs),
-  lanes,
-  messages,
-  traffic,
-  message,
-  events,
-  changes,
-  event,
-  chain,
-  step,
-  elections,
-  keyMoments,
-  leaderless,
-  faults,
-  findings,
-  operations,
-  operationBuckets,
-  latencies,
-  operationTaking,
-  commits,
-  marks,
-  density,
-  entryStory,
-  operationStory,
-  ballot,
-  ballots,
-  bookmarks,
-  course,
-  logs,
+  lanes: queryLanes,
+  messages: queryMessages,
+  traffic: queryTraffic,
+  message: queryMessage,
+  events: queryEvents,
+  changes: queryChanges,
+  event: queryEvent,
+  chain: queryChain,
+  step: queryStep,
+  elections: queryElections,
+  keyMoments: queryKeyMoments,
+  leaderless: queryLeaderless,
+  faults: queryFaults,
+  findings: queryFindings,
+  operations: queryOperations,
+  operationBuckets: queryOperationBuckets,
+  latencies: queryLatencies,
+  operationTaking: queryOperationByLatency,
+  commits: queryCommits,
+  marks: queryMarks,
+  density: queryDensity,
+  entryStory: queryEntryStory,
+  operationStory: queryOperationStory,
+  ballot: queryBallot,
+  ballots: queryBallots,
+  bookmarks: queryBookmarks,
+  course: queryOutline,
+  logs: queryLogs,
 };

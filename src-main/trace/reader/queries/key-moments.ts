@@ -3,9 +3,9 @@ import type { OperationId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { KeyMoments } from '../../model/queries.ts';
 import type { TraceConnection } from '../connection.ts';
-import { readColumns, valuesOf } from './columns.ts';
+import { readColumns, aggregateValues } from './columns.ts';
 
-export function keyMoments(trace: TraceConnection): KeyMoments {
+export function queryKeyMoments(trace: TraceConnection): KeyMoments {
   const firstFinding = trace
     .statement('SELECT rule, at_ns AS atNs, event, text FROM finding ORDER BY at_ns, key LIMIT 1')
     .get() as KeyMoments['firstFinding'] | undefined;
@@ -49,7 +49,7 @@ function firstLoss(trace: TraceConnection): Pick<KeyMoments, 'leaderLost' | 'rec
 function longestUnanswered(trace: TraceConnection): KeyMoments['unanswered'] {
   const [completed = [], invoked = [], answered = []] = readColumns(
     trace,
-    [valuesOf('completed_ns'), valuesOf('invoked_ns'), valuesOf("outcome = 'ok'")],
+    [aggregateValues('completed_ns'), aggregateValues('invoked_ns'), aggregateValues("outcome = 'ok'")],
     `FROM (SELECT completed_ns, invoked_ns, outcome FROM operation INDEXED BY operation_by_completion
       WHERE completed_ns >= 0 ORDER BY completed_ns DESC)`,
     [],
@@ -66,8 +66,8 @@ function longestUnanswered(trace: TraceConnection): KeyMoments['unanswered'] {
     waitingSinceNs = Math.min(waitingSinceNs, invoked[at] ?? Infinity);
   }
   const wasAnswered = answered.includes(1);
-  const stretch = wasAnswered || completed.length === 0 ? longest : { fromNs: waitingSinceNs, toNs };
-  return stretch && { ...stretch, operation: answeredAt(trace, stretch.toNs) };
+  const period = wasAnswered || completed.length === 0 ? longest : { fromNs: waitingSinceNs, toNs };
+  return period && { ...period, operation: answeredAt(trace, period.toNs) };
 }
 
 function answeredAt(trace: TraceConnection, ns: Nanoseconds): OperationId | null {

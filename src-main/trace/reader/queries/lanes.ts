@@ -1,9 +1,9 @@
 import type { Nanoseconds } from '../../model/events.ts';
-import type { QueryAnswer } from '../../model/queries.ts';
-import type { LaneSegment, LeaseStretch } from '../../model/timeline-rows.ts';
-import { byNumber } from '../../model/reducer.ts';
+import type { QueryResult } from '../../model/queries.ts';
+import type { LaneSegment, LeasePeriod } from '../../model/timeline-rows.ts';
+import { compareNodeIds } from '../../model/reducer.ts';
 import type { TraceConnection } from '../connection.ts';
-import { endNs } from './state-at.ts';
+import { traceEndNs } from './state-at.ts';
 
 interface Window {
   fromNs: Nanoseconds;
@@ -16,13 +16,13 @@ type StoredLane = LaneSegment & { lease: number };
  * Implements the `lanes` query: each node's segments and leases, clipped to the time range. A node that never
  * started has none.
  */
-export function lanes(trace: TraceConnection, window: Window): QueryAnswer<'lanes'> {
-  const isOpen = window.toNs > endNs(trace);
+export function queryLanes(trace: TraceConnection, window: Window): QueryResult<'lanes'> {
+  const isOpen = window.toNs > traceEndNs(trace);
   const segments: LaneSegment[] = [];
-  const leases: LeaseStretch[] = [];
+  const leases: LeasePeriod[] = [];
   for (const node of nodesWithLanes(trace)) {
     let segment: LaneSegment | undefined;
-    let lease: LeaseStretch | undefined;
+    let lease: LeasePeriod | undefined;
     for (const row of clippedRows(trace, node, window, isOpen)) {
       const { fromNs, toNs, status, role, term } = row;
       // A change of lease does not end a segment, and a change of segment does not end a lease.
@@ -33,7 +33,7 @@ export function lanes(trace: TraceConnection, window: Window): QueryAnswer<'lane
       else leases.push((lease = { node, fromNs, toNs }));
     }
   }
-  return { segments: segments.sort((a, b) => a.fromNs - b.fromNs || byNumber(a.node, b.node)), leases };
+  return { segments: segments.sort((a, b) => a.fromNs - b.fromNs || compareNodeIds(a.node, b.node)), leases };
 }
 
 /** Lists the distinct nodes by skipping through the index from one to the next. */

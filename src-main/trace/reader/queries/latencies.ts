@@ -1,11 +1,11 @@
 /** Computes the latencies of acknowledged operations over a whole run. */
-import { classEndMs, latencyClass } from '../../model/latency.ts';
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
+import { latencyBucketEndMs, latencyBucketIndex } from '../../model/latency.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { OperationRow } from '../../model/rows.ts';
 import { COARSE_SLOTS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { OPERATION_COLUMNS } from './operations.ts';
-import { isFew, isForgotten } from './slots.ts';
+import { hasAtMostRows, overlapsDiscardedRange } from './slots.ts';
 
 /**
  * The maximum number of operations to read individually. Beyond that, the precomputed time slots are used.
@@ -13,15 +13,15 @@ import { isFew, isForgotten } from './slots.ts';
 const LOOKED_AT_MAX = 4_000;
 const ACKNOWLEDGED = `FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= 0 AND outcome = 'ok'`;
 
-export function latencies(trace: TraceConnection): QueryAnswer<'latencies'> {
+export function queryLatencies(trace: TraceConnection): QueryResult<'latencies'> {
   const isExact =
-    isFew(trace, ACKNOWLEDGED, [], LOOKED_AT_MAX) &&
-    !isForgotten(trace, { fromNs: 0, toNs: Infinity }, Infinity);
+    hasAtMostRows(trace, ACKNOWLEDGED, [], LOOKED_AT_MAX) &&
+    !overlapsDiscardedRange(trace, { fromNs: 0, toNs: Infinity }, Infinity);
   const counts = isExact ? oneByOne(trace) : bySlots(trace);
   return {
     classes: [...counts]
       .sort(([one], [other]) => one - other)
-      .map(([at, count]) => ({ toMs: classEndMs(at), count })),
+      .map(([at, count]) => ({ toMs: latencyBucketEndMs(at), count })),
   };
 }
 
@@ -29,7 +29,7 @@ function oneByOne(trace: TraceConnection): Map<number, number> {
   const counts = new Map<number, number>();
   const took = trace.statement(`SELECT completed_ns - coalesce(invoked_ns, completed_ns) ${ACKNOWLEDGED}`);
   for (const ns of took.pluck().iterate() as Iterable<number>) {
-    const at = latencyClass(ns);
+    const at = latencyBucketIndex(ns);
     counts.set(at, (counts.get(at) ?? 0) + 1);
   }
   return counts;
@@ -44,10 +44,10 @@ function bySlots(trace: TraceConnection): Map<number, number> {
   return counts;
 }
 
-export function operationTaking(
+export function queryOperationByLatency(
   trace: TraceConnection,
   { fromNs, toNs }: QueryParams<'operationTaking'>,
-): QueryAnswer<'operationTaking'> {
+): QueryResult<'operationTaking'> {
   const row = trace
     .statement(
       `SELECT ${OPERATION_COLUMNS} ${ACKNOWLEDGED} AND completed_ns - invoked_ns > ? AND completed_ns - invoked_ns <= ?

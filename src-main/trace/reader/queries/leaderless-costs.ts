@@ -4,10 +4,10 @@
  */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunCosts } from '../../model/figures.ts';
-import type { Stretch } from '../../model/stretches.ts';
+import type { TimeInterval } from '../../model/stretches.ts';
 import type { TraceConnection } from '../connection.ts';
 
-export function leaderlessCosts(
+export function basicPaxosCosts(
   trace: TraceConnection,
   endNs: Nanoseconds,
 ): Pick<RunCosts, 'downtimeMs' | 'slotsRecovered' | 'noOps'> {
@@ -36,7 +36,7 @@ function downtime(trace: TraceConnection, endNs: Nanoseconds): number | null {
       `SELECT invoked_ns AS fromNs, min(completed_ns, @servedNs) AS toNs FROM operation INDEXED BY operation_by_completion
       WHERE completed_ns >= @faultNs AND invoked_ns < @servedNs ORDER BY invoked_ns`,
     )
-    .all({ faultNs, servedNs }) as Stretch[];
+    .all({ faultNs, servedNs }) as TimeInterval[];
   let waitedNs = 0;
   let countedToNs = faultNs;
   for (const { fromNs, toNs } of inFlight) {

@@ -4,7 +4,7 @@ import type { SlotSpan } from '../../model/ballot-answers.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { LogRun, NodeState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
-import { heldUpTo, wasOnDisk } from './acceptances.ts';
+import { readHeldValues, wasOnDisk } from './acceptances.ts';
 import type { HeldValues } from './acceptances.ts';
 import { ballotQuorums } from './ballot-quorums.ts';
 
@@ -15,19 +15,19 @@ const LEARNED_MAX = 5_000;
  * Returns, for each position, whether the node knows that the slot is chosen. That covers its chosen prefix,
  * and later slots that it learned about individually.
  */
-export function knownAt(
+export function slotsKnownChosen(
   trace: TraceConnection,
   node: NodeState,
   atNs: Nanoseconds,
   positions: readonly LogIndex[],
 ): boolean[] {
-  const behind = learnedBehind(trace, node, atNs, positions.at(-1) ?? 0);
+  const behind = learnedAfterGap(trace, node, atNs, positions.at(-1) ?? 0);
   return positions.map(
     (slot) => slot <= node.commit || behind.some(({ first, last }) => first <= slot && slot <= last),
   );
 }
 
-function learnedBehind(
+function learnedAfterGap(
   trace: TraceConnection,
   { id, incarnation, commit, lastIndex }: NodeState,
   atNs: Nanoseconds,
@@ -65,22 +65,22 @@ interface KnownSlots {
  * A value is chosen once an accept quorum has had it on disk in one ballot (Paxos Made Simple §2.2), even if
  * no node knows that yet. It stays chosen when a later ballot re-proposes it.
  */
-export function chosenAt(
+export function chosenValuesAt(
   trace: TraceConnection,
   rows: readonly KnownSlots[],
   atNs: Nanoseconds,
   positions: readonly LogIndex[],
 ): (Term | null)[] {
-  const told = positions.map((slot, at) => {
-    const knowing = rows.find(({ node, known }) => known[at] === true && runAt(node, slot) !== undefined);
-    return knowing && runAt(knowing.node, slot)?.term;
+  const reported = positions.map((slot, at) => {
+    const knowing = rows.find(({ node, known }) => known[at] === true && logRunAt(node, slot) !== undefined);
+    return knowing && logRunAt(knowing.node, slot)?.term;
   });
-  const open = positions.filter((_, at) => told[at] === undefined);
-  if (open.length === 0) return told.map((term) => term ?? null);
+  const open = positions.filter((_, at) => reported[at] === undefined);
+  if (open.length === 0) return reported.map((term) => term ?? null);
   const { voters, accept } = ballotQuorums(trace, { nodes: rows.map(({ node }) => node) });
   const held = heldBySlot(trace, voters, open, atNs);
   return positions.map((slot, at) => {
-    if (told[at] !== undefined) return told[at];
+    if (reported[at] !== undefined) return reported[at];
     const values = held.get(slot) ?? [];
     const isKnown = rows.some(({ known }) => known[at] === true);
     return isKnown ? compactedValue(values, accept) : valueOfQuorum(trace, values, accept, slot, atNs);
@@ -96,7 +96,7 @@ function heldBySlot(
   const bySlot = new Map<LogIndex, HeldValues[]>(slots.map((slot) => [slot, []]));
   const span = { first: slots[0] ?? 0, last: slots.at(-1) ?? 0 };
   for (const node of voters) {
-    for (const values of heldUpTo(trace, node, span, atNs)) {
+    for (const values of readHeldValues(trace, node, span, atNs)) {
       const last = Math.min(values.last, span.last);
       for (let slot = Math.max(values.first, span.first); slot <= last; slot++)
         bySlot.get(slot)?.push(values);
@@ -136,6 +136,6 @@ function holdersOf(values: readonly HeldValues[]): Set<NodeId> {
   return new Set(values.map(({ node }) => node));
 }
 
-export function runAt(node: NodeState, index: LogIndex): LogRun | undefined {
+export function logRunAt(node: NodeState, index: LogIndex): LogRun | undefined {
   return node.log.find(({ first, last }) => index >= first && index <= last);
 }

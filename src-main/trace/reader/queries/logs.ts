@@ -8,7 +8,7 @@ import type { LogWindow, RemovedEntry } from '../../model/log-window.ts';
 import type { QueryParams } from '../../model/queries.ts';
 import type { NodeState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
-import { chosenAt, knownAt, runAt } from './logs-slots.ts';
+import { chosenValuesAt, slotsKnownChosen, logRunAt } from './logs-slots.ts';
 import { stateAt } from './state-at.ts';
 
 const COUNT_MAX = 1_000;
@@ -18,7 +18,7 @@ const COUNT_MAX = 1_000;
  */
 const RUN_MAX = 1_000;
 
-export function logs(trace: TraceConnection, params: QueryParams<'logs'>): LogWindow {
+export function queryLogs(trace: TraceConnection, params: QueryParams<'logs'>): LogWindow {
   const { nodes } = stateAt(trace, params.atNs);
   const count = Math.min(params.count, COUNT_MAX);
   const newest = Math.max(0, ...nodes.map((node) => node.lastIndex));
@@ -46,14 +46,14 @@ export function logs(trace: TraceConnection, params: QueryParams<'logs'>): LogWi
     })),
   };
   if (!hasBallots(trace.protocol)) return { ...window, commands: commandsOf(trace, nodes, positions) };
-  const rows = nodes.map((node) => ({ node, known: knownAt(trace, node, params.atNs, positions) }));
-  const chosen = chosenAt(trace, rows, params.atNs, positions);
+  const rows = nodes.map((node) => ({ node, known: slotsKnownChosen(trace, node, params.atNs, positions) }));
+  const chosen = chosenValuesAt(trace, rows, params.atNs, positions);
   return {
     ...window,
     nodes: window.nodes.map((shown, at) => {
       const { node, known } = rows[at] ?? {};
       if (node === undefined || known === undefined) return shown;
-      const ballots = positions.map((index) => runAt(node, index)?.ballot ?? null);
+      const ballots = positions.map((index) => logRunAt(node, index)?.ballot ?? null);
       return { ...shown, ballots, promise: node.term, last: node.lastIndex, known };
     }),
     chosen,
@@ -92,7 +92,7 @@ function removedFrom(
 }
 
 function termAt(node: NodeState, index: LogIndex): Term | null {
-  return runAt(node, index)?.term ?? null;
+  return logRunAt(node, index)?.term ?? null;
 }
 
 /**

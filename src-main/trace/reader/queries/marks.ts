@@ -1,36 +1,36 @@
 /** Queries the lane marks: events other than role changes and messages. */
-import { BALLOT_MARKS, MARK_KINDS, markOf, type BallotMark } from '../../model/lane-marks.ts';
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
+import { BALLOT_MARKS, LANE_MARK_EVENT_KINDS, getLaneMark, type BallotMark } from '../../model/lane-marks.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { LaneMark } from '../../model/timeline-rows.ts';
-import { byNumber } from '../../model/reducer.ts';
+import { compareNodeIds } from '../../model/reducer.ts';
 import { COARSE_SLOTS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, IN_ORDER, eventOf } from '../rows.ts';
+import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { detailOf } from './event-rows.ts';
-import { bucketOf, isFew, isForgotten, slotsFor } from './slots.ts';
-import type { SlotRange } from './slots.ts';
+import { toEventDetail } from './event-rows.ts';
+import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './slots.ts';
+import type { TimeSlotRange } from './slots.ts';
 
 /** The maximum number of events to read individually. Beyond that, the precomputed time slots are used. */
 const EVENTS_MAX = 300;
 
-const MARK_KIND_LIST = [...MARK_KINDS].map((kind) => `'${kind}'`).join(', ');
+const MARK_KIND_LIST = [...LANE_MARK_EVENT_KINDS].map((kind) => `'${kind}'`).join(', ');
 const WHERE = `FROM event INDEXED BY event_by_kind WHERE kind IN (${MARK_KIND_LIST}) AND at_ns >= ? AND at_ns < ?`;
 
 /**
  * Implements the `marks` query. In each bucket, the first mark represents all others of the same kind and
  * node.
  */
-export function marks(trace: TraceConnection, params: QueryParams<'marks'>): QueryAnswer<'marks'> {
+export function queryMarks(trace: TraceConnection, params: QueryParams<'marks'>): QueryResult<'marks'> {
   const { fromNs, toNs } = params;
   if (toNs <= fromNs) return { marks: [] };
   const gathered = new Map<string, LaneMark>();
-  const slots = slotsFor(params, COARSE_SLOTS_NS);
-  const isMany = slots !== undefined && !isFew(trace, WHERE, [fromNs, toNs], EVENTS_MAX);
-  if (slots === undefined || !(isMany || isForgotten(trace, params, slots.slotNs)))
+  const slots = selectTimeSlots(params, COARSE_SLOTS_NS);
+  const isMany = slots !== undefined && !hasAtMostRows(trace, WHERE, [fromNs, toNs], EVENTS_MAX);
+  if (slots === undefined || !(isMany || overlapsDiscardedRange(trace, params, slots.slotNs)))
     exactly(trace, params, gathered);
   else bySlots(trace, params, slots, gathered);
-  return { marks: [...gathered.values()].sort((a, b) => a.atNs - b.atNs || byNumber(a.node, b.node)) };
+  return { marks: [...gathered.values()].sort((a, b) => a.atNs - b.atNs || compareNodeIds(a.node, b.node)) };
 }
 
 function exactly(
@@ -38,13 +38,13 @@ function exactly(
   { fromNs, toNs, buckets }: QueryParams<'marks'>,
   gathered: Map<string, LaneMark>,
 ): void {
-  const rows = trace.statement(`SELECT ${EVENT_COLUMNS} ${WHERE} ${IN_ORDER}`).all(fromNs, toNs);
+  const rows = trace.statement(`SELECT ${EVENT_COLUMNS} ${WHERE} ${ORDER_BY_TIME}`).all(fromNs, toNs);
   for (const row of rows as EventRow[]) {
-    const event = eventOf(row);
-    const kind = markOf(event);
+    const event = parseEventRow(row);
+    const kind = getLaneMark(event);
     if (kind === undefined || isBallot(kind)) continue;
     const bucket = Math.floor(((event.atNs - fromNs) / (toNs - fromNs)) * buckets);
-    const { id, text } = detailOf(trace, event);
+    const { id, text } = toEventDetail(trace, event);
     gather(gathered, bucket, { node: event.source, kind, atNs: event.atNs, id, text, count: 1 });
   }
 }
@@ -52,7 +52,7 @@ function exactly(
 function bySlots(
   trace: TraceConnection,
   params: QueryParams<'marks'>,
-  { slotNs, first, end }: SlotRange,
+  { slotNs, first, end }: TimeSlotRange,
   gathered: Map<string, LaneMark>,
 ): void {
   const rows = trace
@@ -63,7 +63,7 @@ function bySlots(
     .all(slotNs, first, end);
   for (const { slot, ...mark } of rows as (Omit<LaneMark, 'kind'> & Counted)[]) {
     const { kind } = mark;
-    if (!isBallot(kind)) gather(gathered, bucketOf(slot, slotNs, params), { ...mark, kind });
+    if (!isBallot(kind)) gather(gathered, bucketOfSlot(slot, slotNs, params), { ...mark, kind });
   }
 }
 

@@ -1,16 +1,16 @@
 import type { MessageId, Nanoseconds } from '../../model/events.ts';
-import type { QueryAnswer, QueryParams, TimelineFilter } from '../../model/queries.ts';
+import type { QueryResult, QueryParams, TimelineFilter } from '../../model/queries.ts';
 import type { MessageDetail, MessageFate, MessageRow } from '../../model/rows.ts';
 import { RANK_ELECTION, RANK_ENTRIES, RANK_HEARTBEAT } from '../../recorder/message-facts.ts';
 import { COARSE_SLOTS_NS, MESSAGE_SPANS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { parseEventId } from './event-rows.ts';
-import { isFiltering, messagesWhere } from './filter.ts';
-import { slicesOf } from './slices.ts';
+import { isFiltering, messageConditions } from './filter.ts';
+import { searchSlices } from './slices.ts';
 
 const ROWS_MAX = 50_000;
 /** If there are too many messages to draw, the time range is sampled in this many intervals. */
-const STRETCHES = 100;
+const SAMPLE_INTERVALS = 100;
 /** An interval gets at most this multiple of its fair share of rows. */
 const SHARE_MAX = 2;
 
@@ -33,18 +33,18 @@ export interface StoredMessage {
   granted: number | null;
 }
 
-export function message(trace: TraceConnection, { id }: QueryParams<'message'>): MessageDetail | null {
+export function queryMessage(trace: TraceConnection, { id }: QueryParams<'message'>): MessageDetail | null {
   const row = messageById(trace, id);
-  return row === null ? null : { ...row, body: messageBodyOf(trace, id) };
+  return row === null ? null : { ...row, body: readMessageBody(trace, id) };
 }
 
 export function messageById(trace: TraceConnection, id: MessageId): MessageRow | null {
   const row = trace.statement(`SELECT ${COLUMNS} FROM message WHERE id = ? AND sent_ns IS NOT NULL`).get(id);
-  return row === undefined ? null : messageOf(row as StoredMessage);
+  return row === undefined ? null : toMessageRow(row as StoredMessage);
 }
 
 /** Returns a message's body from its `send` event, or an empty object if that event is not in the trace. */
-export function messageBodyOf(trace: TraceConnection, id: MessageId): object {
+export function readMessageBody(trace: TraceConnection, id: MessageId): object {
   const parts = parseEventId(id);
   if (parts === undefined) return {};
   const body = trace
@@ -58,10 +58,13 @@ export function messageBodyOf(trace: TraceConnection, id: MessageId): object {
  * Implements the `messages` query, with the most important classes first. A class that does not fit is
  * sampled across the whole range, so that a zoomed-out drawing is thinned evenly instead of stopping halfway.
  */
-export function messages(trace: TraceConnection, params: QueryParams<'messages'>): QueryAnswer<'messages'> {
+export function queryMessages(
+  trace: TraceConnection,
+  params: QueryParams<'messages'>,
+): QueryResult<'messages'> {
   const { fromNs, toNs, filter } = params;
   const limit = Math.min(params.limit, ROWS_MAX);
-  if (isFiltering(filter)) return passing(trace, { ...params, limit }, filter);
+  if (isFiltering(filter)) return searchMessages(trace, { ...params, limit }, filter);
   const ranks = ranksOf(params.heartbeats);
   const rows: StoredMessage[] = [];
   let total = 0;
@@ -70,10 +73,10 @@ export function messages(trace: TraceConnection, params: QueryParams<'messages'>
     const room = limit - rows.length;
     total += count;
     if (room <= 0 || count === 0) continue;
-    if (count <= room) rows.push(...touching(trace, rank, fromNs, toNs, room));
-    else rows.push(...thinned(trace, rank, fromNs, toNs, room));
+    if (count <= room) rows.push(...readOverlappingMessages(trace, rank, fromNs, toNs, room));
+    else rows.push(...sampleMessages(trace, rank, fromNs, toNs, room));
   }
-  return { rows: rows.map(messageOf), total };
+  return { rows: rows.map(toMessageRow), total };
 }
 
 function ranksOf(heartbeats: boolean): number[] {
@@ -84,22 +87,22 @@ function ranksOf(heartbeats: boolean): number[] {
  * Finds the messages that match a filter, until the time limit is reached. If a rank does not fit, every Nth
  * message is returned.
  */
-function passing(
+function searchMessages(
   trace: TraceConnection,
   { fromNs, toNs, heartbeats, limit }: QueryParams<'messages'>,
   filter: TimelineFilter,
-): QueryAnswer<'messages'> {
-  const { sql, values } = messagesWhere(filter);
+): QueryResult<'messages'> {
+  const { sql, values } = messageConditions(filter);
   const keysOf = trace
-    .statement(`SELECT key FROM message INDEXED BY message_by_rank WHERE ${TOUCHES} AND ${sql}`)
+    .statement(`SELECT key FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} AND ${sql}`)
     .pluck();
   const found = ranksOf(heartbeats || (filter.types ?? filter.fates ?? filter.text) !== undefined).map(
     (rank) => ({ rank, keys: [] as number[] }),
   );
   let goOnNs: Nanoseconds | undefined;
-  for (const slice of slicesOf(trace, { fromNs, toNs })) {
+  for (const slice of searchSlices(trace, { fromNs, toNs })) {
     for (const { rank, keys } of found) {
-      for (const { span, sentFromNs } of sentWindows(fromNs)) {
+      for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
         // The first slice also covers messages that were sent before the range and overlap it.
         const sinceNs = slice.fromNs === fromNs ? sentFromNs : slice.fromNs;
         for (const key of keysOf.iterate(rank, span, sinceNs, slice.toNs, fromNs, ...values))
@@ -121,14 +124,14 @@ function passing(
       if (key !== undefined) rows.push(rowOf.get(key) as StoredMessage);
     }
   }
-  return { rows: rows.map(messageOf), total, all, ...(goOnNs === undefined ? {} : { goOnNs }) };
+  return { rows: rows.map(toMessageRow), total, all, ...(goOnNs === undefined ? {} : { goOnNs }) };
 }
 
 /**
  * Returns, for each class of flight time, the earliest send time at which a message can overlap a range that
  * starts at `fromNs`.
  */
-export function sentWindows(fromNs: Nanoseconds): { span: number; sentFromNs: Nanoseconds }[] {
+export function earliestSendTimes(fromNs: Nanoseconds): { span: number; sentFromNs: Nanoseconds }[] {
   const bounded = MESSAGE_SPANS_NS.map((boundNs, span) => ({
     span,
     sentFromNs: Math.max(0, fromNs - boundNs),
@@ -136,7 +139,7 @@ export function sentWindows(fromNs: Nanoseconds): { span: number; sentFromNs: Na
   return [...bounded, { span: MESSAGE_SPANS_NS.length, sentFromNs: 0 }];
 }
 
-export const TOUCHES =
+export const MESSAGE_OVERLAPS_SQL =
   'rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ? AND (ended_ns IS NULL OR ended_ns >= ?)';
 
 /**
@@ -153,10 +156,10 @@ const SLOTS_MIN = 20;
  */
 function countTouching(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
-  for (const { span, sentFromNs } of sentWindows(fromNs)) {
+  for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
     const counted = trace
       .statement(
-        `SELECT count(*) FROM (SELECT 1 FROM message INDEXED BY message_by_rank WHERE ${TOUCHES} LIMIT ?)`,
+        `SELECT count(*) FROM (SELECT 1 FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} LIMIT ?)`,
       )
       .pluck()
       .get(rank, span, sentFromNs, toNs, fromNs, COUNTED_MAX) as number;
@@ -192,16 +195,16 @@ function countSent(
 
 function countAll(trace: TraceConnection, rank: number, fromNs: Nanoseconds, toNs: Nanoseconds): number {
   let count = 0;
-  for (const { span, sentFromNs } of sentWindows(fromNs)) {
+  for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
     count += trace
-      .statement(`SELECT count(*) FROM message INDEXED BY message_by_rank WHERE ${TOUCHES}`)
+      .statement(`SELECT count(*) FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL}`)
       .pluck()
       .get(rank, span, sentFromNs, toNs, fromNs) as number;
   }
   return count;
 }
 
-export function touching(
+export function readOverlappingMessages(
   trace: TraceConnection,
   rank: number,
   fromNs: Nanoseconds,
@@ -209,10 +212,10 @@ export function touching(
   limit: number,
 ): StoredMessage[] {
   const statement = trace.statement(
-    `SELECT ${COLUMNS} FROM message INDEXED BY message_by_rank WHERE ${TOUCHES} ORDER BY sent_ns LIMIT ?`,
+    `SELECT ${COLUMNS} FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} ORDER BY sent_ns LIMIT ?`,
   );
   const rows: StoredMessage[] = [];
-  for (const { span, sentFromNs } of sentWindows(fromNs)) {
+  for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
     const left = limit - rows.length;
     if (left > 0)
       rows.push(...(statement.all(rank, span, sentFromNs, toNs, fromNs, left) as StoredMessage[]));
@@ -220,7 +223,7 @@ export function touching(
   return rows;
 }
 
-function thinned(
+function sampleMessages(
   trace: TraceConnection,
   rank: number,
   fromNs: Nanoseconds,
@@ -231,15 +234,15 @@ function thinned(
     `SELECT ${COLUMNS} FROM message INDEXED BY message_by_rank
     WHERE rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ? ORDER BY sent_ns LIMIT ?`,
   );
-  const stretches = Math.min(STRETCHES, limit);
+  const intervals = Math.min(SAMPLE_INTERVALS, limit);
   const rows: StoredMessage[] = [];
-  for (let stretch = 0; stretch < stretches; stretch++) {
-    const sentFromNs = fromNs + Math.floor(((toNs - fromNs) * stretch) / stretches);
-    const sentToNs = fromNs + Math.floor(((toNs - fromNs) * (stretch + 1)) / stretches);
+  for (let interval = 0; interval < intervals; interval++) {
+    const sentFromNs = fromNs + Math.floor(((toNs - fromNs) * interval) / intervals);
+    const sentToNs = fromNs + Math.floor(((toNs - fromNs) * (interval + 1)) / intervals);
     // Carry a quiet interval's unused rows forward gradually. Otherwise the next busy interval would look
     // much busier than the rest.
-    const due = Math.floor((limit * (stretch + 1)) / stretches) - rows.length;
-    let share = Math.min(due, SHARE_MAX * Math.ceil(limit / stretches));
+    const due = Math.floor((limit * (interval + 1)) / intervals) - rows.length;
+    let share = Math.min(due, SHARE_MAX * Math.ceil(limit / intervals));
     for (let span = MESSAGE_SPANS_NS.length; span >= 0 && share > 0; span--) {
       const found = statement.all(rank, span, sentFromNs, sentToNs, share) as StoredMessage[];
       rows.push(...found);
@@ -249,7 +252,7 @@ function thinned(
   return rows;
 }
 
-export function messageOf(row: StoredMessage): MessageRow {
+export function toMessageRow(row: StoredMessage): MessageRow {
   return {
     id: row.id,
     from: row.sender,

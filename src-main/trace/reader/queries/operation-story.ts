@@ -2,17 +2,11 @@
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../model/events.ts';
 import type { QueryParams } from '../../model/queries.ts';
-import type {
-  EntryStory,
-  MissingStep,
-  OperationStory,
-  StoryMoment,
-  StoryStage,
-} from '../../model/stories.ts';
+import type { EntryStory, MissingStep, OperationStory, StoryStep, StoryStage } from '../../model/stories.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, IN_ORDER, eventOf } from '../rows.ts';
+import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { entryStory, momentOf } from './entry-story.ts';
+import { queryEntryStory, toStoryStep } from './entry-story.ts';
 
 /** How far to search for an operation that did not succeed. Clients time out before this. */
 const LASTS_NS_MAX = 120_000_000_000;
@@ -28,7 +22,7 @@ const STAGES: Partial<Record<EventKind, StoryStage>> = {
 };
 
 /** Implements the `operationStory` query. Returns null if the operation is not in the trace. */
-export function operationStory(
+export function queryOperationStory(
   trace: TraceConnection,
   { id }: QueryParams<'operationStory'>,
 ): OperationStory | null {
@@ -44,10 +38,10 @@ export function operationStory(
   // A node may still process the operation after its client has timed out.
   const toNs = (completedNs ?? invokedNs) + (operation.outcome === 'ok' ? 0 : LASTS_NS_MAX);
   const events = eventsAbout(trace, id, invokedNs, toNs);
-  const moments: StoryMoment[] = [];
+  const moments: StoryStep[] = [];
   for (const event of events) {
     const stage = STAGES[event.kind];
-    if (stage !== undefined) moments.push(momentOf(trace, stage, event, null));
+    if (stage !== undefined) moments.push(toStoryStep(trace, stage, event, null));
   }
   const entries = entriesOf(trace, id, events);
   return { operation, moments, entries, missing: missingOf(operation, moments, entries) };
@@ -65,11 +59,11 @@ function eventsAbout(
     .statement(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind
       WHERE kind IN ('invoke', 'request', 'reads', 'answer', 'complete', 'append', 'accept') AND at_ns >= ? AND at_ns <= ?
-        AND instr(body, ?) > 0 ${IN_ORDER} LIMIT ${MOMENTS_MAX}`,
+        AND instr(body, ?) > 0 ${ORDER_BY_TIME} LIMIT ${MOMENTS_MAX}`,
     )
     .all(fromNs, toNs, named) as EventRow[];
   // The id may also appear elsewhere in a body, such as in a key or value.
-  return rows.map(eventOf).filter((event) => {
+  return rows.map(parseEventRow).filter((event) => {
     if (event.kind === 'append' || event.kind === 'accept')
       return event.entries?.some((entry) => entry.id === id) ?? false;
     if (event.kind === 'reads') return event.ids.includes(id);
@@ -87,7 +81,7 @@ function entriesOf(trace: TraceConnection, id: OperationId, events: readonly Tra
     if ((event.kind !== 'append' && event.kind !== 'accept') || event.entries === undefined) continue;
     if (stories.length === ENTRIES_MAX) break;
     const at = event.entries.findIndex((entry) => entry.id === id);
-    const story = entryStory(trace, { index: event.first + at, term: event.term });
+    const story = queryEntryStory(trace, { index: event.first + at, term: event.term });
     if (story !== null) stories.push(story);
   }
   return stories;
@@ -95,7 +89,7 @@ function entriesOf(trace: TraceConnection, id: OperationId, events: readonly Tra
 
 function missingOf(
   { outcome, attempts, error }: OperationStory['operation'],
-  moments: readonly StoryMoment[],
+  moments: readonly StoryStep[],
   entries: readonly EntryStory[],
 ): MissingStep[] {
   const missing: MissingStep[] = [];

@@ -1,13 +1,13 @@
 import type { Nanoseconds } from '../../model/events.ts';
-import { bucketOfClasses, operationBucket } from '../../model/latency.ts';
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
+import { summarizeHistograms, summarizeOperations } from '../../model/latency.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { OperationBucket } from '../../model/timeline-rows.ts';
 import type { OperationRow } from '../../model/rows.ts';
 import { COARSE_SLOTS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { pairsOf, readColumns, valuesOf } from './columns.ts';
-import { bucketOf, isFew, isForgotten, slotsFor } from './slots.ts';
-import type { SlotRange } from './slots.ts';
+import { aggregatePairs, readColumns, aggregateValues } from './columns.ts';
+import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './slots.ts';
+import type { TimeSlotRange } from './slots.ts';
 
 const ROWS_MAX = 50_000;
 
@@ -28,12 +28,12 @@ export const OPERATION_COLUMNS = `id, client, call, op_key AS key, value, invoke
   log_index AS "index", node, result, error`;
 
 /** Implements the `operations` query: the operations that overlap the time range, in invocation order. */
-export function operations(
+export function queryOperations(
   trace: TraceConnection,
   params: QueryParams<'operations'>,
-): QueryAnswer<'operations'> {
+): QueryResult<'operations'> {
   const { fromNs: from, toNs: to } = params;
-  const window = { from, to, until: to + lastingAtMost(trace) };
+  const window = { from, to, until: to + maxOperationNs(trace) };
   const limit = Math.min(params.limit, ROWS_MAX);
   const count = (): number =>
     trace
@@ -56,7 +56,7 @@ export function operations(
  * Returns the longest duration of any operation, which limits how far past a range to search. It is cached,
  * because it scans every operation.
  */
-function lastingAtMost(trace: TraceConnection): Nanoseconds {
+function maxOperationNs(trace: TraceConnection): Nanoseconds {
   if (trace.shared) return LASTS_NS_MAX;
   let longest = longestNs.get(trace);
   if (longest === undefined) {
@@ -79,28 +79,29 @@ function lastingAtMost(trace: TraceConnection): Nanoseconds {
 const LOOKED_AT_MAX = 4_000;
 const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
 
-export function operationBuckets(
+export function queryOperationBuckets(
   trace: TraceConnection,
   params: QueryParams<'operationBuckets'>,
 ): { buckets: OperationBucket[] } {
   const { fromNs, toNs } = params;
   if (toNs <= fromNs) return { buckets: [] };
-  const slots = slotsFor(params, COARSE_SLOTS_NS);
+  const slots = selectTimeSlots(params, COARSE_SLOTS_NS);
   if (slots === undefined) return exactly(trace, params);
   const isExact =
-    isFew(trace, INVOKED, [fromNs, toNs], LOOKED_AT_MAX) && !isForgotten(trace, params, slots.slotNs);
+    hasAtMostRows(trace, INVOKED, [fromNs, toNs], LOOKED_AT_MAX) &&
+    !overlapsDiscardedRange(trace, params, slots.slotNs);
   return isExact ? exactly(trace, params) : bySlots(trace, params, slots);
 }
 
 function bySlots(
   trace: TraceConnection,
   params: QueryParams<'operationBuckets'>,
-  { slotNs, first, end }: SlotRange,
+  { slotNs, first, end }: TimeSlotRange,
 ): { buckets: OperationBucket[] } {
   const { fromNs, toNs, buckets } = params;
   const [at = [], invoked = [], failed = [], unknown = [], maxNs = [], classes = []] = readColumns(
     trace,
-    [...['slot', 'invoked', 'failed', 'unknown', 'max_ns'].map(valuesOf), pairsOf('latencies')],
+    [...['slot', 'invoked', 'failed', 'unknown', 'max_ns'].map(aggregateValues), aggregatePairs('latencies')],
     `FROM (SELECT * FROM operation_density WHERE slot_ns = ? AND slot >= ? AND slot < ? ORDER BY slot)`,
     [slotNs, first, end],
   ) as [number[], number[], number[], number[], number[], number[][]];
@@ -111,7 +112,7 @@ function bySlots(
       const counts = { invoked: 0, failed: 0, unknown: 0 };
       let longestNs = 0;
       const firstRow = row;
-      for (; row < at.length && bucketOf(at[row] ?? 0, slotNs, params) <= bucket; row++) {
+      for (; row < at.length && bucketOfSlot(at[row] ?? 0, slotNs, params) <= bucket; row++) {
         counts.invoked += invoked[row] ?? 0;
         counts.failed += failed[row] ?? 0;
         counts.unknown += unknown[row] ?? 0;
@@ -121,7 +122,7 @@ function bySlots(
         fromNs: Math.round(fromNs + bucket * widthNs),
         toNs: Math.round(fromNs + (bucket + 1) * widthNs),
       };
-      return bucketOfClasses(span, counts, classes.slice(firstRow, row), longestNs);
+      return summarizeHistograms(span, counts, classes.slice(firstRow, row), longestNs);
     }),
   };
 }
@@ -136,14 +137,16 @@ function exactly(
   const positionOf = (atNs: Nanoseconds): number =>
     Math.min(buckets - 1, Math.floor((atNs - fromNs) / widthNs));
 
-  const [invoked = []] = readColumns(trace, [valuesOf('invoked_ns')], INVOKED, [fromNs, toNs]) as [number[]];
+  const [invoked = []] = readColumns(trace, [aggregateValues('invoked_ns')], INVOKED, [fromNs, toNs]) as [
+    number[],
+  ];
   for (const atNs of invoked) {
     const bucket = counts[positionOf(atNs)];
     if (bucket) bucket.invoked++;
   }
   const [completed = [], outcomes = [], began = []] = readColumns(
     trace,
-    ['completed_ns', 'outcome', 'invoked_ns'].map(valuesOf),
+    ['completed_ns', 'outcome', 'invoked_ns'].map(aggregateValues),
     'FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= ? AND completed_ns < ?',
     [fromNs, toNs],
   ) as [number[], string[], (number | null)[]];
@@ -160,7 +163,7 @@ function exactly(
         fromNs: Math.round(fromNs + at * widthNs),
         toNs: Math.round(fromNs + (at + 1) * widthNs),
       };
-      return operationBucket(span, count, latenciesNs[at] ?? []);
+      return summarizeOperations(span, count, latenciesNs[at] ?? []);
     }),
   };
 }

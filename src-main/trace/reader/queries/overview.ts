@@ -1,21 +1,21 @@
 /** Implements the queries about a run as a whole. */
-import { momentIn } from '../../model/told-command.ts';
+import { parseForkPoint } from '../../model/told-command.ts';
 import { statSync } from 'node:fs';
 import type { EventId } from '../../model/events.ts';
-import { nobodyLeads } from '../../model/protocols.ts';
+import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { ForkedFrom, TraceInfo, TraceTotals } from '../../model/queries.ts';
 import type { ElectionRow, FaultRow, FindingRow, LeaderlessRow } from '../../model/rows.ts';
-import type { Stretch } from '../../model/stretches.ts';
+import type { TimeInterval } from '../../model/stretches.ts';
 import { COARSE_SLOTS_NS, MESSAGE_SPANS_NS, SCHEMA_VERSION } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { isTooLong } from '../foreign.ts';
+import { tooLongCondition } from '../foreign.ts';
 import { readElections, readLeaderless } from '../rows.ts';
-import { runStatus } from '../status.ts';
-import { ballotCounts } from './ballots.ts';
-import { allNodes } from './state-at.ts';
+import { readTraceStatus } from '../status.ts';
+import { countBallots } from './ballots.ts';
+import { readAllNodes } from './state-at.ts';
 
 const FINDINGS_MAX = 1_000;
-const STRETCHES_MAX = 1_000;
+const DISCARDED_RANGES_MAX = 1_000;
 const FAULTS_MAX = 10_000;
 const ELECTIONS_MAX = 100_000;
 
@@ -37,9 +37,9 @@ interface RunRow {
   gaps: number;
 }
 
-export function info(trace: TraceConnection): TraceInfo {
+export function queryInfo(trace: TraceConnection): TraceInfo {
   const row = trace.statement('SELECT * FROM run').get() as RunRow;
-  const { status, reason } = runStatus(trace);
+  const { status, reason } = readTraceStatus(trace);
   return {
     runId: row.run_id,
     title: row.title,
@@ -48,7 +48,7 @@ export function info(trace: TraceConnection): TraceInfo {
     schemaVersion: SCHEMA_VERSION,
     protocol: row.protocol,
     profile: row.profile,
-    nodes: allNodes(trace),
+    nodes: readAllNodes(trace),
     seed: row.seed,
     startedAt: row.started_at,
     durationNs: row.duration_ns,
@@ -71,20 +71,20 @@ export function info(trace: TraceConnection): TraceInfo {
   };
 }
 
-function forgotten(trace: TraceConnection): Stretch[] {
+function forgotten(trace: TraceConnection): TimeInterval[] {
   return trace
     .statement(
       `SELECT body ->> '$.fromNs' AS fromNs, body ->> '$.toNs' AS toNs FROM event INDEXED BY event_by_kind
       WHERE kind = 'forgotten' ORDER BY at_ns LIMIT ?`,
     )
-    .all(STRETCHES_MAX) as Stretch[];
+    .all(DISCARDED_RANGES_MAX) as TimeInterval[];
 }
 
 function simulated(trace: TraceConnection): Pick<TraceInfo, 'simulated'> {
   const row = trace
     .statement(
       `SELECT body -> '$.simulated' AS simulated, body ->> '$.simulated.forMs' AS forMs FROM event INDEXED BY event_by_kind
-      WHERE kind = 'run-started' AND NOT ${isTooLong('body')} AND json_valid(body) ORDER BY at_ns LIMIT 1`,
+      WHERE kind = 'run-started' AND NOT ${tooLongCondition('body')} AND json_valid(body) ORDER BY at_ns LIMIT 1`,
     )
     .get() as { simulated: string | null; forMs: unknown } | undefined;
   if (typeof row?.simulated !== 'string') return {};
@@ -96,20 +96,20 @@ function forkedFrom(trace: TraceConnection): ForkedFrom | null {
   const row = trace
     .statement(
       `SELECT body -> '$.command.from' FROM event INDEXED BY event_by_kind
-      WHERE kind = 'operator' AND source = 'lab' AND NOT ${isTooLong('body')} AND json_valid(body)
+      WHERE kind = 'operator' AND source = 'lab' AND NOT ${tooLongCondition('body')} AND json_valid(body)
         AND body ->> '$.command.kind' = 'fork'
       ORDER BY at_ns DESC LIMIT 1`,
     )
     .pluck()
     .get() as string | null | undefined;
-  return momentIn(JSON.parse(row ?? 'null')) ?? null;
+  return parseForkPoint(JSON.parse(row ?? 'null')) ?? null;
 }
 
 /**
- * Implements the `totals` query. It uses the density tables, because reading every message of a long run
+ * Implements the `queryTotals` query. It uses the density tables, because reading every message of a long run
  * takes seconds.
  */
-export function totals(trace: TraceConnection): TraceTotals {
+export function queryTotals(trace: TraceConnection): TraceTotals {
   const sent = trace.statement('SELECT messages FROM run').pluck().get() as number;
   const delivered = sent - lostMessages(trace) - openMessages(trace);
   const operations = trace
@@ -125,7 +125,7 @@ export function totals(trace: TraceConnection): TraceTotals {
     findings: trace
       .statement('SELECT rule, text FROM finding ORDER BY at_ns LIMIT ?')
       .all(FINDINGS_MAX) as TraceTotals['findings'],
-    ...(nobodyLeads(trace.protocol) ? { ballots: ballotCounts(trace) } : {}),
+    ...(isLeaderlessProtocol(trace.protocol) ? { ballots: countBallots(trace) } : {}),
   };
 }
 
@@ -151,15 +151,15 @@ function openMessages(trace: TraceConnection): number {
     .get(MESSAGE_SPANS_NS.length) as number;
 }
 
-export function elections({ database }: TraceConnection): { elections: ElectionRow[] } {
+export function queryElections({ database }: TraceConnection): { elections: ElectionRow[] } {
   return { elections: readElections(database, ELECTIONS_MAX) };
 }
 
-export function leaderless({ database }: TraceConnection): { leaderless: LeaderlessRow[] } {
+export function queryLeaderless({ database }: TraceConnection): { leaderless: LeaderlessRow[] } {
   return { leaderless: readLeaderless(database, ELECTIONS_MAX) };
 }
 
-export function faults(trace: TraceConnection): { faults: FaultRow[] } {
+export function queryFaults(trace: TraceConnection): { faults: FaultRow[] } {
   const rows = trace
     .statement(
       `SELECT id, type, targets, parameters, from_ns AS fromNs, to_ns AS toNs, event,
@@ -179,7 +179,7 @@ export function faults(trace: TraceConnection): { faults: FaultRow[] } {
   };
 }
 
-export function findings(trace: TraceConnection): { findings: FindingRow[] } {
+export function queryFindings(trace: TraceConnection): { findings: FindingRow[] } {
   const rows = trace
     .statement('SELECT rule, at_ns AS atNs, event, text, detail FROM finding ORDER BY at_ns, key LIMIT ?')
     .all(FINDINGS_MAX) as (Omit<FindingRow, 'events'> & { detail: string | null })[];

@@ -3,30 +3,30 @@
  * or a value is chosen.
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
-import type { AnswerStage, BallotAnswers } from '../../model/ballot-answers.ts';
+import type { ReplyStage, BallotProgress } from '../../model/ballot-answers.ts';
 import type { BallotRow } from '../../model/ballots.ts';
 import type { EventHead, Nanoseconds } from '../../model/events.ts';
 import { RANK_ELECTION, RANK_ENTRIES } from '../../recorder/message-facts.ts';
 import { MESSAGE_SPANS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { ballotQuorums } from './ballot-quorums.ts';
-import { ballotOf } from './ballots.ts';
-import { writeAfter } from './durable.ts';
-import { phaseOf } from './phases.ts';
+import { readBallot } from './ballots.ts';
+import { findWriteAfter } from './durable.ts';
+import { buildBallotPhase } from './phases.ts';
 import { stateAt } from './state-at.ts';
 
 /** How long after the end of a ballot to keep looking for replies. */
 const LATE_NS = 5e9;
 
 /** Returns the ballot's progress at `atNs`, or null if the node never started it. */
-export function ownBallot(
+export function basicPaxosBallotProgress(
   trace: TraceConnection,
   proposer: NodeId,
   ballot: Term,
   atNs: Nanoseconds,
-): BallotAnswers | null {
+): BallotProgress | null {
   const begun = beginning(trace, proposer, ballot, atNs);
-  const course = begun && ballotOf(trace, proposer, ballot, begun.atNs);
+  const course = begun && readBallot(trace, proposer, ballot, begun.atNs);
   if (begun === undefined || course === undefined) return null;
   const { voters, prepare, accept } = ballotQuorums(trace, stateAt(trace, atNs));
   const { value, endedNs } = course;
@@ -34,7 +34,7 @@ export function ownBallot(
   // The proposer counts a reply only while it is still waiting for replies.
   const promised = answersTo(trace, course, 'vote', atNs, value?.proposedNs ?? endedNs);
   // The proposer's own promise is written when the ballot starts.
-  const ownNs = writeAfter(trace, begun, 0)?.atNs ?? Infinity;
+  const ownNs = findWriteAfter(trace, begun, 0)?.atNs ?? Infinity;
   if (begun.atNs <= atNs)
     promised.set(
       proposer,
@@ -42,13 +42,13 @@ export function ownBallot(
     );
   const accepted = hasProposed
     ? answersTo(trace, course, 'accept', atNs, endedNs)
-    : new Map<NodeId, AnswerStage>();
+    : new Map<NodeId, ReplyStage>();
   return {
     ballot,
     proposer,
-    promises: phaseOf(prepare, voters, promised),
+    promises: buildBallotPhase(prepare, voters, promised),
     slot: hasProposed ? course.slot : null,
-    acceptances: phaseOf(accept, voters, accepted),
+    acceptances: buildBallotPhase(accept, voters, accepted),
     takenUp: null,
     course,
   };
@@ -88,7 +88,7 @@ function answersTo(
   kind: keyof typeof ANSWERS,
   atNs: Nanoseconds,
   waitedToNs: Nanoseconds | null,
-): Map<NodeId, AnswerStage> {
+): Map<NodeId, ReplyStage> {
   const { type, rank, where } = ANSWERS[kind];
   const toNs = Math.min(atNs, (endedNs ?? atNs) + LATE_NS);
   const heardToNs = Math.min(atNs, waitedToNs ?? atNs);
@@ -98,12 +98,12 @@ function answersTo(
       WHERE kind = '${kind}' AND at_ns >= @begunNs AND at_ns <= @toNs AND ${where} ORDER BY at_ns`,
     )
     .all({ begunNs, toNs, ballot }) as Head[];
-  const stages = new Map<NodeId, AnswerStage>();
+  const stages = new Map<NodeId, ReplyStage>();
   for (const node of refusedBy(trace, { ballot, proposer, begunNs, toNs: heardToNs }))
     stages.set(node, 'refused');
   for (const event of given) {
     const isOwn = event.source === proposer;
-    const writtenNs = isOwn ? writeAfter(trace, event, 0)?.atNs : undefined;
+    const writtenNs = isOwn ? findWriteAfter(trace, event, 0)?.atNs : undefined;
     stages.set(event.source, writtenNs !== undefined && writtenNs <= heardToNs ? 'counted' : 'given');
   }
   const heard = receivedFrom(trace, { ballot, proposer, begunNs, toNs: heardToNs }, type, rank);

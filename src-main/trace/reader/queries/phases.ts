@@ -1,18 +1,18 @@
 /** Orders the replies in one phase of a ballot for display. */
 import type { NodeId } from '../../../consensus/replica.ts';
-import type { AnswerStage, BallotPhase } from '../../model/ballot-answers.ts';
+import type { ReplyStage, BallotPhase } from '../../model/ballot-answers.ts';
 
-const ORDER: readonly AnswerStage[] = ['counted', 'given', 'refused', 'awaited'];
+const ORDER: readonly ReplyStage[] = ['counted', 'given', 'refused', 'awaited'];
 
 /**
  * Builds a phase with one item per voter.
  *
  * @param stages The replies so far, in order of occurrence.
  */
-export function phaseOf(
+export function buildBallotPhase(
   needed: number,
   voters: readonly NodeId[],
-  stages: ReadonlyMap<NodeId, AnswerStage>,
+  stages: ReadonlyMap<NodeId, ReplyStage>,
 ): BallotPhase {
   const nodes = [...stages.keys(), ...voters.filter((node) => !stages.has(node))];
   const answers = nodes.map((node) => ({ node, stage: stages.get(node) ?? ('awaited' as const) }));

@@ -2,15 +2,15 @@
  * Counts round trips by following causes: how many consecutive messages were needed before a client got its
  * reply.
  */
-import { eventKey } from '../../model/events.ts';
+import { splitEventId } from '../../model/events.ts';
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
 /** Writes are sampled from this many intervals across the run. A stable leader handles them all alike. */
-const STRETCHES = 20;
-const WRITES_A_STRETCH = 25;
+const SAMPLE_INTERVALS = 20;
+const WRITES_PER_INTERVAL = 25;
 /** The maximum number of replies to scan per interval, in case it has few writes. */
-const ANSWERS_A_STRETCH = 5_000;
+const ANSWERS_PER_INTERVAL = 5_000;
 /** Limits the length of a causal chain, because an untrusted trace may contain a cycle. */
 const CAUSES_MAX = 1_000;
 /** The kinds of events that start a new activity. Their own causes belong to a different one. */
@@ -25,7 +25,7 @@ interface Cause {
  * Returns the median number of round trips between servers per write, including reads through the log.
  * Returns null if no client got a reply.
  */
-export function roundTrips(trace: TraceConnection, endNs: Nanoseconds): number | null {
+export function medianRoundTrips(trace: TraceConnection, endNs: Nanoseconds): number | null {
   const messages = [...answeredWrites(trace, endNs).values()]
     .map((cause) => messagesBefore(trace, cause))
     .sort((a, b) => a - b);
@@ -38,12 +38,12 @@ function answeredWrites(trace: TraceConnection, endNs: Nanoseconds): Map<number,
   const answers = trace.statement(
     `SELECT key, cause FROM (
       SELECT key, cause, body FROM event INDEXED BY event_by_kind
-      WHERE kind = 'answer' AND at_ns >= ? AND at_ns <= ? ORDER BY at_ns LIMIT ${ANSWERS_A_STRETCH}
-    ) WHERE body ->> '$.outcome' = 'ok' AND body ->> '$.read' IS NULL LIMIT ${WRITES_A_STRETCH}`,
+      WHERE kind = 'answer' AND at_ns >= ? AND at_ns <= ? ORDER BY at_ns LIMIT ${ANSWERS_PER_INTERVAL}
+    ) WHERE body ->> '$.outcome' = 'ok' AND body ->> '$.read' IS NULL LIMIT ${WRITES_PER_INTERVAL}`,
   );
   const found = new Map<number, EventId | null>();
-  for (let stretch = 0; stretch < STRETCHES; stretch++) {
-    const fromNs = Math.floor((endNs * stretch) / STRETCHES);
+  for (let interval = 0; interval < SAMPLE_INTERVALS; interval++) {
+    const fromNs = Math.floor((endNs * interval) / SAMPLE_INTERVALS);
     for (const { key, cause } of answers.all(fromNs, endNs) as { key: number; cause: EventId | null }[])
       found.set(key, cause);
   }
@@ -57,7 +57,7 @@ function messagesBefore(trace: TraceConnection, cause: EventId | null): number {
   let messages = 0;
   let next = cause;
   for (let followed = 0; next !== null && followed < CAUSES_MAX; followed++) {
-    const found = event.get(...eventKey(next)) as Cause | undefined;
+    const found = event.get(...splitEventId(next)) as Cause | undefined;
     if (found === undefined || BEGINNINGS.has(found.kind)) break;
     if (found.kind === 'send') messages++;
     next = found.cause;

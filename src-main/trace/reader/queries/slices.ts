@@ -13,7 +13,7 @@ const SEARCH_MS_MAX = 1_000;
 /** The number of events per slice. Describing them all takes a few tens of milliseconds. */
 const SLICE_EVENTS = 5_000;
 
-export interface Slice {
+export interface SearchSlice {
   readonly fromNs: Nanoseconds;
   readonly toNs: Nanoseconds;
   /**
@@ -26,12 +26,12 @@ export interface Slice {
  * Yields consecutive slices of a time range, until it is covered or the time limit is reached. There is
  * always at least one.
  */
-export function* slicesOf(
+export function* searchSlices(
   trace: TraceConnection,
   { fromNs, toNs }: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds },
   newestFirst = false,
-): Generator<Slice> {
-  const giveUpMs = performance.now() + SEARCH_MS_MAX;
+): Generator<SearchSlice> {
+  const deadlineMs = performance.now() + SEARCH_MS_MAX;
   const beyond = trace
     .statement(
       `SELECT at_ns FROM event INDEXED BY event_by_time WHERE at_ns >= ? AND at_ns < ?
@@ -51,5 +51,5 @@ export function* slicesOf(
       ? { fromNs: goOnNs, toNs: left.toNs, goOnNs }
       : { fromNs: left.fromNs, toNs: goOnNs, goOnNs };
     left = newestFirst ? { fromNs: left.fromNs, toNs: goOnNs } : { fromNs: goOnNs, toNs: left.toNs };
-  } while (performance.now() < giveUpMs);
+  } while (performance.now() < deadlineMs);
 }

@@ -1,10 +1,10 @@
 /** Selects the time slots in the density tables that cover a bucketed time range. */
 import type { Nanoseconds } from '../../model/events.ts';
-import { DENSITY_SLOTS_NS, lastingSlotNs } from '../../schema.ts';
+import { DENSITY_SLOTS_NS, retainedSlotWidthNs } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { endNs } from './state-at.ts';
+import { traceEndNs } from './state-at.ts';
 
-export interface Buckets {
+export interface BucketedRange {
   fromNs: Nanoseconds;
   toNs: Nanoseconds;
   buckets: number;
@@ -14,10 +14,10 @@ export interface Buckets {
  * The minimum number of slots per bucket when they do not align exactly, which keeps the error at bucket
  * edges small.
  */
-const SLOTS_A_BUCKET_MIN = 4;
+const SLOTS_PER_BUCKET_MIN = 4;
 
 /** A range of time slots of one width, from `first` (inclusive) to `end` (exclusive). */
-export interface SlotRange {
+export interface TimeSlotRange {
   slotNs: Nanoseconds;
   first: number;
   end: number;
@@ -27,38 +27,42 @@ export interface SlotRange {
  * Selects the widest time slots that align with the buckets or, failing that, that fit several times into one
  * bucket. Returns undefined if the buckets are too narrow for any slot width.
  */
-export function slotsFor(
-  { fromNs, toNs, buckets }: Buckets,
+export function selectTimeSlots(
+  { fromNs, toNs, buckets }: BucketedRange,
   widthsNs: readonly Nanoseconds[] = DENSITY_SLOTS_NS,
-): SlotRange | undefined {
+): TimeSlotRange | undefined {
   const widthNs = (toNs - fromNs) / buckets;
   const fitting = widthsNs.filter((slotNs) => widthNs % slotNs === 0 && fromNs % slotNs === 0).pop();
-  const slotNs = fitting ?? widthsNs.filter((one) => one * SLOTS_A_BUCKET_MIN <= widthNs).pop();
+  const slotNs = fitting ?? widthsNs.filter((one) => one * SLOTS_PER_BUCKET_MIN <= widthNs).pop();
   if (slotNs === undefined) return undefined;
   return { slotNs, first: Math.round(fromNs / slotNs), end: Math.round(toNs / slotNs) };
 }
 
 /** Returns the bucket that contains a slot's midpoint. */
-export function bucketOf(slot: number, slotNs: Nanoseconds, { fromNs, toNs, buckets }: Buckets): number {
+export function bucketOfSlot(
+  slot: number,
+  slotNs: Nanoseconds,
+  { fromNs, toNs, buckets }: BucketedRange,
+): number {
   const at = Math.floor((((slot + 0.5) * slotNs - fromNs) / (toNs - fromNs)) * buckets);
   return Math.min(Math.max(at, 0), buckets - 1);
 }
 
 /** True if part of the range was discarded and slots of this width still cover it. */
-export function isForgotten(
+export function overlapsDiscardedRange(
   trace: TraceConnection,
-  { fromNs, toNs }: Pick<Buckets, 'fromNs' | 'toNs'>,
+  { fromNs, toNs }: Pick<BucketedRange, 'fromNs' | 'toNs'>,
   slotNs: Nanoseconds,
 ): boolean {
-  if (slotNs < lastingSlotNs(endNs(trace))) return false;
-  const stretch = trace.statement(
+  if (slotNs < retainedSlotWidthNs(traceEndNs(trace))) return false;
+  const discarded = trace.statement(
     `SELECT 1 FROM event INDEXED BY event_by_kind WHERE kind = 'forgotten' AND at_ns < ? AND body ->> '$.toNs' > ? LIMIT 1`,
   );
-  return stretch.get(toNs, fromNs) !== undefined;
+  return discarded.get(toNs, fromNs) !== undefined;
 }
 
 /** True if a selection returns at most `max` rows. It stops counting beyond that. */
-export function isFew(
+export function hasAtMostRows(
   trace: TraceConnection,
   selection: string,
   values: readonly (string | number)[],

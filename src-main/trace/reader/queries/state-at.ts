@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../consensus/replica.ts';
 import { isNode } from '../../model/events.ts';
 import type { Nanoseconds } from '../../model/events.ts';
-import { byNumber, initialState, reduce } from '../../model/reducer.ts';
+import { compareNodeIds, initialState, reduce } from '../../model/reducer.ts';
 import type { ClusterState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
 import { readKeyframe, readStateEvents } from '../rows.ts';
@@ -10,7 +10,7 @@ import { readKeyframe, readStateEvents } from '../rows.ts';
 /** Returns the cluster state after all events up to and including `atNs`. */
 export function stateAt(trace: TraceConnection, atNs: Nanoseconds): ClusterState {
   const keyframe = readKeyframe(trace.database, atNs);
-  const state = keyframe?.state ?? initialState(nodesOf(trace));
+  const state = keyframe?.state ?? initialState(readInitialNodes(trace));
   const from = keyframe ?? { atNs: 0, source: '', incarnation: 0, seq: 0 };
   for (const event of readStateEvents(trace.database, from, atNs)) reduce(state, event);
   state.atNs = atNs;
@@ -18,13 +18,13 @@ export function stateAt(trace: TraceConnection, atNs: Nanoseconds): ClusterState
 }
 
 /** Returns the run's initial nodes. */
-export function nodesOf(trace: TraceConnection): NodeId[] {
+export function readInitialNodes(trace: TraceConnection): NodeId[] {
   return JSON.parse(trace.statement('SELECT nodes FROM run').pluck().get() as string) as NodeId[];
 }
 
 /** Returns all nodes of the run, including those that joined later. */
-export function allNodes(trace: TraceConnection): NodeId[] {
-  const nodes = new Set(nodesOf(trace));
+export function readAllNodes(trace: TraceConnection): NodeId[] {
+  const nodes = new Set(readInitialNodes(trace));
   const started = trace
     .statement("SELECT DISTINCT source FROM event INDEXED BY event_by_kind WHERE kind = 'node-started'")
     .pluck()
@@ -36,10 +36,10 @@ export function allNodes(trace: TraceConnection): NodeId[] {
     .pluck()
     .all() as NodeId[];
   for (const node of [...started, ...spawned]) if (isNode(node)) nodes.add(node);
-  return [...nodes].sort(byNumber);
+  return [...nodes].sort(compareNodeIds);
 }
 
 /** Returns the time of the latest event. */
-export function endNs(trace: TraceConnection): Nanoseconds {
+export function traceEndNs(trace: TraceConnection): Nanoseconds {
   return trace.statement('SELECT duration_ns FROM run').pluck().get() as number;
 }

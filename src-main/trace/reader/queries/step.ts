@@ -1,17 +1,17 @@
 /** Implements the `step` query: finds the nearest item of a kind before or after the cursor. */
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
-import { nobodyLeads } from '../../model/protocols.ts';
-import type { EventFilter, MetStep, QueryAnswer, QueryParams } from '../../model/queries.ts';
+import { isLeaderlessProtocol } from '../../model/protocols.ts';
+import type { EventFilter, StepResult, QueryResult, QueryParams } from '../../model/queries.ts';
 import type { TraceConnection } from '../connection.ts';
-import { EVENT_COLUMNS, IN_ORDER, IN_REVERSE, eventOf } from '../rows.ts';
-import type { EventRow, Position } from '../rows.ts';
-import { detailOf, findEvent, parseEventId } from './event-rows.ts';
-import { holdsText, rowsOf, selectionsOf } from './events.ts';
-import type { Selection } from './events.ts';
-import { isFiltering, isOfKinds } from './filter.ts';
-import { slicesOf } from './slices.ts';
+import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../rows.ts';
+import type { EventRow, TracePosition } from '../rows.ts';
+import { toEventDetail, findEvent, parseEventId } from './event-rows.ts';
+import { eventContainsText, readEventRows, buildEventSelections } from './events.ts';
+import type { EventSelection } from './events.ts';
+import { isFiltering, filtersOnlyByKind } from './filter.ts';
+import { searchSlices } from './slices.ts';
 
-export function step(trace: TraceConnection, params: QueryParams<'step'>): QueryAnswer<'step'> {
+export function queryStep(trace: TraceConnection, params: QueryParams<'step'>): QueryResult<'step'> {
   switch (params.kind) {
     case 'event':
       return stepEvents(trace, params);
@@ -20,7 +20,7 @@ export function step(trace: TraceConnection, params: QueryParams<'step'>): Query
     case 'fault':
       return stepFaults(trace, params);
     case 'election':
-      return nobodyLeads(trace.protocol) ? stepBallots(trace, params) : stepElections(trace, params);
+      return isLeaderlessProtocol(trace.protocol) ? stepBallots(trace, params) : stepElections(trace, params);
     case 'term':
       return stepTerms(trace, params);
     case 'finding':
@@ -32,34 +32,34 @@ function stepEvents(
   trace: TraceConnection,
   params: QueryParams<'step'>,
   kinds?: EventKind[],
-): QueryAnswer<'step'> {
+): QueryResult<'step'> {
   const filter: EventFilter = {
     ...(isFiltering(params.filter) ? params.filter : {}),
     ...(kinds === undefined ? {} : { kinds }),
   };
-  const selections = selectionsOf(filter, false);
-  if (isFiltering(params.filter) && !isOfKinds(params.filter))
+  const selections = buildEventSelections(filter, false);
+  if (isFiltering(params.filter) && !filtersOnlyByKind(params.filter))
     return search(trace, params, selections, filter.text?.toLowerCase() ?? '');
   const forward = params.direction === 'next';
   const nearest = nearestOf(
     selections.map((selection) => neighbourOf(trace, params, selection)),
     forward,
   );
-  return nearest === undefined ? null : metStep(trace, nearest);
+  return nearest === undefined ? null : toStepResult(trace, nearest);
 }
 
 /** If a trace records no faults, stepping uses process exits and restarts instead. */
-const FATES: readonly Selection[] = [
+const EXITS_AND_RESTARTS: readonly EventSelection[] = [
   { index: 'event_by_kind', where: " AND kind = 'process-exited'", values: [] },
   { index: 'event_by_kind', where: " AND kind = 'node-started' AND incarnation > 1", values: [] },
 ];
 
-function stepFaults(trace: TraceConnection, params: QueryParams<'step'>): QueryAnswer<'step'> {
+function stepFaults(trace: TraceConnection, params: QueryParams<'step'>): QueryResult<'step'> {
   if (trace.coverage.faults !== 'none')
     return stepEvents(trace, { ...params, filter: {} }, ['fault-started']);
-  const found = FATES.map((selection) => neighbourOf(trace, params, selection));
+  const found = EXITS_AND_RESTARTS.map((selection) => neighbourOf(trace, params, selection));
   const nearest = nearestOf(found, params.direction === 'next');
-  return nearest === undefined ? null : metStep(trace, nearest);
+  return nearest === undefined ? null : toStepResult(trace, nearest);
 }
 
 /** Picks the nearest row among the results for each kind. */
@@ -73,7 +73,7 @@ function nearestOf(found: readonly (EventRow | undefined)[], forward: boolean): 
 function neighbourOf(
   trace: TraceConnection,
   { atNs, id, direction }: QueryParams<'step'>,
-  { index, where, values }: Selection,
+  { index, where, values }: EventSelection,
 ): EventRow | undefined {
   const forward = direction === 'next';
   const at = id === undefined ? undefined : parseEventId(id);
@@ -87,7 +87,7 @@ function neighbourOf(
         ];
   return trace
     .statement(
-      `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY ${index} WHERE ${bound}${where} ${forward ? IN_ORDER : IN_REVERSE} LIMIT 1`,
+      `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY ${index} WHERE ${bound}${where} ${forward ? ORDER_BY_TIME : ORDER_BY_TIME_DESC} LIMIT 1`,
     )
     .get(...bounds, ...values) as EventRow | undefined;
 }
@@ -99,9 +99,9 @@ function neighbourOf(
 function search(
   trace: TraceConnection,
   { atNs, id, direction }: QueryParams<'step'>,
-  selections: readonly Selection[],
+  selections: readonly EventSelection[],
   text: string,
-): QueryAnswer<'step'> {
+): QueryResult<'step'> {
   const forward = direction === 'next';
   const parts = id === undefined ? undefined : parseEventId(id);
   const from = parts && { ...parts, at_ns: atNs };
@@ -112,29 +112,29 @@ function search(
     ? { fromNs: from ? atNs : atNs + 1, toNs: Number.MAX_SAFE_INTEGER }
     : { fromNs: 0, toNs: from ? atNs + 1 : atNs };
   let goOnNs: Nanoseconds | undefined;
-  for (const slice of slicesOf(trace, window, !forward)) {
+  for (const slice of searchSlices(trace, window, !forward)) {
     const found = selections.map((selection) => {
-      for (const row of rowsOf(trace, selection, { ...slice, newestFirst: !forward }, -1))
-        if (isBeyond(row) && holdsText(trace, row, text)) return row;
+      for (const row of readEventRows(trace, selection, { ...slice, newestFirst: !forward }, -1))
+        if (isBeyond(row) && eventContainsText(trace, row, text)) return row;
       return undefined;
     });
     const nearest = nearestOf(found, forward);
-    if (nearest !== undefined) return metStep(trace, nearest);
+    if (nearest !== undefined) return toStepResult(trace, nearest);
     goOnNs = slice.goOnNs;
   }
   // The next query excludes its start time, so adjust for that.
   return goOnNs === undefined ? null : { goOnNs: forward ? goOnNs - 1 : goOnNs };
 }
 
-function metStep(trace: TraceConnection, row: EventRow): MetStep {
-  const { id, event, text } = detailOf(trace, eventOf(row));
+function toStepResult(trace: TraceConnection, row: EventRow): StepResult {
+  const { id, event, text } = toEventDetail(trace, parseEventRow(row));
   return { atNs: event.atNs, id, text };
 }
 
-type Place = Pick<EventRow, 'at_ns' | 'source' | 'incarnation' | 'seq'>;
+type EventPosition = Pick<EventRow, 'at_ns' | 'source' | 'incarnation' | 'seq'>;
 
 /** True if `a` comes before `b` in trace order. */
-function isBefore(a: Place, b: Place): boolean {
+function isBefore(a: EventPosition, b: EventPosition): boolean {
   const order =
     a.at_ns - b.at_ns || compare(a.source, b.source) || a.incarnation - b.incarnation || a.seq - b.seq;
   return order < 0;
@@ -145,7 +145,7 @@ function compare(a: string, b: string): number {
 }
 
 /** Steps to the nearest election. It uses the `election` table, which is small even in a long trace. */
-function stepElections(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): MetStep | null {
+function stepElections(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): StepResult | null {
   const forward = direction === 'next';
   const event = trace
     .statement(
@@ -157,32 +157,32 @@ function stepElections(trace: TraceConnection, { atNs, direction }: QueryParams<
   return event === undefined ? null : stepTo(trace, event);
 }
 
-const ENDS_OF_BALLOTS: Selection = {
+const ENDS_OF_BALLOTS: EventSelection = {
   index: 'event_by_kind',
   where: " AND kind = 'ballot' AND body ->> '$.stage' IN ('chosen', 'outbid', 'ended')",
   values: [],
 };
 
 /** Steps to the nearest end of a basic Paxos ballot. */
-function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): MetStep | null {
+function stepBallots(trace: TraceConnection, params: QueryParams<'step'>): StepResult | null {
   const row = neighbourOf(trace, params, ENDS_OF_BALLOTS);
-  const event = row && eventOf(row);
+  const event = row && parseEventRow(row);
   if (row === undefined || event?.kind !== 'ballot') return null;
-  return { ...metStep(trace, row), ballot: event.ballot };
+  return { ...toStepResult(trace, row), ballot: event.ballot };
 }
 
 /**
  * Steps to the nearest event in which a node was the first to enter a term. It reads only term changes,
  * starting at the cursor.
  */
-function stepTerms(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): MetStep | null {
+function stepTerms(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): StepResult | null {
   const forward = direction === 'next';
   const rows = trace.database
     .prepare(
       `SELECT source, incarnation, seq, at_ns AS atNs, term FROM event INDEXED BY event_by_kind
-      WHERE kind = 'term' AND at_ns ${forward ? '>' : '<'} ? ${forward ? IN_ORDER : IN_REVERSE}`,
+      WHERE kind = 'term' AND at_ns ${forward ? '>' : '<'} ? ${forward ? ORDER_BY_TIME : ORDER_BY_TIME_DESC}`,
     )
-    .iterate(atNs) as Iterable<Position & { term: number }>;
+    .iterate(atNs) as Iterable<TracePosition & { term: number }>;
   const earlier = trace
     .statement(
       `SELECT 1 FROM event INDEXED BY event_by_kind WHERE kind = 'term' AND term = ?
@@ -196,12 +196,12 @@ function stepTerms(trace: TraceConnection, { atNs, direction }: QueryParams<'ste
   return null;
 }
 
-function stepTo(trace: TraceConnection, id: EventId): MetStep | null {
+function stepTo(trace: TraceConnection, id: EventId): StepResult | null {
   const detail = findEvent(trace, id);
   return detail === null ? null : { atNs: detail.event.atNs, id, text: detail.text };
 }
 
-function stepFindings(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): MetStep | null {
+function stepFindings(trace: TraceConnection, { atNs, direction }: QueryParams<'step'>): StepResult | null {
   const forward = direction === 'next';
   const row = trace
     .statement(

@@ -4,15 +4,15 @@
  */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
-import type { CommandsDone } from './commands.ts';
+import type { CommandCounter } from './commands.ts';
 
-const STRETCHES = 20;
+const SAMPLE_INTERVALS = 20;
 /**
  * The maximum number of writes per interval. A run with fewer is covered completely, and its result is exact.
  */
-const WRITES_A_STRETCH = 2_500;
+const WRITES_PER_INTERVAL = 2_500;
 
-interface Stretch {
+interface Interval {
   readonly fromNs: Nanoseconds;
   readonly toNs: Nanoseconds;
 }
@@ -21,10 +21,10 @@ interface Stretch {
  * Returns the number of fsyncs per command. With a leader, a write that stores only a vote or promise does
  * not count. In basic Paxos it does, because every command needs its own promises.
  */
-export function syncsACommand(
+export function fsyncsPerCommand(
   trace: TraceConnection,
   endNs: Nanoseconds,
-  commandsDone: CommandsDone,
+  commandsDone: CommandCounter,
   isLed: boolean,
 ): number | null {
   const writes = trace
@@ -39,7 +39,7 @@ export function syncsACommand(
     .pluck();
   let syncs = 0;
   let done = 0;
-  for (const { fromNs, toNs } of stretchesUpTo(trace, endNs)) {
+  for (const { fromNs, toNs } of sampleIntervals(trace, endNs)) {
     syncs += writes.get(fromNs, toNs) as number;
     done += commandsDone(fromNs, toNs);
   }
@@ -50,21 +50,21 @@ export function syncsACommand(
  * Returns the intervals to sample. Adjacent ones are merged, because the event that a write stores may
  * precede the boundary.
  */
-function stretchesUpTo(trace: TraceConnection, endNs: Nanoseconds): Stretch[] {
+function sampleIntervals(trace: TraceConnection, endNs: Nanoseconds): Interval[] {
   const beyond = trace
     .statement(
       `SELECT at_ns FROM event INDEXED BY event_by_kind WHERE kind = 'persist-begun' AND at_ns >= ? AND at_ns < ?
-      ORDER BY at_ns LIMIT 1 OFFSET ${WRITES_A_STRETCH}`,
+      ORDER BY at_ns LIMIT 1 OFFSET ${WRITES_PER_INTERVAL}`,
     )
     .pluck();
-  const borderNs = (at: number): Nanoseconds => Math.floor(((endNs + 1) * at) / STRETCHES);
-  const stretches: Stretch[] = [];
-  for (let at = 0; at < STRETCHES; at++) {
+  const borderNs = (at: number): Nanoseconds => Math.floor(((endNs + 1) * at) / SAMPLE_INTERVALS);
+  const intervals: Interval[] = [];
+  for (let at = 0; at < SAMPLE_INTERVALS; at++) {
     const [fromNs, nextNs] = [borderNs(at), borderNs(at + 1)];
     const toNs = (beyond.get(fromNs, nextNs) as Nanoseconds | undefined) ?? nextNs;
-    const last = stretches.at(-1);
-    if (last?.toNs === fromNs) stretches.splice(-1, 1, { fromNs: last.fromNs, toNs });
-    else stretches.push({ fromNs, toNs });
+    const last = intervals.at(-1);
+    if (last?.toNs === fromNs) intervals.splice(-1, 1, { fromNs: last.fromNs, toNs });
+    else intervals.push({ fromNs, toNs });
   }
-  return stretches;
+  return intervals;
 }

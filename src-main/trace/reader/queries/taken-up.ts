@@ -1,6 +1,6 @@
 /** Finds the slots that a new leader fills before it serves any client request. */
-import type { SlotSpan, TakenUp } from '../../model/ballot-answers.ts';
-import { eventKey, type EventId } from '../../model/events.ts';
+import type { SlotSpan, RecoveredSlots } from '../../model/ballot-answers.ts';
+import { splitEventId, type EventId } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
 interface Proposed extends SlotSpan {
@@ -16,7 +16,7 @@ interface Proposed extends SlotSpan {
  *
  * @param elected The event in which it became leader. It fills all these slots in that same turn.
  */
-export function takenUp(trace: TraceConnection, elected: EventId): TakenUp {
+export function findRecoveredSlots(trace: TraceConnection, elected: EventId): RecoveredSlots {
   const turn = trace.statement(
     `SELECT step, body ->> '$.first' AS first, body ->> '$.last' AS last,
       kind = 'accept' AND body ->> '$.ballot' > body ->> '$.term' AS again,
@@ -25,9 +25,9 @@ export function takenUp(trace: TraceConnection, elected: EventId): TakenUp {
       ), '[]') AS noOps
     FROM event WHERE source = ? AND incarnation = ? AND seq >= ? ORDER BY seq`,
   );
-  const taken: TakenUp = { again: [], noOps: [] };
+  const taken: RecoveredSlots = { again: [], noOps: [] };
   let step: number | undefined;
-  for (const row of turn.iterate(...eventKey(elected)) as Iterable<Proposed>) {
+  for (const row of turn.iterate(...splitEventId(elected)) as Iterable<Proposed>) {
     step ??= row.step;
     if (row.step !== step) break;
     const { first, last, again, noOps } = row;

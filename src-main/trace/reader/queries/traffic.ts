@@ -2,17 +2,22 @@
  * Implements the `traffic` query: individual messages if there are few, and otherwise counts per link and
  * bucket.
  */
-import { inColumns } from '../../model/columns.ts';
+import { rowsToColumns } from '../../model/columns.ts';
 import type { Nanoseconds } from '../../model/events.ts';
-import type { QueryAnswer, QueryParams } from '../../model/queries.ts';
-import type { HazeLink, MessageClass } from '../../model/timeline-rows.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
+import type { LinkTrafficCounts, MessageClass } from '../../model/timeline-rows.ts';
 import { RANK_ELECTION, RANK_ENTRIES, RANK_HEARTBEAT } from '../../recorder/message-facts.ts';
 import { COARSE_SLOTS_NS, MESSAGE_SPANS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { jsonOf, readColumns, valuesOf } from './columns.ts';
-import { TOUCHES, messageOf, sentWindows, touching } from './messages.ts';
+import { aggregateJson, readColumns, aggregateValues } from './columns.ts';
+import {
+  MESSAGE_OVERLAPS_SQL,
+  toMessageRow,
+  earliestSendTimes,
+  readOverlappingMessages,
+} from './messages.ts';
 import type { StoredMessage } from './messages.ts';
-import { isForgotten } from './slots.ts';
+import { overlapsDiscardedRange } from './slots.ts';
 
 const CLASSES: readonly { rank: number; class: MessageClass }[] = [
   { rank: RANK_ELECTION, class: 'elections' },
@@ -31,34 +36,35 @@ const SPREAD_BY = 40_503;
 
 /** The columns to read: the link as `from>to`, the send time, and 1 if the message was never delivered. */
 const PASSAGE = [
-  valuesOf("sender || '>' || receiver"),
-  valuesOf('sent_ns'),
-  valuesOf("fate IN ('lost', 'dropped')"),
+  aggregateValues("sender || '>' || receiver"),
+  aggregateValues('sent_ns'),
+  aggregateValues("fate IN ('lost', 'dropped')"),
 ];
 const SENT =
   'FROM message INDEXED BY message_by_rank WHERE rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ?';
 
-export function traffic(trace: TraceConnection, params: QueryParams<'traffic'>): QueryAnswer<'traffic'> {
+export function queryTraffic(trace: TraceConnection, params: QueryParams<'traffic'>): QueryResult<'traffic'> {
   const { fromNs, toNs, buckets, heartbeats, limit } = params;
   const rows: StoredMessage[] = [];
   const crowded: MessageClass[] = [];
-  const haze: HazeLink[] = [];
+  const haze: LinkTrafficCounts[] = [];
   if (toNs <= fromNs) return { rows: {}, crowded, haze };
   const dense: MessageClass[] = [];
-  const isPartly = isForgotten(trace, params, slotFor((toNs - fromNs) / buckets) ?? 0);
+  const isPartly = overlapsDiscardedRange(trace, params, slotFor((toNs - fromNs) / buckets) ?? 0);
   for (const { rank, class: of } of CLASSES) {
     if (rank === RANK_HEARTBEAT && !heartbeats) continue;
     const room = limit - rows.length;
     if (!isPartly && countUpTo(trace, rank, fromNs, toNs, room + 1) <= room) {
-      rows.push(...touching(trace, rank, fromNs, toNs, room));
+      rows.push(...readOverlappingMessages(trace, rank, fromNs, toNs, room));
     } else {
       crowded.push(of);
-      if (slotFor((toNs - fromNs) / buckets) === undefined) haze.push(...hazeOf(trace, rank, of, params));
+      if (slotFor((toNs - fromNs) / buckets) === undefined)
+        haze.push(...sampleLinkCounts(trace, rank, of, params));
       else dense.push(of);
     }
   }
   if (dense.length > 0) haze.push(...countedLinks(trace, dense, params));
-  return { rows: inColumns(rows.map(messageOf)), crowded, haze };
+  return { rows: rowsToColumns(rows.map(toMessageRow)), crowded, haze };
 }
 
 /** Returns the widest time slot that divides a bucket evenly. */
@@ -75,12 +81,12 @@ function countedLinks(
   trace: TraceConnection,
   classes: readonly MessageClass[],
   { fromNs, toNs, buckets }: QueryParams<'traffic'>,
-): HazeLink[] {
+): LinkTrafficCounts[] {
   const widthNs = (toNs - fromNs) / buckets;
   const slotNs = slotFor(widthNs) ?? widthNs;
   const [slots = [], counted = []] = readColumns(
     trace,
-    [valuesOf('slot'), jsonOf('links')],
+    [aggregateValues('slot'), aggregateJson('links')],
     'FROM (SELECT slot, links FROM link_density WHERE slot_ns = ? AND slot >= ? AND slot < ? ORDER BY slot)',
     [slotNs, Math.floor(fromNs / slotNs), Math.ceil(toNs / slotNs)],
   ) as [number[], Record<string, number[]>[]];
@@ -100,7 +106,7 @@ function countedLinks(
       }
     }
   }
-  return ofClass.flatMap((tallies, at) => hazeLinks(tallies, classes[at] ?? 'entries'));
+  return ofClass.flatMap((tallies, at) => toLinkCounts(tallies, classes[at] ?? 'entries'));
 }
 
 /** Counts the messages of a rank that overlap the range, stopping at `most`. */
@@ -113,22 +119,22 @@ function countUpTo(
 ): number {
   const statement = trace
     .statement(
-      `SELECT count(*) FROM (SELECT 1 FROM message INDEXED BY message_by_rank WHERE ${TOUCHES} LIMIT ?)`,
+      `SELECT count(*) FROM (SELECT 1 FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} LIMIT ?)`,
     )
     .pluck();
   let count = 0;
-  for (const { span, sentFromNs } of sentWindows(fromNs)) {
+  for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
     if (count < most) count += statement.get(rank, span, sentFromNs, toNs, fromNs, most - count) as number;
   }
   return count;
 }
 
-function hazeOf(
+function sampleLinkCounts(
   trace: TraceConnection,
   rank: number,
   of: MessageClass,
   { fromNs, toNs, buckets }: QueryParams<'traffic'>,
-): HazeLink[] {
+): LinkTrafficCounts[] {
   const widthNs = (toNs - fromNs) / buckets;
   const tallies: LinkTallies = new Map();
   for (let span = 0; span <= MESSAGE_SPANS_NS.length; span++) {
@@ -150,7 +156,7 @@ function hazeOf(
       addTo(tallies, name, buckets, bucket, each, lost[at] ?? 0);
     }
   }
-  return hazeLinks(tallies, of);
+  return toLinkCounts(tallies, of);
 }
 
 /** For each link (`from>to`), the number of messages of one class per bucket, and the buckets with losses. */
@@ -173,14 +179,14 @@ function addTo(
   if (lost > 0) tally.lost.add(bucket);
 }
 
-function hazeLinks(tallies: LinkTallies, of: MessageClass): HazeLink[] {
+function toLinkCounts(tallies: LinkTallies, of: MessageClass): LinkTrafficCounts[] {
   return [...tallies].map(([name, { counts, lost }]) => {
     const [from = '', to = ''] = name.split('>');
     return { from, to, class: of, counts: inRuns(counts), lost: [...lost].sort((a, b) => a - b) };
   });
 }
 
-/** Run-length encodes the empty buckets, as described in `HazeLink.counts`. */
+/** Run-length encodes the empty buckets, as described in `LinkTrafficCounts.counts`. */
 function inRuns(counts: Uint32Array): number[] {
   const runs: number[] = [];
   let empty = 0;

@@ -1,6 +1,6 @@
 /** Draws the links that have a fault, are selected, or would be blocked by dropping the dragged node. */
 import { linkName } from '../../../../src-main/api/index.ts';
-import type { Tokens } from '../../../drawing/tokens.ts';
+import type { DesignTokens } from '../../../drawing/tokens.ts';
 import type { TopologyScene } from './draw.ts';
 import type { Point } from './layout.ts';
 import type { PlacedLink } from './links.ts';
@@ -13,7 +13,11 @@ const LABELS_MAX = 4;
 /** The maximum number of held messages that are drawn individually. */
 const QUEUE_MAX = 6;
 
-export function drawTroubles(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: Tokens): void {
+export function drawLinkFaults(
+  context: CanvasRenderingContext2D,
+  scene: TopologyScene,
+  tokens: DesignTokens,
+): void {
   const { colour } = tokens;
   for (const link of scene.links) {
     const trouble = scene.troubles.get(link.name);
@@ -48,7 +52,7 @@ function along({ line }: PlacedLink, share: number): Point & { ux: number; uy: n
 }
 
 /** Draws an arrowhead at the receiver's end of a link. */
-function drawHead(context: CanvasRenderingContext2D, link: PlacedLink, tokens: Tokens): void {
+function drawHead(context: CanvasRenderingContext2D, link: PlacedLink, tokens: DesignTokens): void {
   const { x, y, ux, uy } = along(link, 1);
   const size = 0.4375 * tokens.rem;
   context.fillStyle = context.strokeStyle;
@@ -59,7 +63,7 @@ function drawHead(context: CanvasRenderingContext2D, link: PlacedLink, tokens: T
   context.fill();
 }
 
-function drawCross(context: CanvasRenderingContext2D, link: PlacedLink, tokens: Tokens): void {
+function drawCross(context: CanvasRenderingContext2D, link: PlacedLink, tokens: DesignTokens): void {
   // Draw the cross nearer the receiver, where the fault is applied. This also keeps the crosses of the two
   // directions apart.
   const { x, y } = along(link, 0.62);
@@ -75,7 +79,12 @@ function drawCross(context: CanvasRenderingContext2D, link: PlacedLink, tokens: 
 }
 
 /** Draws held messages as a queue in front of the receiver, with the oldest nearest to it. */
-function drawQueue(context: CanvasRenderingContext2D, link: PlacedLink, held: number, tokens: Tokens): void {
+function drawQueue(
+  context: CanvasRenderingContext2D,
+  link: PlacedLink,
+  held: number,
+  tokens: DesignTokens,
+): void {
   const { rem, colour } = tokens;
   const { line } = link;
   const length = Math.hypot(line.to.x - line.from.x, line.to.y - line.from.y) || 1;
@@ -95,7 +104,7 @@ function drawQueue(context: CanvasRenderingContext2D, link: PlacedLink, held: nu
 }
 
 /** Labels links with their faults. If both directions have the same faults, they share one label. */
-function drawLabels(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: Tokens): void {
+function drawLabels(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: DesignTokens): void {
   const labels: { link: PlacedLink; text: string; near: boolean }[] = [];
   for (const link of scene.links) {
     const words = scene.troubles.get(link.name)?.words.join(', ') ?? '';
@@ -121,7 +130,7 @@ function write(
   context: CanvasRenderingContext2D,
   text: string,
   at: Point,
-  tokens: Tokens,
+  tokens: DesignTokens,
   framed: boolean,
 ): void {
   const { rem, colour } = tokens;

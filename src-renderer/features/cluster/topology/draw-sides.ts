@@ -1,11 +1,11 @@
 /** Draws the sides of a partition as shaded regions behind the node boxes. */
 import type { NodeId } from '../../../../src-main/api/index.ts';
-import { GREY, formatColour, mix, parseColour } from '../../../drawing/colour.ts';
-import type { Tokens } from '../../../drawing/tokens.ts';
+import { GREY, formatColour, mixColours, parseColour } from '../../../drawing/colour.ts';
+import type { DesignTokens } from '../../../drawing/tokens.ts';
 import type { Point, Size } from './layout.ts';
 
 /** The padding of a region around its boxes, in rem. */
-const ROOM_REM = 0.75;
+const PADDING_REM = 0.75;
 /** The gap that separates a region from its neighbours, in rem. */
 const GAP_REM = 0.375;
 
@@ -29,7 +29,7 @@ function turn(a: Point, b: Point, c: Point): number {
 }
 
 /** Returns the convex hull of the points, clockwise on the screen. */
-export function hullOf(points: readonly Point[]): Point[] {
+export function convexHull(points: readonly Point[]): Point[] {
   const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
   const half = (all: readonly Point[]): Point[] => {
     const hull: Point[] = [];
@@ -62,7 +62,7 @@ function overlap(a: readonly Point[], b: readonly Point[]): boolean {
  * Returns one region for each side of a partition. If the regions would overlap, which would be ambiguous,
  * the largest side gets no region and every other node gets its own.
  */
-export function groundsOf(
+export function computePartitionRegions(
   sides: readonly (readonly NodeId[])[],
   centreOf: ReadonlyMap<NodeId, Point>,
   box: Size,
@@ -73,7 +73,7 @@ export function groundsOf(
       return centre ? [cornersOf(centre, box)] : [];
     }),
   );
-  const whole = boxes.map((own) => hullOf(own.flat()));
+  const whole = boxes.map((own) => convexHull(own.flat()));
   const isClear = whole.every((one, at) => !whole.slice(at + 1).some((other) => overlap(one, other)));
   if (isClear) return whole;
   const most = Math.max(...boxes.map((own) => own.length));
@@ -81,26 +81,28 @@ export function groundsOf(
   return boxes.filter((_, at) => at !== largest).flat();
 }
 
-export function drawSides(
+export function drawPartitionRegions(
   context: CanvasRenderingContext2D,
-  grounds: readonly (readonly Point[])[],
-  { colour, rem }: Tokens,
+  regions: readonly (readonly Point[])[],
+  { colour, rem }: DesignTokens,
 ): void {
   context.lineJoin = 'round';
   // Halfway between the background and the line colour, so that it is visible in both themes but fainter than
   // any link.
-  const ground = formatColour(mix(parseColour(colour.line) ?? GREY, parseColour(colour.s0) ?? GREY, 0.5));
-  context.fillStyle = ground;
+  const regionColour = formatColour(
+    mixColours(parseColour(colour.line) ?? GREY, parseColour(colour.s0) ?? GREY, 0.5),
+  );
+  context.fillStyle = regionColour;
   // Draw larger regions first, because they can afford to lose the gap to a neighbour.
-  for (const shape of grounds.toSorted((a, b) => b.length - a.length)) {
+  for (const shape of regions.toSorted((a, b) => b.length - a.length)) {
     context.beginPath();
     for (const { x, y } of shape) context.lineTo(x, y);
     context.closePath();
     context.strokeStyle = colour.s0;
-    context.lineWidth = 2 * (ROOM_REM + GAP_REM) * rem;
+    context.lineWidth = 2 * (PADDING_REM + GAP_REM) * rem;
     context.stroke();
-    context.strokeStyle = ground;
-    context.lineWidth = 2 * ROOM_REM * rem;
+    context.strokeStyle = regionColour;
+    context.lineWidth = 2 * PADDING_REM * rem;
     context.fill();
     context.stroke();
   }

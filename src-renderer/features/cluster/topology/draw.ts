@@ -1,13 +1,18 @@
-import { messageForm, type LinkName, type NodeId, type NodeState } from '../../../../src-main/api/index.ts';
-import { MARK_COLOURS } from '../../../drawing/message-colours.ts';
-import type { Tokens } from '../../../drawing/tokens.ts';
-import { drawTroubles } from './draw-faults.ts';
-import { drawSides, groundsOf } from './draw-sides.ts';
-import type { Flight } from './flights.ts';
+import {
+  getMessageTypeInfo,
+  type LinkName,
+  type NodeId,
+  type NodeState,
+} from '../../../../src-main/api/index.ts';
+import { MESSAGE_COLOURS } from '../../../drawing/message-colours.ts';
+import type { DesignTokens } from '../../../drawing/tokens.ts';
+import { drawLinkFaults } from './draw-faults.ts';
+import { drawPartitionRegions, computePartitionRegions } from './draw-sides.ts';
+import type { MessageInFlight } from './flights.ts';
 import { flightLabel, isHeartbeat } from './flights.ts';
 import type { Point, Size, TopologyLayout } from './layout.ts';
 import { linkLine } from './layout.ts';
-import type { LinkTrouble, PlacedLink } from './links.ts';
+import type { LinkFaultState, PlacedLink } from './links.ts';
 import { LINK_GAP_REM, LINK_OFFSET_REM, strokeLine } from './links.ts';
 
 export interface TopologyScene {
@@ -18,11 +23,11 @@ export interface TopologyScene {
   outsiders: ReadonlySet<NodeId>;
   /** Messages per second on each directed link, such as `n1>n2`. Empty if the rates are not available. */
   rates: ReadonlyMap<string, number>;
-  flights: readonly Flight[];
+  flights: readonly MessageInFlight[];
   selected: NodeId | null;
   links: readonly PlacedLink[];
   /** The faults and held messages on each link. */
-  troubles: ReadonlyMap<LinkName, LinkTrouble>;
+  troubles: ReadonlyMap<LinkName, LinkFaultState>;
   /** The selected links, the hovered link, and the links that dropping the dragged node would block. */
   chosen: ReadonlySet<LinkName>;
   hovered: LinkName | null;
@@ -34,7 +39,11 @@ export interface TopologyScene {
 const LABELS_MAX = 8;
 
 /** Draws the links and messages. The nodes are DOM elements on top of this canvas. */
-export function drawTopology(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: Tokens): void {
+export function drawTopology(
+  context: CanvasRenderingContext2D,
+  scene: TopologyScene,
+  tokens: DesignTokens,
+): void {
   const { size, layout, nodes } = scene;
   context.clearRect(0, 0, size.width, size.height);
   const centre = new Map(
@@ -43,9 +52,9 @@ export function drawTopology(context: CanvasRenderingContext2D, scene: TopologyS
       return point ? [[id, point] as const] : [];
     }),
   );
-  drawSides(context, groundsOf(scene.sides, centre, layout.box), tokens);
+  drawPartitionRegions(context, computePartitionRegions(scene.sides, centre, layout.box), tokens);
   drawLinks(context, scene, tokens);
-  drawTroubles(context, scene, tokens);
+  drawLinkFaults(context, scene, tokens);
   for (const flight of scene.flights) {
     const from = centre.get(flight.from);
     const to = centre.get(flight.to);
@@ -58,7 +67,7 @@ function carries(node: NodeState): boolean {
   return node.status === 'running' || node.status === 'starting';
 }
 
-function drawLinks(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: Tokens): void {
+function drawLinks(context: CanvasRenderingContext2D, scene: TopologyScene, tokens: DesignTokens): void {
   const { nodes, rates } = scene;
   const { colour } = tokens;
   const byId = new Map(nodes.map((node) => [node.id, node]));
@@ -73,7 +82,7 @@ function drawLinks(context: CanvasRenderingContext2D, scene: TopologyScene, toke
     context.strokeStyle = rate > 0 || (open && led && rates.size === 0) ? colour.t3 : colour.s3;
     context.lineWidth = 1;
     context.setLineDash(open ? [] : [2, 5]);
-    // `drawTroubles` draws the links that have faults.
+    // `drawLinkFaults` draws the links that have faults.
     if (!scene.troubles.has(name)) strokeLine(context, line);
     if (from < to) drawRate(context, scene, from, to, line, tokens);
   }
@@ -90,7 +99,7 @@ function drawRate(
   a: NodeId,
   b: NodeId,
   line: { from: Point; to: Point },
-  tokens: Tokens,
+  tokens: DesignTokens,
 ): void {
   if (scene.selected && scene.selected !== a && scene.selected !== b) return;
   const there = scene.rates.get(`${a}>${b}`) ?? 0;
@@ -116,21 +125,21 @@ function drawRate(
   context.fillText(text, x, y);
 }
 
-function flightColour(flight: Flight, tokens: Tokens): string {
+function flightColour(flight: MessageInFlight, tokens: DesignTokens): string {
   const { row } = flight;
-  const { mark, answers } = messageForm(row.type) ?? {};
-  if (answers === undefined && mark !== undefined) return tokens.colour[MARK_COLOURS[mark]];
+  const { mark, answers } = getMessageTypeInfo(row.type) ?? {};
+  if (answers === undefined && mark !== undefined) return tokens.colour[MESSAGE_COLOURS[mark]];
   if (row.granted === false) return tokens.colour.fault;
   return row.granted === true || answers !== undefined ? tokens.colour.ok : tokens.colour.follower;
 }
 
 function drawFlight(
   context: CanvasRenderingContext2D,
-  flight: Flight,
+  flight: MessageInFlight,
   from: Point,
   to: Point,
   box: Size,
-  tokens: Tokens,
+  tokens: DesignTokens,
   labelled: boolean,
 ): void {
   const rem = tokens.rem;

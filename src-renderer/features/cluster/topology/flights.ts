@@ -1,12 +1,12 @@
 import {
-  messageForm,
+  getMessageTypeInfo,
   type MessageRow,
   type Nanoseconds,
   type NodeId,
 } from '../../../../src-main/api/index.ts';
 
 /** A message in flight, as drawn in the topology. */
-export interface Flight {
+export interface MessageInFlight {
   id: string;
   from: NodeId;
   to: NodeId;
@@ -23,16 +23,16 @@ export interface Flight {
  * The minimum animation times. A message on the loopback interface takes about 0.1 ms, which is far too short
  * to see.
  */
-export const VOTE_MS_MIN = 400;
-export const OTHER_MS_MIN = 200;
+export const VOTE_ANIMATION_MS_MIN = 400;
+export const MESSAGE_ANIMATION_MS_MIN = 200;
 
-export function isVote(row: MessageRow): boolean {
-  return messageForm(row.type)?.isElection === true;
+export function isElectionMessage(row: MessageRow): boolean {
+  return getMessageTypeInfo(row.type)?.isElection === true;
 }
 
 /** Returns true for a heartbeat: an append message without entries. */
 export function isHeartbeat(row: MessageRow): boolean {
-  return messageForm(row.type)?.mark === 'entries' && row.entries === 0;
+  return getMessageTypeInfo(row.type)?.mark === 'entries' && row.entries === 0;
 }
 
 /** Returns the time at which a message was delivered or lost, or Infinity if it is still in flight. */
@@ -47,9 +47,9 @@ function endOf(row: MessageRow): Nanoseconds {
  * inclusive, so stepping to either event shows the message. Messages that were never processed (for example,
  * because the receiver is paused) are merged into one marker per link, with a count.
  */
-export function flightsAt(rows: readonly MessageRow[], atNs: Nanoseconds): Flight[] {
-  const flights: Flight[] = [];
-  const waiting = new Map<string, Flight>();
+export function messagesInFlightAt(rows: readonly MessageRow[], atNs: Nanoseconds): MessageInFlight[] {
+  const flights: MessageInFlight[] = [];
+  const waiting = new Map<string, MessageInFlight>();
   for (const row of rows) {
     const endNs = endOf(row);
     if (row.sentNs > atNs || endNs < atNs) continue;
@@ -67,7 +67,7 @@ export function flightsAt(rows: readonly MessageRow[], atNs: Nanoseconds): Fligh
  * The animation interval of a message. It is stretched to be visible, and a reply starts only after its
  * request has arrived.
  */
-export interface DrawnFlight {
+export interface MessageAnimation {
   row: MessageRow;
   startNs: Nanoseconds;
   endNs: Nanoseconds;
@@ -77,11 +77,11 @@ export interface DrawnFlight {
  * Schedules message animations for the playback speed `rate`. Election messages take at least 400 ms on
  * screen, and others at least 200 ms. A reply starts when the animation of its request ends.
  */
-export function planFlights(rows: readonly MessageRow[], rate: number): DrawnFlight[] {
+export function planMessageAnimations(rows: readonly MessageRow[], rate: number): MessageAnimation[] {
   const inOrder = [...rows].sort((a, b) => a.sentNs - b.sentNs);
-  const plan: DrawnFlight[] = [];
+  const plan: MessageAnimation[] = [];
   for (const row of inOrder) {
-    const least = (isVote(row) ? VOTE_MS_MIN : OTHER_MS_MIN) * 1e6 * rate;
+    const least = (isElectionMessage(row) ? VOTE_ANIMATION_MS_MIN : MESSAGE_ANIMATION_MS_MIN) * 1e6 * rate;
     const trueEnd = endOf(row);
     let startNs = row.sentNs;
     for (const earlier of plan) {
@@ -95,8 +95,8 @@ export function planFlights(rows: readonly MessageRow[], rate: number): DrawnFli
   return plan;
 }
 
-export function flightsOfPlan(plan: readonly DrawnFlight[], atNs: Nanoseconds): Flight[] {
-  const flights: Flight[] = [];
+export function animatedMessagesAt(plan: readonly MessageAnimation[], atNs: Nanoseconds): MessageInFlight[] {
+  const flights: MessageInFlight[] = [];
   for (const { row, startNs, endNs } of plan) {
     if (startNs > atNs || endNs < atNs) continue;
     flights.push(flight(row, (atNs - startNs) / Math.max(1, endNs - startNs)));
@@ -104,7 +104,7 @@ export function flightsOfPlan(plan: readonly DrawnFlight[], atNs: Nanoseconds): 
   return flights;
 }
 
-function flight(row: MessageRow, progress: number): Flight {
+function flight(row: MessageRow, progress: number): MessageInFlight {
   const lost = row.fate === 'dropped' || row.fate === 'lost';
   return {
     id: row.id,
@@ -121,7 +121,7 @@ function flight(row: MessageRow, progress: number): Flight {
  * Returns the label of a message in flight, such as `RequestVote`, `vote`, `no vote`, `12 entries` or `ok`.
  */
 export function flightLabel({ type, granted, entries }: MessageRow): string {
-  const { mark, answers } = messageForm(type) ?? {};
+  const { mark, answers } = getMessageTypeInfo(type) ?? {};
   switch (mark) {
     case 'entries':
       if (entries === 0) return '';

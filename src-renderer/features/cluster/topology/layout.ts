@@ -14,16 +14,16 @@ export interface Point {
  * The size of a node box. `full` has separate lines for role, vote and commit index, `compact` has two lines,
  * and `mini` is the smallest readable size.
  */
-export type BoxForm = 'full' | 'compact' | 'mini';
+export type NodeBoxSize = 'full' | 'compact' | 'mini';
 
 export interface TopologyLayout {
-  form: BoxForm;
+  form: NodeBoxSize;
   box: Size;
   /** The centre of each box, in node order. */
   centres: Point[];
 }
 
-const BOX_REM: Record<BoxForm, Size> = {
+const BOX_REM: Record<NodeBoxSize, Size> = {
   full: { width: 9, height: 5.25 },
   compact: { width: 7.5, height: 2.875 },
   mini: { width: 5.5, height: 2.875 },
@@ -42,7 +42,7 @@ export function layoutTopology(count: number, room: Size, rem: number): Topology
   return place(count, room, rem, 'mini');
 }
 
-function place(count: number, room: Size, rem: number, form: BoxForm): TopologyLayout {
+function place(count: number, room: Size, rem: number, form: NodeBoxSize): TopologyLayout {
   const box = { width: BOX_REM[form].width * rem, height: BOX_REM[form].height * rem };
   const reach = (length: number, side: number): number =>
     Math.max(0, Math.min((length - side) / 2 - MARGIN_REM * rem, RADIUS_REM_MAX * rem));

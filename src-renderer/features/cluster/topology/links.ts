@@ -1,8 +1,8 @@
 /** The directed links of the topology: their geometry, hit testing and faults. */
 import { linkName } from '../../../../src-main/api/index.ts';
 import type { ActiveFault, LinkName, NodeId, NodeState } from '../../../../src-main/api/index.ts';
-import { faultWhat } from '../../../wording/faults.ts';
-import { stoppedLinks } from '../../faults/sides-store.ts';
+import { describeFaultEffect } from '../../../wording/faults.ts';
+import { findBlockedLinks } from '../../faults/sides-store.ts';
 import type { Point, TopologyLayout } from './layout.ts';
 import { linkLine } from './layout.ts';
 
@@ -53,7 +53,7 @@ function distanceTo({ from, to }: PlacedLink['line'], point: Point): number {
 }
 
 /** The combined effect of all active faults on one link. */
-export interface LinkTrouble {
+export interface LinkFaultState {
   /** True if the link blocks all messages. */
   stopped: boolean;
   /**
@@ -65,22 +65,22 @@ export interface LinkTrouble {
 }
 
 /** Returns the fault state of each link that has a fault or held messages. */
-export function troubles(
+export function collectLinkFaults(
   faults: readonly ActiveFault[],
   nodes: readonly Pick<NodeState, 'id' | 'held' | 'heldBehind'>[],
-): Map<LinkName, LinkTrouble> {
-  const found = new Map<LinkName, LinkTrouble>();
-  const of = (link: LinkName): LinkTrouble => {
+): Map<LinkName, LinkFaultState> {
+  const found = new Map<LinkName, LinkFaultState>();
+  const of = (link: LinkName): LinkFaultState => {
     const known = found.get(link) ?? { stopped: false, words: [], held: 0 };
     found.set(link, known);
     return known;
   };
-  for (const link of stoppedLinks(faults)) of(link).stopped = true;
+  for (const link of findBlockedLinks(faults)) of(link).stopped = true;
   for (const fault of faults) {
     for (const link of fault.targets) {
       if (!link.includes('>')) continue;
       const trouble = of(link);
-      if (fault.type !== 'partition') trouble.words.push(faultWhat(fault));
+      if (fault.type !== 'partition') trouble.words.push(describeFaultEffect(fault));
     }
   }
   for (const node of nodes) {

@@ -1,7 +1,7 @@
 import type { MessageRow } from '../../../../src-main/api/index.ts';
-import type { Flight } from './flights.ts';
-import { flightsOfPlan, planFlights } from './flights.ts';
-import type { DrawnFlight } from './flights.ts';
+import type { MessageInFlight } from './flights.ts';
+import { animatedMessagesAt, planMessageAnimations } from './flights.ts';
+import type { MessageAnimation } from './flights.ts';
 
 /** An election message that is already this old when it first appears is not animated. */
 const STALE_MS = 2_500;
@@ -10,9 +10,9 @@ const STALE_MS = 2_500;
  * Animates the election messages of a live run. Each snapshot repeats those of the last two seconds, so each
  * message is animated only once, in real time from when it is first seen.
  */
-export class LiveVotes {
+export class LiveVoteAnimator {
   readonly #seen = new Set<string>();
-  #plan: DrawnFlight[] = [];
+  #plan: MessageAnimation[] = [];
 
   /**
    * Adds the messages of a snapshot. `nowMs` is the window's clock. Returns true if there is something new to
@@ -25,7 +25,7 @@ export class LiveVotes {
     for (const row of fresh) this.#seen.add(row.id);
     const first = Math.min(...fresh.map((row) => row.sentNs));
     const shift = nowMs * 1e6 - first;
-    const planned = planFlights(fresh, 1).map((drawn) => ({
+    const planned = planMessageAnimations(fresh, 1).map((drawn) => ({
       ...drawn,
       startNs: drawn.startNs + shift,
       endNs: drawn.endNs + shift,
@@ -36,8 +36,8 @@ export class LiveVotes {
   }
 
   /** Returns the messages to draw now. Empty once all animations have finished. */
-  flights(nowMs: number): Flight[] {
-    return flightsOfPlan(this.#plan, nowMs * 1e6);
+  flights(nowMs: number): MessageInFlight[] {
+    return animatedMessagesAt(this.#plan, nowMs * 1e6);
   }
 
   busy(nowMs: number): boolean {
@@ -50,7 +50,7 @@ export class LiveVotes {
   }
 
   /** Delays a reply from a later snapshot until the animation of its request has ended. */
-  #afterItsRequest(drawn: DrawnFlight): void {
+  #afterItsRequest(drawn: MessageAnimation): void {
     if (!drawn.row.type.endsWith('Reply')) return;
     const request = this.#plan.findLast(
       (earlier) => earlier.row.from === drawn.row.to && earlier.row.to === drawn.row.from,

@@ -1,7 +1,7 @@
 import type { Nanoseconds } from '../../../../src-main/api/index.ts';
-import { isIsolated } from '../../../components/charts/operation-series.ts';
+import { isIsolatedPoint } from '../../../components/charts/operation-series.ts';
 import type { OperationSeries, TimePoint } from '../../../components/charts/operation-series.ts';
-import type { Tokens } from '../../../drawing/tokens.ts';
+import type { DesignTokens } from '../../../drawing/tokens.ts';
 import type { Size } from './layout.ts';
 
 /** A time range during which a fault was active. */
@@ -12,7 +12,7 @@ export interface FaultBand {
   toNs: Nanoseconds | null;
 }
 
-export interface StripScene {
+export interface OperationsStripScene {
   size: Size;
   fromNs: Nanoseconds;
   toNs: Nanoseconds;
@@ -23,7 +23,11 @@ export interface StripScene {
 }
 
 /** Draws throughput above p99 latency on a shared time axis, with faults as background bands. */
-export function drawStrip(context: CanvasRenderingContext2D, scene: StripScene, tokens: Tokens): void {
+export function drawOperationsStrip(
+  context: CanvasRenderingContext2D,
+  scene: OperationsStripScene,
+  tokens: DesignTokens,
+): void {
   const { size, series } = scene;
   const { colour, rem } = tokens;
   context.clearRect(0, 0, size.width, size.height);
@@ -54,9 +58,9 @@ export function drawStrip(context: CanvasRenderingContext2D, scene: StripScene, 
 
 function drawBands(
   context: CanvasRenderingContext2D,
-  scene: StripScene,
+  scene: OperationsStripScene,
   x: (ns: Nanoseconds) => number,
-  tokens: Tokens,
+  tokens: DesignTokens,
 ): void {
   const { colour, rem } = tokens;
   const { width, height } = scene.size;
@@ -113,7 +117,7 @@ function drawLine(
     const top = room.bottom - (point.y / highest) * (room.bottom - room.top);
     if (typeof points[at - 1]?.y === 'number') context.lineTo(left, top);
     else context.moveTo(left, top);
-    if (isIsolated(points, at)) context.arc(left, top, 1, 0, 2 * Math.PI);
+    if (isIsolatedPoint(points, at)) context.arc(left, top, 1, 0, 2 * Math.PI);
   }
   context.stroke();
 }

@@ -1,5 +1,5 @@
 /** Lays out messages as arrows from their send time to their end, and hit-tests them. */
-import { messageForm, type MessageMark, type MessageRow } from '../../../../src-main/api/index.ts';
+import { getMessageTypeInfo, type MessageMark, type MessageRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { TimelineLayout } from './layout.ts';
 
@@ -29,13 +29,13 @@ const FLIGHT_NS_DEFAULT = 100_000;
 /** The minimum slant of a lost message, so that it is not mistaken for a grid line. */
 const LEAN_PX_MIN = 4;
 
-export function styleOf({ type, entries }: MessageRow): MessageStyle {
-  const mark = messageForm(type)?.mark ?? 'other';
+export function getMessageStyle({ type, entries }: MessageRow): MessageStyle {
+  const mark = getMessageTypeInfo(type)?.mark ?? 'other';
   return mark === 'entries' && entries === 0 ? 'heartbeat' : mark;
 }
 
 /** Returns when a message was delivered, or else when it arrived. Returns null if neither was recorded. */
-export function endOf(row: MessageRow): number | null {
+export function messageEndNs(row: MessageRow): number | null {
   return row.deliveredNs ?? row.arrivedNs;
 }
 
@@ -45,10 +45,10 @@ export function describeFate(fate: MessageRow['fate']): string {
 }
 
 /** Returns the median transit time of the messages that arrived. It is used to draw those that did not. */
-export function usualFlightNs(rows: readonly MessageRow[]): number {
+export function medianTransitNs(rows: readonly MessageRow[]): number {
   const flights: number[] = [];
   for (const row of rows) {
-    const endNs = endOf(row);
+    const endNs = messageEndNs(row);
     if (endNs !== null) flights.push(endNs - row.sentNs);
   }
   flights.sort((a, b) => a - b);
@@ -59,11 +59,11 @@ export function usualFlightNs(rows: readonly MessageRow[]): number {
  * Lays out the arrows of the visible messages. `flightNs` is the transit time assumed for a message that did
  * not arrive.
  */
-export function messageArrows(
+export function layOutMessageArrows(
   rows: readonly MessageRow[],
   layout: TimelineLayout,
   axis: TimelineAxis,
-  flightNs = usualFlightNs(rows),
+  flightNs = medianTransitNs(rows),
 ): MessageArrow[] {
   const lanes = new Map(layout.lanes.map((lane) => [lane.node, lane]));
   const arrows: MessageArrow[] = [];
@@ -72,7 +72,7 @@ export function messageArrows(
     const to = lanes.get(row.to);
     if (!from || !to || from === to) continue;
     const down = to.centerPx > from.centerPx ? 1 : -1;
-    const endNs = endOf(row);
+    const endNs = messageEndNs(row);
     const x1 = axis.sentX(row);
     const y1 = from.centerPx + (down * from.followerPx) / 2;
     const goalY = to.centerPx - (down * to.followerPx) / 2;
@@ -84,7 +84,7 @@ export function messageArrows(
     const x2 = x1 + (goalX - x1) * share;
     if (Math.max(x1, x2) < 0 || Math.min(x1, x2) > layout.plotPx) continue;
     const end = row.fate === 'delivered' ? 'arrow' : row.fate === 'under-way' ? 'open' : 'cross';
-    arrows.push({ row, style: styleOf(row), x1, y1, x2, y2: y1 + (goalY - y1) * share, end });
+    arrows.push({ row, style: getMessageStyle(row), x1, y1, x2, y2: y1 + (goalY - y1) * share, end });
   }
   return arrows;
 }
@@ -97,7 +97,7 @@ function shareOfWay(row: MessageRow, wayPx: number): number {
  * Returns the nearest arrow within `reachPx` of a point. Heartbeats and append replies have lower priority
  * than other messages.
  */
-export function hitArrow(
+export function findArrowAt(
   arrows: readonly MessageArrow[],
   x: number,
   y: number,

@@ -3,7 +3,7 @@
  * runs, and when there are thousands, the trace supplies only counts. So the number of shapes never exceeds
  * the number of pixels.
  */
-import type { BallotCrowd, BallotRow, NodeId } from '../../../../src-main/api/index.ts';
+import type { BallotBucket, BallotRow, NodeId } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { LaneRow, TimelineLayout } from './layout.ts';
 
@@ -20,7 +20,7 @@ export interface PlacedBallot {
 }
 
 /** Adjacent narrow ballots that are drawn as one block. */
-export interface BallotRun {
+export interface MergedBallots {
   readonly lane: LaneRow;
   readonly fromNs: number;
   readonly toNs: number;
@@ -40,7 +40,7 @@ interface BallotColumn {
 
 export interface PlacedBallots {
   readonly single: readonly PlacedBallot[];
-  readonly runs: readonly BallotRun[];
+  readonly runs: readonly MergedBallots[];
 }
 
 /** The minimum width of a ballot that is drawn individually. A narrower box could not show its outcome. */
@@ -51,14 +51,14 @@ const GAP_PX_MAX = 4;
 export const NO_BALLOTS: PlacedBallots = { single: [], runs: [] };
 
 export function placeBallots(
-  { ballots, crowds }: { readonly ballots: readonly BallotRow[]; readonly crowds: readonly BallotCrowd[] },
+  { ballots, crowds }: { readonly ballots: readonly BallotRow[]; readonly crowds: readonly BallotBucket[] },
   layout: TimelineLayout,
   axis: TimelineAxis,
   edgeNs: number,
 ): PlacedBallots {
   if (ballots.length === 0 && crowds.length === 0) return NO_BALLOTS;
   const single: PlacedBallot[] = [];
-  const runs: BallotRun[] = [];
+  const runs: MergedBallots[] = [];
   for (const lane of layout.lanes) {
     const narrow: Narrow[] = crowds
       .filter(({ node }) => node === lane.node)
@@ -97,7 +97,7 @@ interface Narrow {
   readonly outbid: number;
 }
 
-function inLane({ node, fromNs, toNs, chosen, outbid }: BallotCrowd, axis: TimelineAxis): Narrow {
+function inLane({ node, fromNs, toNs, chosen, outbid }: BallotBucket, axis: TimelineAxis): Narrow {
   return { fromNs, toNs, x: axis.x(fromNs, node), endX: axis.x(toNs, node), chosen, outbid };
 }
 
@@ -111,7 +111,7 @@ function narrowOf({ row, x, endX }: PlacedBallot): Narrow {
  * Groups narrow ballots into runs.
  * @param narrow The ballots, in time order.
  */
-function runsOf(narrow: readonly Narrow[], lane: LaneRow, plotPx: number): BallotRun[] {
+function runsOf(narrow: readonly Narrow[], lane: LaneRow, plotPx: number): MergedBallots[] {
   const runs: Narrow[][] = [];
   let endX = -Infinity;
   for (const one of narrow) {
@@ -171,12 +171,12 @@ export function ballotBox({ lane, x, endX }: PlacedBallot): {
 }
 
 /** Returns the ballot or run at `x` (pixels from the left edge of the plot) on a node's lane. */
-export function ballotAt(
+export function findBallotAt(
   { single, runs }: PlacedBallots,
   node: NodeId,
   x: number,
-): PlacedBallot | BallotRun | undefined {
-  const isThere = (one: PlacedBallot | BallotRun): boolean =>
+): PlacedBallot | MergedBallots | undefined {
+  const isThere = (one: PlacedBallot | MergedBallots): boolean =>
     one.lane.node === node && x >= one.x - 1 && x <= Math.max(one.endX, one.x + 1) + 1;
   return single.findLast(isThere) ?? runs.findLast(isThere);
 }

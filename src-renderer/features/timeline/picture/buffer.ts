@@ -2,12 +2,12 @@
  * Decides which time ranges a timeline loads and caches. Each range is three viewports wide at one zoom
  * level, so that panning has data to show before the next response, and zooming back is instant.
  */
-import { STEPS_NS } from '../../../drawing/ticks.ts';
+import { TICK_INTERVALS_NS } from '../../../drawing/ticks.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
-import { spanOf } from '../../../drawing/viewport.ts';
+import { viewportSpan } from '../../../drawing/viewport.ts';
 
 /** The time range and resolution of one load. */
-export interface LoadedFor {
+export interface LoadedRange {
   /** Three viewports wide, clipped to the recording and aligned to column boundaries. */
   readonly window: Viewport;
   /** The duration of one column. It is a round number, so that columns stay fixed while the view moves. */
@@ -23,19 +23,19 @@ const COLUMNS_MAX = 1_990;
 const MARGIN = 0.35;
 
 /** Returns the round column duration for the current zoom level. */
-export function columnFor(view: Viewport, plotPx: number): number {
-  const span = spanOf(view);
+export function columnDurationFor(view: Viewport, plotPx: number): number {
+  const span = viewportSpan(view);
   const least = Math.max((span / Math.max(plotPx, 1)) * COLUMN_PX_MIN, (span * 3.1) / COLUMNS_MAX, 1);
-  return STEPS_NS.find((step) => step >= least) ?? Math.ceil(least / 86_400e9) * 86_400e9;
+  return TICK_INTERVALS_NS.find((step) => step >= least) ?? Math.ceil(least / 86_400e9) * 86_400e9;
 }
 
 /** Returns the range to load around a view, in whole columns and within the recording. */
-export function wantedWindow(
+export function rangeToLoad(
   view: Viewport,
   columnNs: number,
   edgeNs: number,
 ): { fromNs: number; toNs: number; buckets: number } {
-  const span = spanOf(view);
+  const span = viewportSpan(view);
   const edge = Math.max(Math.ceil(edgeNs) + 1, 2);
   const fromNs = Math.floor(Math.max(Math.min(view.fromNs, edge) - span, 0) / columnNs) * columnNs;
   const wanted = Math.max(Math.min(view.toNs + span, edge), fromNs + 1);
@@ -44,36 +44,41 @@ export function wantedWindow(
 }
 
 /** Returns true if the loaded range contains the entire recorded part of the view. */
-export function covers(loaded: LoadedFor, view: Viewport, edgeNs: number): boolean {
+export function coversView(loaded: LoadedRange, view: Viewport, edgeNs: number): boolean {
   const toNs = Math.min(view.toNs, edgeNs);
   if (Math.max(view.fromNs, 0) < loaded.window.fromNs) return false;
   return toNs <= loaded.window.toNs && toNs <= Math.max(loaded.edgeNs, loaded.window.fromNs);
 }
 
 /** Returns true if the loaded range covers the view and has the right resolution for it. */
-export function isRight(loaded: LoadedFor, view: Viewport, plotPx: number, edgeNs: number): boolean {
-  return loaded.columnNs === columnFor(view, plotPx) && covers(loaded, view, edgeNs);
+export function matchesView(loaded: LoadedRange, view: Viewport, plotPx: number, edgeNs: number): boolean {
+  return loaded.columnNs === columnDurationFor(view, plotPx) && coversView(loaded, view, edgeNs);
 }
 
 /** Returns true if a new load is needed, because the loaded range does not fit the view or soon will not. */
-export function isStale(loaded: LoadedFor | null, view: Viewport, plotPx: number, edgeNs: number): boolean {
-  if (!loaded || !isRight(loaded, view, plotPx, edgeNs)) return true;
-  const margin = spanOf(view) * MARGIN;
+export function needsReload(
+  loaded: LoadedRange | null,
+  view: Viewport,
+  plotPx: number,
+  edgeNs: number,
+): boolean {
+  if (!loaded || !matchesView(loaded, view, plotPx, edgeNs)) return true;
+  const margin = viewportSpan(view) * MARGIN;
   const wider = { fromNs: Math.max(view.fromNs - margin, 0), toNs: view.toNs + margin };
-  return !covers(loaded, wider, edgeNs) && edgeNs <= loaded.edgeNs;
+  return !coversView(loaded, wider, edgeNs) && edgeNs <= loaded.edgeNs;
 }
 
 /** Scores how well a loaded range can be used to draw a view. Higher is better. */
-function fitness(loaded: LoadedFor, view: Viewport, plotPx: number, edgeNs: number): number {
-  const zoom = Math.abs(Math.log(loaded.columnNs / columnFor(view, plotPx)));
+function fitness(loaded: LoadedRange, view: Viewport, plotPx: number, edgeNs: number): number {
+  const zoom = Math.abs(Math.log(loaded.columnNs / columnDurationFor(view, plotPx)));
   const fromNs = Math.max(view.fromNs, loaded.window.fromNs);
   const toNs = Math.min(view.toNs, loaded.window.toNs);
-  const share = Math.max(toNs - fromNs, 0) / spanOf(view);
-  return (covers(loaded, view, edgeNs) ? 1 : share * 0.8) - zoom * 0.1;
+  const share = Math.max(toNs - fromNs, 0) / viewportSpan(view);
+  return (coversView(loaded, view, edgeNs) ? 1 : share * 0.8) - zoom * 0.1;
 }
 
 /** Returns the cached entry that best fits the view, or null if the cache is empty. */
-export function bestFor<T extends { readonly loaded: LoadedFor }>(
+export function findBestCached<T extends { readonly loaded: LoadedRange }>(
   held: readonly T[],
   view: Viewport,
   plotPx: number,

@@ -6,13 +6,13 @@
 import type { LaneSegment, MessageId, MessageRow, NodeId } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
-import { Curve } from './curve.ts';
+import { PiecewiseLinear } from './curve.ts';
 
 export interface LogicalClocks {
   /** The mapping from time to columns for each node. */
-  readonly lanes: ReadonlyMap<NodeId, Curve>;
+  readonly lanes: ReadonlyMap<NodeId, PiecewiseLinear>;
   /** The mean mapping of all nodes, for items that belong to no lane. */
-  readonly cluster: Curve;
+  readonly cluster: PiecewiseLinear;
   readonly sent: ReadonlyMap<MessageId, number>;
   readonly ended: ReadonlyMap<MessageId, number>;
 }
@@ -30,7 +30,7 @@ interface LaneClock {
   readonly columns: number[];
 }
 
-export function logicalClocks(given: {
+export function computeLogicalClocks(given: {
   readonly nodes: readonly NodeId[];
   readonly messages: readonly MessageRow[];
   readonly segments: readonly LaneSegment[];
@@ -63,7 +63,7 @@ function momentsOf({
   segments,
   marks = [],
   window,
-}: Parameters<typeof logicalClocks>[0]): Moment[] {
+}: Parameters<typeof computeLogicalClocks>[0]): Moment[] {
   const known = new Set(nodes);
   const moments: Moment[] = [];
   for (const row of messages) {
@@ -132,16 +132,16 @@ class Clocks {
     if (receipt !== undefined) this.ended.set(receipt, column);
   }
 
-  curves(fromNs: number, toNs: number): Map<NodeId, Curve> {
+  curves(fromNs: number, toNs: number): Map<NodeId, PiecewiseLinear> {
     let most = 0;
     for (const { columns } of this.#lanes.values()) most = Math.max(most, columns.at(-1) ?? 0);
-    const curves = new Map<NodeId, Curve>();
+    const curves = new Map<NodeId, PiecewiseLinear>();
     for (const [node, { times, columns }] of this.#lanes) {
       const isLed = times[0] !== undefined && times[0] <= fromNs;
       const isEnded = times.length > 0 && (times.at(-1) ?? 0) >= toNs;
       curves.set(
         node,
-        new Curve(
+        new PiecewiseLinear(
           [...(isLed ? [] : [fromNs]), ...times, ...(isEnded ? [] : [toNs])],
           [...(isLed ? [] : [0]), ...columns, ...(isEnded ? [] : [most + 1])],
         ),
@@ -152,22 +152,22 @@ class Clocks {
 }
 
 /** Returns the mean of the curves. It rises wherever any of them does, so it is invertible. */
-function meanOf(curves: readonly Curve[], fromNs: number, toNs: number): Curve {
-  if (curves.length === 0) return new Curve([fromNs, toNs], [0, 1]);
+function meanOf(curves: readonly PiecewiseLinear[], fromNs: number, toNs: number): PiecewiseLinear {
+  if (curves.length === 0) return new PiecewiseLinear([fromNs, toNs], [0, 1]);
   const times = [...new Set(curves.flatMap(({ xs }) => [...xs]))].sort((a, b) => a - b);
-  return new Curve(
+  return new PiecewiseLinear(
     times,
     times.map((atNs) => curves.reduce((sum, curve) => sum + curve.y(atNs), 0) / curves.length),
   );
 }
 
 /** Creates an axis in causal order, scaled so that the visible time range fills the plot. */
-export function causalAxis(clocks: LogicalClocks, view: Viewport, widthPx: number): TimelineAxis {
+export function createCausalAxis(clocks: LogicalClocks, view: Viewport, widthPx: number): TimelineAxis {
   const { cluster, lanes, sent, ended } = clocks;
   const from = cluster.y(view.fromNs);
   const pxPerColumn = widthPx / Math.max(cluster.y(view.toNs) - from, 1e-9);
   const toX = (column: number): number => (column - from) * pxPerColumn;
-  const curveOf = (node: NodeId | undefined): Curve =>
+  const curveOf = (node: NodeId | undefined): PiecewiseLinear =>
     (node === undefined ? undefined : lanes.get(node)) ?? cluster;
   return {
     arrangement: 'causal',
@@ -182,7 +182,7 @@ export function causalAxis(clocks: LogicalClocks, view: Viewport, widthPx: numbe
 const STEP_PX_MIN = 56;
 
 /** Returns ruler ticks at round numbers of causal steps before and after `zeroNs`, spaced to fit. */
-export function stepTicks(
+export function causalStepTicks(
   clocks: LogicalClocks,
   view: Viewport,
   widthPx: number,

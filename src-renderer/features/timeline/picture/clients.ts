@@ -6,7 +6,7 @@ import { electionEndNs, stackSpans } from '../../../drawing/spans.ts';
 import type { TimelineLayout } from './layout.ts';
 
 /** A period in which clients were active but no operation was acknowledged. */
-export interface SilentStretch {
+export interface DowntimePeriod {
   readonly fromNs: number;
   readonly toNs: number;
   readonly text: string;
@@ -21,11 +21,11 @@ const SILENT_BUCKETS_MIN = 3;
  * overlaps an election, its label uses that election's exact downtime. Otherwise it is only as precise as the
  * buckets, and says "about".
  */
-export function silentStretches(
+export function findDowntimePeriods(
   buckets: readonly OperationBucket[],
   elections: readonly ElectionRow[],
-): SilentStretch[] {
-  const stretches: SilentStretch[] = [];
+): DowntimePeriod[] {
+  const periods: DowntimePeriod[] = [];
   let served = false;
   let start = 0;
   const close = (end: number): void => {
@@ -46,7 +46,7 @@ export function silentStretches(
       waitedMs === null
         ? `nothing acknowledged for about ${formatDuration(last.toNs - first.fromNs)}`
         : `client downtime ${formatDuration(waitedMs * 1e6)}`;
-    stretches.push({ fromNs: first.fromNs, toNs: last.toNs, text });
+    periods.push({ fromNs: first.fromNs, toNs: last.toNs, text });
   };
   for (const [position, bucket] of buckets.entries()) {
     if (bucket.acknowledged === 0) continue;
@@ -55,7 +55,7 @@ export function silentStretches(
     start = position + 1;
   }
   close(buckets.length);
-  return stretches;
+  return periods;
 }
 
 /** Returns the full-scale value of the row: the largest acknowledged count of any bucket, and at least 1. */

@@ -2,7 +2,7 @@
  * An invertible, increasing, piecewise linear function. Beyond its ends it is extrapolated with its overall
  * slope.
  */
-export class Curve {
+export class PiecewiseLinear {
   readonly xs: readonly number[];
   readonly ys: readonly number[];
   readonly #slope: number;
@@ -17,15 +17,15 @@ export class Curve {
   }
 
   y(x: number): number {
-    return along(this.xs, this.ys, x, this.#slope);
+    return interpolate(this.xs, this.ys, x, this.#slope);
   }
 
   x(y: number): number {
-    return along(this.ys, this.xs, y, 1 / this.#slope);
+    return interpolate(this.ys, this.xs, y, 1 / this.#slope);
   }
 }
 
-function along(from: readonly number[], to: readonly number[], at: number, slope: number): number {
+function interpolate(from: readonly number[], to: readonly number[], at: number, slope: number): number {
   const last = from.length - 1;
   const [first = 0, end = 0] = [from[0], from[last]];
   if (at <= first) return (to[0] ?? 0) + (at - first) * slope;

@@ -2,12 +2,12 @@
  * Draws basic Paxos ballots. Colour shows the proposer, shape shows the outcome, and a line shows which
  * ballot preempted which. The exported functions return the number of shapes they drew.
  */
-import type { BallotRow, ProtocolWords } from '../../../../src-main/api/index.ts';
+import type { BallotRow, ProtocolVocabulary } from '../../../../src-main/api/index.ts';
 import { formatMilliseconds } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
-import { count } from '../../../wording/figures.ts';
-import type { BallotRun, PlacedBallot, PlacedBallots } from './ballots.ts';
+import { formatCount } from '../../../wording/figures.ts';
+import type { MergedBallots, PlacedBallot, PlacedBallots } from './ballots.ts';
 import { drawCross } from './draw-marks.ts';
 
 /** The text inset, which leaves room for the previous ballot's cross. */
@@ -49,11 +49,11 @@ function drawBallot(context: CanvasRenderingContext2D, placed: PlacedBallot, pal
     context.fillStyle = fills.hue;
     context.fillRect(proposedX, top + height - 3, endX - proposedX - 1, 3);
   }
-  drawPause(context, placed, palette);
+  drawBackoff(context, placed, palette);
 }
 
 /** Draws the proposer's backoff, during which another proposer can finish. */
-function drawPause(
+function drawBackoff(
   context: CanvasRenderingContext2D,
   { lane, endX, pauseX }: PlacedBallot,
   palette: Palette,
@@ -74,7 +74,11 @@ function drawPause(
 }
 
 /** Draws merged ballots as columns, filled red from the bottom by the fraction that was preempted. */
-function drawRun(context: CanvasRenderingContext2D, { lane, columns }: BallotRun, palette: Palette): void {
+function drawRun(
+  context: CanvasRenderingContext2D,
+  { lane, columns }: MergedBallots,
+  palette: Palette,
+): void {
   const top = lane.centerPx - lane.leaderPx / 2;
   context.fillStyle = palette.term(numberOf(lane.node)).solid.fill;
   for (const { x, width } of columns) context.fillRect(x, top, width, lane.leaderPx);
@@ -93,7 +97,7 @@ function numberOf(node: string): number {
  * Draws a line from the start of each preempting ballot to the cross at the end of the ballot that it
  * preempted.
  */
-export function drawOutbids(
+export function drawPreemptions(
   context: CanvasRenderingContext2D,
   { single }: PlacedBallots,
   palette: Palette,
@@ -125,7 +129,7 @@ export function drawOutbids(
 /** The label of a ballot, line by line. Each line lists alternatives, and the first one that fits is used. */
 type Lines = readonly (readonly string[])[];
 
-function linesOf(row: BallotRow, { number }: ProtocolWords, fits: (text: string) => boolean): Lines {
+function linesOf(row: BallotRow, { number }: ProtocolVocabulary, fits: (text: string) => boolean): Lines {
   const { ballot, slot, end, by, value, proposer } = row;
   const name = [`${number(ballot)} · slot ${slot}`, number(ballot)];
   const command = value?.command ?? '';
@@ -203,14 +207,14 @@ function writePause(
 /** Writes the counts below a block of merged ballots, if there is room under the log strip. */
 function writeRun(
   context: CanvasRenderingContext2D,
-  { lane, x, endX, chosen, outbid }: BallotRun,
+  { lane, x, endX, chosen, outbid }: MergedBallots,
   plotPx: number,
   palette: Palette,
 ): number {
   if (chosen + outbid < 3) return 0;
   const font = palette.sans(12);
   const from = Math.max(x, 0);
-  const text = `${count(chosen)} chosen, ${count(outbid)} preempted`;
+  const text = `${formatCount(chosen)} chosen, ${formatCount(outbid)} preempted`;
   const width = textWidth(context, font, text);
   if (from + width > Math.min(endX, plotPx) || lane.pitchPx < 90) return 0;
   const y = lane.stripPx + 13;

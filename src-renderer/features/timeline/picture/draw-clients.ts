@@ -6,7 +6,7 @@ import type { OperationBucket, OperationRow } from '../../../../src-main/api/ind
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
-import type { SilentStretch } from './clients.ts';
+import type { DowntimePeriod } from './clients.ts';
 import { bucketScale, placeOperations } from './clients.ts';
 import type { TimelineLayout } from './layout.ts';
 
@@ -15,7 +15,7 @@ export function drawClients(
   context: CanvasRenderingContext2D,
   given: {
     readonly buckets: readonly OperationBucket[];
-    readonly silences: readonly SilentStretch[];
+    readonly silences: readonly DowntimePeriod[];
     /** The individual operations, or null if there are too many to tell apart. */
     readonly operations: readonly OperationRow[] | null;
   },
@@ -33,7 +33,7 @@ export function drawClients(
 
 function drawSilences(
   context: CanvasRenderingContext2D,
-  stretches: readonly SilentStretch[],
+  periods: readonly DowntimePeriod[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
@@ -41,12 +41,12 @@ function drawSilences(
   const { topPx, heightPx } = layout.clients;
   context.fillStyle = palette.fault;
   context.globalAlpha = 0.1;
-  for (const { fromNs, toNs } of stretches) {
+  for (const { fromNs, toNs } of periods) {
     const left = Math.max(axis.x(fromNs), 0);
     context.fillRect(left, topPx + 4, Math.min(axis.x(toNs), layout.plotPx) - left, heightPx - 10);
   }
   context.globalAlpha = 1;
-  return stretches.length;
+  return periods.length;
 }
 
 function drawBuckets(
@@ -96,7 +96,7 @@ function drawOperations(
 
 function writeSilences(
   context: CanvasRenderingContext2D,
-  stretches: readonly SilentStretch[],
+  periods: readonly DowntimePeriod[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
@@ -105,7 +105,7 @@ function writeSilences(
   const font = palette.sans(12);
   let drawn = 0;
   context.textBaseline = 'middle';
-  for (const { fromNs, toNs, text } of stretches) {
+  for (const { fromNs, toNs, text } of periods) {
     const left = Math.max(axis.x(fromNs), 0);
     const right = Math.min(axis.x(toNs), layout.plotPx);
     const width = textWidth(context, font, text);

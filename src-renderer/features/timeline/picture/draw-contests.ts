@@ -1,20 +1,20 @@
 /** Draws the slots row of basic Paxos, which shows how each slot's value was chosen. */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
-import { contestTitles, type SlotContest } from '../../../wording/ballots.ts';
-import { APART_PX, INSET_PX, writeSpan } from './draw-spans.ts';
-import type { WrittenName } from './draw-spans.ts';
+import { slotContestTitles, type SlotContest } from '../../../wording/ballots.ts';
+import { SPAN_SPACING_PX_MIN, INSET_PX, drawSpanLabel } from './draw-spans.ts';
+import type { PlacedLabel } from './draw-spans.ts';
 import type { TimelineLayout } from './layout.ts';
 import { SPAN_BAR_PX } from './layout.ts';
 
-export function drawContests(
+export function drawSlotContests(
   context: CanvasRenderingContext2D,
   contests: readonly SlotContest[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   edgeNs: number,
   palette: Palette,
-  names: WrittenName[] = [],
+  names: PlacedLabel[] = [],
 ): number {
   const y = layout.electionsPx;
   const font = palette.sans(12);
@@ -26,7 +26,7 @@ export function drawContests(
     const right = Math.min(axis.x(contest.toNs ?? edgeNs), layout.plotPx);
     if (right < 0 || left > layout.plotPx) continue;
     const width = Math.max(right - left - 1, 2);
-    if (width <= 2 && left < lastX + APART_PX) continue;
+    if (width <= 2 && left < lastX + SPAN_SPACING_PX_MIN) continue;
     lastX = left;
     context.fillStyle = palette.s3;
     context.fillRect(left, y, width, SPAN_BAR_PX);
@@ -39,8 +39,8 @@ export function drawContests(
     const limit = next === undefined ? layout.plotPx : Math.min(axis.x(next.fromNs), layout.plotPx);
     if (limit - start <= 12) continue;
     let toPx = 0;
-    for (const text of contestTitles(contest, palette.words))
-      toPx ||= writeSpan(context, text, start, y, limit, palette.t1, font);
+    for (const text of slotContestTitles(contest, palette.words))
+      toPx ||= drawSpanLabel(context, text, start, y, limit, palette.t1, font);
     if (toPx === 0) continue;
     drawn++;
     names.push({ hit: { kind: 'contest', contest }, fromPx: left, toPx, topPx: y });

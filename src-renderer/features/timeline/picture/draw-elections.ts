@@ -6,14 +6,14 @@ import type { ElectionRow } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { electionEndNs, electionTitle, interruptionTitle } from '../../../drawing/spans.ts';
-import { electionSum, interruptionSum } from '../../../wording/election-times.ts';
-import { APART_PX, INSET_PX, writeSpan } from './draw-spans.ts';
-import type { WrittenName } from './draw-spans.ts';
+import { formatElectionBreakdown, formatInterruption } from '../../../wording/election-times.ts';
+import { SPAN_SPACING_PX_MIN, INSET_PX, drawSpanLabel } from './draw-spans.ts';
+import type { PlacedLabel } from './draw-spans.ts';
 import type { TimelineLayout } from './layout.ts';
 import { SPAN_BAR_PX } from './layout.ts';
-import type { RunFacts } from './look.ts';
+import type { RunWideData } from './look.ts';
 
-type Leaderless = Pick<RunFacts, 'elections' | 'interruptions'>;
+type Leaderless = Pick<RunWideData, 'elections' | 'interruptions'>;
 
 export function drawElections(
   context: CanvasRenderingContext2D,
@@ -21,7 +21,7 @@ export function drawElections(
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
-  names: WrittenName[] = [],
+  names: PlacedLabel[] = [],
 ): number {
   const y = layout.electionsPx;
   const nextElection = startsAfter(elections, ({ startedNs }) => startedNs);
@@ -51,7 +51,7 @@ export function drawInterruptions(
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
-  names: WrittenName[] = [],
+  names: PlacedLabel[] = [],
 ): number {
   const nextElection = startsAfter(elections, ({ startedNs }) => startedNs);
   const nextInterruption = startsAfter(interruptions, ({ fromNs }) => fromNs);
@@ -65,13 +65,13 @@ export function drawInterruptions(
     if (bar === undefined) continue;
     drawn += 2;
     const limit = bars.limit(Math.min(nextElection(fromNs), nextInterruption(fromNs)));
-    const sum = interruptionSum(stretch, palette.words, palette.coverage);
+    const sum = formatInterruption(stretch, palette.words, palette.coverage);
     const texts = [`${interruptionTitle(stretch, palette.words)}  ${sum}`, sum];
     // Write the label next to the bar, which is usually too short to hold it.
     const start = Math.max(bar.right, bar.left + 2, 0) + INSET_PX;
     let toPx = 0;
     for (const text of texts)
-      toPx ||= writeSpan(context, text, start, layout.electionsPx, limit, palette.t2, font);
+      toPx ||= drawSpanLabel(context, text, start, layout.electionsPx, limit, palette.t2, font);
     if (toPx === 0) continue;
     drawn++;
     names.push({ hit: { kind: 'interruption', stretch }, fromPx: bar.left, toPx, topPx: layout.electionsPx });
@@ -99,7 +99,7 @@ function leaderlessBars(
       if (right < 0) return undefined;
       if (left > layout.plotPx) return 'behind';
       const width = Math.max(right - left, 2);
-      if (width <= 2 && left < lastX + APART_PX) return undefined;
+      if (width <= 2 && left < lastX + SPAN_SPACING_PX_MIN) return undefined;
       lastX = left;
       context.fillStyle = palette.s3;
       context.fillRect(left, y, width, SPAN_BAR_PX);
@@ -140,10 +140,10 @@ function writeElection(
   const shownRight = Math.min(Math.max(right, left + 2), plotPx);
   const [title, sum] = [
     electionTitle(election, palette.words),
-    electionSum(election, palette.words, palette.coverage),
+    formatElectionBreakdown(election, palette.words, palette.coverage),
   ];
   const [sans, mono] = [palette.sans(12), palette.mono(12)];
-  const titleEnd = writeSpan(context, title, start, y, shownRight, palette.t1, sans);
+  const titleEnd = drawSpanLabel(context, title, start, y, shownRight, palette.t1, sans);
   const inside = Number(titleEnd > 0);
   // The breakdown goes next to the bar, with the title if that did not fit inside. If space is short, show
   // only the total.
@@ -151,10 +151,10 @@ function writeElection(
   const [total = sum] = outside.split(' = ');
   const from = Math.max(shownRight, 0) + INSET_PX;
   const toPx =
-    writeSpan(context, outside, from, y, limit, palette.t2, mono) ||
-    writeSpan(context, total, from, y, limit, palette.t2, mono) ||
-    (inside ? 0 : writeSpan(context, title, from, y, limit, palette.t2, sans));
+    drawSpanLabel(context, outside, from, y, limit, palette.t2, mono) ||
+    drawSpanLabel(context, total, from, y, limit, palette.t2, mono) ||
+    (inside ? 0 : drawSpanLabel(context, title, from, y, limit, palette.t2, sans));
   if (toPx > 0) return { texts: inside + 1, toPx };
-  const isSumIn = inside && writeSpan(context, sum, titleEnd + 14, y, shownRight, palette.t2, mono) > 0;
+  const isSumIn = inside && drawSpanLabel(context, sum, titleEnd + 14, y, shownRight, palette.t2, mono) > 0;
   return { texts: inside + Number(isSumIn), toPx: shownRight };
 }

@@ -5,8 +5,8 @@
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
-import type { Followed, FollowedMoment, MomentTone } from '../../following/followed-story.ts';
-import { messageArrows } from './arrows.ts';
+import type { FollowedItem, FollowedStep, StepTone } from '../../following/followed-story.ts';
+import { layOutMessageArrows } from './arrows.ts';
 import { drawOneArrow } from './draw-messages.ts';
 import type { TimelineLayout } from './layout.ts';
 
@@ -18,7 +18,7 @@ const LABEL_AWAY_PX = 8;
 
 /** An event of the followed item, with its position. */
 export interface PlacedMoment {
-  readonly moment: FollowedMoment;
+  readonly moment: FollowedStep;
   readonly x: number;
   readonly y: number;
   /** The candidate y positions for its label: above the lane's bar, then below it. */
@@ -27,7 +27,7 @@ export interface PlacedMoment {
 
 /** Positions the events that are inside the plot, in time order. Client events go in the clients row. */
 function placeMoments(
-  moments: readonly FollowedMoment[],
+  moments: readonly FollowedStep[],
   layout: TimelineLayout,
   axis: TimelineAxis,
 ): PlacedMoment[] {
@@ -51,7 +51,7 @@ function placeMoments(
 /** Draws the followed item. The context must already be clipped to the plot. */
 export function drawFollowed(
   context: CanvasRenderingContext2D,
-  followed: Followed,
+  followed: FollowedItem,
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
@@ -61,7 +61,7 @@ export function drawFollowed(
   context.fillStyle = palette.s0;
   context.fillRect(0, layout.lanesPx, layout.plotPx, bottom - layout.lanesPx);
   context.globalAlpha = 1;
-  for (const arrow of messageArrows(followed.rows, layout, axis)) {
+  for (const arrow of layOutMessageArrows(followed.rows, layout, axis)) {
     drawOneArrow(context, arrow, palette.s0, 4);
     drawOneArrow(context, arrow, arrow.end === 'cross' ? palette.fault : palette.accent, 1.75);
   }
@@ -70,7 +70,7 @@ export function drawFollowed(
   drawLabels(context, placed, palette);
 }
 
-function colourOf(tone: MomentTone, palette: Palette): string {
+function colourOf(tone: StepTone, palette: Palette): string {
   switch (tone) {
     case 'begun':
       return palette.accent;

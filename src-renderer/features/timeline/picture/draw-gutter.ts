@@ -1,14 +1,14 @@
 /** Draws the gutter, the left column that labels each row. */
-import { RAFT_WORDS } from '../../../../src-main/api/index.ts';
-import type { NodeState, ProtocolWords } from '../../../../src-main/api/index.ts';
+import { RAFT_VOCABULARY } from '../../../../src-main/api/index.ts';
+import type { NodeState, ProtocolVocabulary } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
-import { MOMENTS, SPAN_BAR_PX, SPAN_ROW_PX } from './layout.ts';
+import { RULER_LABEL_ROW, SPAN_BAR_PX, SPAN_ROW_PX } from './layout.ts';
 
 const INSET_PX = 16;
 
 /** The row labels at the cursor. */
-export interface GutterWords {
+export interface GutterLabels {
   readonly nodes: readonly { readonly id: string; readonly words: string; readonly down: boolean }[];
   readonly clients: string;
   /** The label of the ruler's scale. */
@@ -16,11 +16,11 @@ export interface GutterWords {
 }
 
 /** Builds the short row labels, such as `leader 5` or `killed`. */
-export function gutterWords(
+export function buildGutterLabels(
   nodes: readonly NodeState[],
   clients: number,
-  words: ProtocolWords = RAFT_WORDS,
-): GutterWords {
+  words: ProtocolVocabulary = RAFT_VOCABULARY,
+): GutterLabels {
   return {
     nodes: nodes.map(({ id, status, role, term }) => ({
       id,
@@ -31,14 +31,14 @@ export function gutterWords(
   };
 }
 
-function roleOf(role: NodeState['role'], term: number, { roles, number, isLed }: ProtocolWords): string {
+function roleOf(role: NodeState['role'], term: number, { roles, number, isLed }: ProtocolVocabulary): string {
   return isLed ? `${roles[role]} ${number(term)}` : roles[role];
 }
 
 export function drawGutter(
   context: CanvasRenderingContext2D,
   layout: TimelineLayout,
-  words: GutterWords,
+  words: GutterLabels,
   palette: Palette,
 ): void {
   context.textBaseline = 'middle';
@@ -48,7 +48,12 @@ export function drawGutter(
     context.fillText(text, x, y);
   };
   if (words.ruler)
-    write(words.ruler, MOMENTS.topPx + MOMENTS.heightPx / 2 + 0.5, palette.sans(12), palette.t3);
+    write(
+      words.ruler,
+      RULER_LABEL_ROW.topPx + RULER_LABEL_ROW.heightPx / 2 + 0.5,
+      palette.sans(12),
+      palette.t3,
+    );
   write(
     palette.words.isLed ? 'elections' : 'slots',
     layout.electionsPx + SPAN_BAR_PX / 2,

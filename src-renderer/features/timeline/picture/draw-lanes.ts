@@ -6,7 +6,7 @@ import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
 import { drawCross, drawStar } from './draw-marks.ts';
 import type { LaneRect } from './segments.ts';
-import { labelOf } from './segments.ts';
+import { segmentLabel } from './segments.ts';
 
 const LABEL_INSET_PX = 8;
 /** The width of a leader's star, including the gap after it. */
@@ -122,7 +122,9 @@ function fittingLabel(
   const { words } = palette;
   const shorter =
     form === 'dead' || !words.isLed ? [] : [`${words.named(segment.term)}`, words.number(segment.term)];
-  const text = [labelOf(segment, words), ...shorter].find((label) => textWidth(context, font, label) <= room);
+  const text = [segmentLabel(segment, words), ...shorter].find(
+    (label) => textWidth(context, font, label) <= room,
+  );
   return text === undefined || text === '' ? undefined : { text, x: rect.x + inset };
 }
 

@@ -2,7 +2,7 @@
 import type { Palette } from '../../../drawing/palette.ts';
 import type { MessageArrow } from './arrows.ts';
 
-interface Look {
+interface ArrowStyle {
   readonly colour: string;
   readonly widthPx: number;
   readonly alpha: number;
@@ -15,7 +15,7 @@ const CROWD = 160;
 /** The cosine and sine of half the arrowhead's angle (0.42 radians). */
 const [HEAD_COS, HEAD_SIN] = [Math.cos(0.42), Math.sin(0.42)];
 
-function lookOf(arrow: MessageArrow, palette: Palette): Look {
+function arrowStyleOf(arrow: MessageArrow, palette: Palette): ArrowStyle {
   // A rejection keeps the colour of its message type and is dashed.
   const dash = arrow.row.granted === false ? [3, 3] : [];
   switch (arrow.style) {
@@ -58,12 +58,12 @@ export function drawArrows(
   palette: Palette,
   share = 1,
 ): number {
-  const batches = new Map<string, { look: Look; arrows: MessageArrow[] }>();
+  const batches = new Map<string, { look: ArrowStyle; arrows: MessageArrow[] }>();
   for (const arrow of arrows) {
     const key = `${arrow.style}${arrow.row.granted === false ? '-refused' : ''}`;
     const batch = batches.get(key);
     if (batch) batch.arrows.push(arrow);
-    else batches.set(key, { look: lookOf(arrow, palette), arrows: [arrow] });
+    else batches.set(key, { look: arrowStyleOf(arrow, palette), arrows: [arrow] });
   }
   // Draw faint arrows first, so that important ones are on top.
   const order = [...batches.values()].sort((a, b) => a.look.alpha - b.look.alpha);
@@ -97,7 +97,11 @@ export function drawOneArrow(
   strokeBatch(context, [arrow], { colour, widthPx, alpha: 1, dash: [] });
 }
 
-function strokeBatch(context: CanvasRenderingContext2D, arrows: readonly MessageArrow[], look: Look): void {
+function strokeBatch(
+  context: CanvasRenderingContext2D,
+  arrows: readonly MessageArrow[],
+  look: ArrowStyle,
+): void {
   context.strokeStyle = look.colour;
   context.lineWidth = look.widthPx;
   context.globalAlpha = look.alpha;

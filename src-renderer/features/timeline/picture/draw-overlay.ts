@@ -9,7 +9,7 @@ import type { MessageArrow } from './arrows.ts';
 import { drawOneArrow } from './draw-messages.ts';
 import type { PlacedTick } from './draw-plot.ts';
 import type { LaneRow, TimelineLayout } from './layout.ts';
-import { MOMENTS, SPAN_BAR_PX } from './layout.ts';
+import { RULER_LABEL_ROW, SPAN_BAR_PX } from './layout.ts';
 
 /**
  * Draws the cursor line and its time label in the ruler. In causal order, each lane has its own position for
@@ -27,7 +27,7 @@ export function drawCursor(
   if (axis.arrangement === 'causal') drawCut(context, layout, axis, cursor.atNs, palette);
   if (x < -1 || x > layout.plotPx + 1) return;
   context.fillStyle = palette.accent;
-  const top = MOMENTS.topPx + MOMENTS.heightPx;
+  const top = RULER_LABEL_ROW.topPx + RULER_LABEL_ROW.heightPx;
   const end = axis.arrangement === 'causal' ? layout.lanesPx : bottom;
   context.fillRect(Math.round(x) - 0.75, top, 1.5, end - top);
   const font = palette.mono(12, 600);
@@ -41,15 +41,16 @@ export function drawCursor(
     const at = tick.x + 4;
     if (at > left + width + 4 || at < left - 160) continue;
     const labelWidth = textWidth(context, tickFont, tick.label);
-    if (at + labelWidth > left - 4) context.fillRect(at - 2, MOMENTS.topPx, labelWidth + 6, MOMENTS.heightPx);
+    if (at + labelWidth > left - 4)
+      context.fillRect(at - 2, RULER_LABEL_ROW.topPx, labelWidth + 6, RULER_LABEL_ROW.heightPx);
   }
   context.font = font;
   context.fillStyle = palette.accent;
   context.beginPath();
-  context.roundRect(left, MOMENTS.topPx, width, MOMENTS.heightPx, 3);
+  context.roundRect(left, RULER_LABEL_ROW.topPx, width, RULER_LABEL_ROW.heightPx, 3);
   context.fill();
   context.fillStyle = palette.onTerm;
-  context.fillText(cursor.text, left + 7, MOMENTS.topPx + MOMENTS.heightPx / 2 + 0.5);
+  context.fillText(cursor.text, left + 7, RULER_LABEL_ROW.topPx + RULER_LABEL_ROW.heightPx / 2 + 0.5);
 }
 
 function drawCut(
@@ -71,7 +72,7 @@ function drawCut(
 }
 
 /** Draws the time range that the user is selecting by dragging. */
-export function drawStretch(
+export function drawRangeSelection(
   context: CanvasRenderingContext2D,
   layout: TimelineLayout,
   x1: number,
@@ -91,7 +92,7 @@ export function drawStretch(
   context.fillText(text, left + 6, layout.lanesPx + 10);
 }
 
-export function drawArrowMark(
+export function drawArrowHighlight(
   context: CanvasRenderingContext2D,
   arrow: MessageArrow,
   selected: boolean,
@@ -102,7 +103,7 @@ export function drawArrowMark(
 }
 
 /** Draws a highlight frame around a span or a bar. */
-export function drawBoxMark(
+export function drawBoxHighlight(
   context: CanvasRenderingContext2D,
   box: { x: number; y: number; width: number; height: number },
   selected: boolean,

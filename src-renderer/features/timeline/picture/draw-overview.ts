@@ -6,7 +6,7 @@ import { electionEndNs } from '../../../drawing/spans.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
 import { timeToX } from '../../../drawing/viewport.ts';
 
-export interface Overview {
+export interface OverviewScene {
   readonly gutterPx: number;
   readonly plotPx: number;
   readonly heightPx: number;
@@ -26,7 +26,7 @@ const BARS_TOP_PX = 10;
 const BARS_BOTTOM_PX = 34;
 const LABEL_PX = 44;
 
-export function drawOverview(context: CanvasRenderingContext2D, overview: Overview): void {
+export function drawOverview(context: CanvasRenderingContext2D, overview: OverviewScene): void {
   const { palette, whole, plotPx, gutterPx } = overview;
   context.textBaseline = 'middle';
   context.font = palette.sans(12);
@@ -64,7 +64,7 @@ export function drawOverview(context: CanvasRenderingContext2D, overview: Overvi
   context.restore();
 }
 
-function drawDensity(context: CanvasRenderingContext2D, overview: Overview): void {
+function drawDensity(context: CanvasRenderingContext2D, overview: OverviewScene): void {
   const { density, forgotten, palette, plotPx, whole } = overview;
   let most = 1;
   for (const bucket of density) most = Math.max(most, bucket.events);

@@ -4,7 +4,7 @@ import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
 import type { Tick } from '../../../drawing/ticks.ts';
 import type { TimelineLayout } from './layout.ts';
-import { MOMENTS, RULER_PX } from './layout.ts';
+import { RULER_LABEL_ROW, RULER_PX } from './layout.ts';
 
 /** A ruler tick, with its x position in the plot. */
 export interface PlacedTick {
@@ -39,7 +39,7 @@ export function drawRuler(
   }
   context.globalAlpha = 1;
   context.fillStyle = palette.t3;
-  const middle = MOMENTS.topPx + MOMENTS.heightPx / 2 + 0.5;
+  const middle = RULER_LABEL_ROW.topPx + RULER_LABEL_ROW.heightPx / 2 + 0.5;
   for (const { x, label } of ticks) {
     if (x + 4 + textWidth(context, font, label) < layout.plotPx) context.fillText(label, x + 4, middle);
   }

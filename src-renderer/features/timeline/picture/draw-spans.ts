@@ -6,18 +6,18 @@ import type { EventDetail, FaultRow, FindingRow } from '../../../../src-main/api
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { StackedFault } from '../../../drawing/spans.ts';
-import { isInstant } from '../../../drawing/spans.ts';
+import { isInstantFault } from '../../../drawing/spans.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
 import { faultTitle } from '../../../wording/faults.ts';
-import type { Hit } from './hit.ts';
+import type { TimelineHit } from './hit.ts';
 import type { TimelineLayout } from './layout.ts';
 import { FAULT_ROWS_MAX, SPAN_BAR_PX, SPAN_ROW_PX } from './layout.ts';
 
 /**
  * The position of a label that may extend beyond its item. Clicking the label counts as clicking the item.
  */
-export interface WrittenName {
-  readonly hit: Extract<Hit, { kind: 'election' | 'interruption' | 'contest' | 'fault' }>;
+export interface PlacedLabel {
+  readonly hit: Extract<TimelineHit, { kind: 'election' | 'interruption' | 'contest' | 'fault' }>;
   readonly fromPx: number;
   readonly toPx: number;
   readonly topPx: number;
@@ -25,7 +25,7 @@ export interface WrittenName {
 
 export const INSET_PX = 8;
 /** Spans that start within this many pixels of the previous one are indistinguishable, and are drawn once. */
-export const APART_PX = 1.5;
+export const SPAN_SPACING_PX_MIN = 1.5;
 
 export function drawFaults(
   context: CanvasRenderingContext2D,
@@ -33,7 +33,7 @@ export function drawFaults(
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
-  names: WrittenName[] = [],
+  names: PlacedLabel[] = [],
 ): number {
   let drawn = 0;
   const lastX = new Map<number, number>();
@@ -44,11 +44,11 @@ export function drawFaults(
     const right = Math.min(item.toNs === null ? Infinity : axis.x(item.toNs), layout.plotPx);
     if (right < 0 || left > layout.plotPx) continue;
     const shownRow = rowOf(row, layout);
-    if (right - left <= 2 && left < (lastX.get(shownRow) ?? -Infinity) + APART_PX) continue;
+    if (right - left <= 2 && left < (lastX.get(shownRow) ?? -Infinity) + SPAN_SPACING_PX_MIN) continue;
     lastX.set(shownRow, left);
     const y = layout.faultsPx + shownRow * SPAN_ROW_PX;
     context.fillStyle = palette.fault;
-    const instant = isInstant(item) && right - left < MARK_PX;
+    const instant = isInstantFault(item) && right - left < MARK_PX;
     if (instant) drawInstant(context, left, y + SPAN_BAR_PX / 2);
     else drawBand(context, left, right, y);
     drawn += 2;
@@ -59,7 +59,7 @@ export function drawFaults(
     const nextPx = next ? axis.x(next.item.fromNs) : Infinity;
     const limit = Math.min(nextPx, instant ? layout.plotPx : right);
     if (limit - start <= 12) continue;
-    const toPx = writeSpan(context, faultTitle(item), start, y, limit, palette.fault, palette.sans(12));
+    const toPx = drawSpanLabel(context, faultTitle(item), start, y, limit, palette.fault, palette.sans(12));
     if (toPx === 0) continue;
     drawn++;
     names.push({ hit: { kind: 'fault', fault: item }, fromPx: left, toPx, topPx: y });
@@ -92,7 +92,7 @@ function drawInstant(context: CanvasRenderingContext2D, x: number, middle: numbe
 }
 
 /** Draws each rejected request as a struck-through ring in the faults row. */
-export function drawRefused(
+export function drawRejectedRequests(
   context: CanvasRenderingContext2D,
   refused: readonly EventDetail[],
   layout: TimelineLayout,
@@ -100,7 +100,7 @@ export function drawRefused(
   palette: Palette,
 ): number {
   const middle = layout.faultsPx + SPAN_BAR_PX / 2;
-  const reach = REFUSED_REACH_PX;
+  const reach = REJECTED_RADIUS_PX;
   let drawn = 0;
   let lastX = -Infinity;
   context.strokeStyle = palette.fault;
@@ -108,7 +108,7 @@ export function drawRefused(
   context.lineWidth = 1.5;
   for (const { event } of refused) {
     const x = axis.x(event.atNs);
-    if (x < -reach || x > layout.plotPx + reach || x < lastX + APART_PX) continue;
+    if (x < -reach || x > layout.plotPx + reach || x < lastX + SPAN_SPACING_PX_MIN) continue;
     lastX = x;
     context.beginPath();
     context.arc(x, middle, reach, 0, 2 * Math.PI);
@@ -122,7 +122,7 @@ export function drawRefused(
 }
 
 /** The radius of the ring that marks a rejected request. */
-export const REFUSED_REACH_PX = 5;
+export const REJECTED_RADIUS_PX = 5;
 
 /**
  * Tints the lanes that faults act on, so that cause and effect appear together. A node fault tints the whole
@@ -172,7 +172,7 @@ export function drawFindings(
   context.fillStyle = palette.violation;
   for (const { atNs } of findings) {
     const x = Math.round(axis.x(atNs));
-    if (x < -8 || x > layout.plotPx + 8 || x < lastX + APART_PX) continue;
+    if (x < -8 || x > layout.plotPx + 8 || x < lastX + SPAN_SPACING_PX_MIN) continue;
     lastX = x;
     context.globalAlpha = 0.55;
     context.fillRect(x - 0.5, layout.lanesPx, 1, layout.clients.topPx - layout.lanesPx);
@@ -191,7 +191,7 @@ export function drawFindings(
  * Writes text on a span row if it fits before `limit`. Returns the x position where it ends, or 0 if it did
  * not fit.
  */
-export function writeSpan(
+export function drawSpanLabel(
   context: CanvasRenderingContext2D,
   text: string,
   x: number,

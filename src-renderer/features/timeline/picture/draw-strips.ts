@@ -1,12 +1,12 @@
 /** Draws the log progress strip below each lane's bar, and the lease line on top of a leader's bar. */
-import type { LeaseStretch } from '../../../../src-main/api/index.ts';
+import type { LeasePeriod } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { GREY, parseColour } from '../../../drawing/colour.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
-import type { LogCourse } from './log-strip.ts';
+import type { LogActivity } from './log-strip.ts';
 import { stripRects } from './log-strip.ts';
-import { emptyRows } from './pixel-rows.ts';
+import { getClearedPixelRows } from './pixel-rows.ts';
 
 const STRIP_PX = 4;
 /** The opacity of entries that are appended but not yet committed. */
@@ -16,16 +16,16 @@ const APPENDED_ALPHA = 0.45;
  * Draws a strip below each lane that shows when the node's log grew and when its commit index advanced.
  * Returns the number of shapes drawn.
  */
-export function drawStrips(
+export function drawLogStrips(
   context: CanvasRenderingContext2D,
-  { appended, committed }: LogCourse,
+  { appended, committed }: LogActivity,
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
 ): number {
   const { lanes, plotPx } = layout;
   const ratio = context.getTransform().a;
-  const rows = emptyRows(Math.ceil(plotPx * ratio), Math.max(lanes.length, 1));
+  const rows = getClearedPixelRows(Math.ceil(plotPx * ratio), Math.max(lanes.length, 1));
   const colour = parseColour(palette.t3) ?? GREY;
   let drawn = lanes.length;
   for (const [row, { node }] of lanes.entries()) {
@@ -35,7 +35,7 @@ export function drawStrips(
     ] as const) {
       for (const { x, width } of stripRects(course.get(node) ?? [], node, axis)) {
         const left = Math.round(x * ratio);
-        rows.lay(row, left, Math.max(Math.round((x + width) * ratio), left + 1), colour, alpha);
+        rows.blend(row, left, Math.max(Math.round((x + width) * ratio), left + 1), colour, alpha);
         drawn++;
       }
     }
@@ -54,7 +54,7 @@ const LEASE_PX = 3;
 /** Draws a line along the top of a leader's bar for as long as it held a lease. */
 export function drawLeases(
   context: CanvasRenderingContext2D,
-  leases: readonly LeaseStretch[],
+  leases: readonly LeasePeriod[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   edgeNs: number,

@@ -2,15 +2,15 @@
  * Shows messages that are too dense for arrows as a heat map (the haze). Between two lanes, the opacity of
  * each column reflects the number of messages that crossed there.
  */
-import type { MessageClass, NodeId, QueryAnswer } from '../../../../src-main/api/index.ts';
+import type { MessageClass, NodeId, QueryResult } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { GREY, parseColour } from '../../../drawing/colour.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimelineLayout } from './layout.ts';
-import { emptyRows } from './pixel-rows.ts';
+import { getClearedPixelRows } from './pixel-rows.ts';
 
 /** The cells that share a message class and an intensity, and are drawn in the same colour. */
-export interface HazeGroup {
+export interface HeatMapGroup {
   readonly class: MessageClass | 'lost';
   /** The intensity, from 1 to `LEVELS`. */
   readonly level: number;
@@ -19,10 +19,10 @@ export interface HazeGroup {
   readonly gaps: Uint8Array;
 }
 
-export interface Haze {
+export interface MessageHeatMap {
   readonly fromNs: number;
   readonly columnNs: number;
-  readonly groups: readonly HazeGroup[];
+  readonly groups: readonly HeatMapGroup[];
 }
 
 const LEVELS = 5;
@@ -33,14 +33,14 @@ const CLASSES: readonly MessageClass[] = ['heartbeats', 'entries', 'elections'];
  * Counts the messages that crossed each gap between two lanes, per column. A message crosses every gap
  * between its sender and its receiver.
  */
-export function buildHaze(
-  answer: Pick<QueryAnswer<'traffic'>, 'haze'>,
+export function buildMessageHeatMap(
+  answer: Pick<QueryResult<'traffic'>, 'haze'>,
   nodes: readonly NodeId[],
   window: { fromNs: number; toNs: number; buckets: number },
-): Haze {
+): MessageHeatMap {
   const { buckets } = window;
   const gaps = Math.max(nodes.length - 1, 0);
-  const groups: HazeGroup[] = [];
+  const groups: HeatMapGroup[] = [];
   const place = new Map(nodes.map((node, at) => [node, at]));
   const lost = new Float64Array(buckets * gaps);
   for (const of of CLASSES) {
@@ -72,7 +72,7 @@ function add(weights: Float64Array, at: number, count: number): void {
  * Groups cells by intensity on a log scale, because a burst has about a thousand times the traffic of
  * heartbeats.
  */
-function grouped(of: HazeGroup['class'], weight: Float64Array, gaps: number): HazeGroup[] {
+function grouped(of: HeatMapGroup['class'], weight: Float64Array, gaps: number): HeatMapGroup[] {
   let most = 0;
   for (const value of weight) most = Math.max(most, value);
   if (most === 0) return [];
@@ -92,9 +92,9 @@ function grouped(of: HazeGroup['class'], weight: Float64Array, gaps: number): Ha
 }
 
 /** Draws the heat map and returns the number of cells drawn. */
-export function drawHaze(
+export function drawMessageHeatMap(
   context: CanvasRenderingContext2D,
-  haze: Haze,
+  haze: MessageHeatMap,
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
@@ -103,7 +103,7 @@ export function drawHaze(
   const gaps = layout.lanes.length - 1;
   if (gaps < 1) return 0;
   // The first half of the rows holds the traffic of each gap, and the second half its losses.
-  const rows = emptyRows(Math.ceil(layout.plotPx * ratio), 2 * gaps);
+  const rows = getClearedPixelRows(Math.ceil(layout.plotPx * ratio), 2 * gaps);
   const originPx = axis.x(haze.fromNs) * ratio;
   const columnPx = axis.x(haze.fromNs + haze.columnNs) * ratio - originPx;
   const apartPx = columnPx > 3 * ratio ? Math.round(ratio) : 0;
@@ -120,7 +120,7 @@ export function drawHaze(
       if (left > endPx) break;
       const x = Math.round(left);
       const width = Math.max(Math.round(left + columnPx) - x - apartPx, leastPx);
-      rows.lay((below[cell] ?? 0) + (isLost ? gaps : 0), x, x + width, colour, alpha);
+      rows.blend((below[cell] ?? 0) + (isLost ? gaps : 0), x, x + width, colour, alpha);
       drawn++;
     }
   }
@@ -136,7 +136,7 @@ export function drawHaze(
   return drawn;
 }
 
-function colourOf(of: HazeGroup['class'], palette: Palette): string {
+function colourOf(of: HeatMapGroup['class'], palette: Palette): string {
   switch (of) {
     case 'elections':
       return palette.candidate;

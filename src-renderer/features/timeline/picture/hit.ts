@@ -12,25 +12,25 @@ import type {
 } from '../../../../src-main/api/index.ts';
 import { electionEndNs } from '../../../drawing/spans.ts';
 import type { MessageArrow } from './arrows.ts';
-import { hitArrow } from './arrows.ts';
+import { findArrowAt } from './arrows.ts';
 import type { SlotContest } from '../../../wording/ballots.ts';
-import { ballotAt, type BallotRun } from './ballots.ts';
+import { findBallotAt, type MergedBallots } from './ballots.ts';
 import { placeOperations } from './clients.ts';
-import { REFUSED_REACH_PX } from './draw-spans.ts';
-import { hitMark } from './lane-marks.ts';
+import { REJECTED_RADIUS_PX } from './draw-spans.ts';
+import { findMarkAt } from './lane-marks.ts';
 import type { PlacedMark } from './lane-marks.ts';
 import { FAULT_ROWS_MAX, SPAN_ROW_PX, laneAt } from './layout.ts';
 import type { TimelineData } from './look.ts';
 import type { TimelinePicture } from './paint.ts';
 import { segmentAt } from './segments.ts';
 
-export type Hit =
+export type TimelineHit =
   | { readonly kind: 'message'; readonly message: MessageRow; readonly arrow: MessageArrow }
   | { readonly kind: 'election'; readonly election: ElectionRow }
   | { readonly kind: 'interruption'; readonly stretch: LeaderlessRow }
   | { readonly kind: 'contest'; readonly contest: SlotContest }
   | { readonly kind: 'ballot'; readonly ballot: BallotRow }
-  | { readonly kind: 'ballots'; readonly run: BallotRun }
+  | { readonly kind: 'ballots'; readonly run: MergedBallots }
   | { readonly kind: 'fault'; readonly fault: FaultRow }
   | { readonly kind: 'refused'; readonly detail: EventDetail }
   | { readonly kind: 'mark'; readonly placed: PlacedMark }
@@ -41,7 +41,7 @@ export type Hit =
   | { readonly kind: 'ruler'; readonly atNs: number };
 
 /** The parts of a picture that hit testing needs. */
-export type Scene = Pick<
+export type HitTestScene = Pick<
   TimelinePicture,
   'layout' | 'axis' | 'arrows' | 'marks' | 'ballots' | 'faults' | 'names'
 > & {
@@ -59,7 +59,7 @@ const FLAG_PX = 7;
  * Returns the item at a point. `x` is measured from the left edge of the plot, and `y` from the top of the
  * canvas.
  */
-export function hitTest(scene: Scene, x: number, y: number): Hit | undefined {
+export function hitTest(scene: HitTestScene, x: number, y: number): TimelineHit | undefined {
   const { layout, axis, data } = scene;
   if (x < 0 || x > layout.plotPx) return undefined;
   const atNs = axis.timeAt(x);
@@ -82,7 +82,7 @@ export function hitTest(scene: Scene, x: number, y: number): Hit | undefined {
   if (y < layout.lanesPx) {
     const refused =
       y < layout.faultsPx + SPAN_ROW_PX
-        ? data?.refused.findLast(({ event }) => Math.abs(axis.x(event.atNs) - x) <= REFUSED_REACH_PX + 1)
+        ? data?.refused.findLast(({ event }) => Math.abs(axis.x(event.atNs) - x) <= REJECTED_RADIUS_PX + 1)
         : undefined;
     if (refused) return { kind: 'refused', detail: refused };
     const wanted = Math.floor((y - layout.faultsPx) / SPAN_ROW_PX);
@@ -97,16 +97,16 @@ export function hitTest(scene: Scene, x: number, y: number): Hit | undefined {
     const operation = data?.operations ? hitOperation(scene, data.operations, x, y) : undefined;
     return operation ? { kind: 'operation', operation } : { kind: 'clients', atNs };
   }
-  const placed = hitMark(scene.marks, x, y);
+  const placed = findMarkAt(scene.marks, x, y);
   if (placed) return { kind: 'mark', placed };
   const lane = laneAt(layout, y);
   const isOnBar = lane !== undefined && Math.abs(y - lane.centerPx) <= lane.leaderPx / 2 + 2;
-  const ballot = isOnBar ? ballotAt(scene.ballots, lane.node, x) : undefined;
+  const ballot = isOnBar ? findBallotAt(scene.ballots, lane.node, x) : undefined;
   // Ballots take priority over the arrows that cross them, since arrows can still be clicked between the
   // lanes.
   if (ballot)
     return 'row' in ballot ? { kind: 'ballot', ballot: ballot.row } : { kind: 'ballots', run: ballot };
-  const arrow = hitArrow(scene.arrows, x, y);
+  const arrow = findArrowAt(scene.arrows, x, y);
   if (arrow) return { kind: 'message', message: arrow.row, arrow };
   if (!isOnBar) return undefined;
   const segment = segmentAt(data?.segments ?? [], lane, axis.timeAt(x, lane.node));
@@ -114,14 +114,14 @@ export function hitTest(scene: Scene, x: number, y: number): Hit | undefined {
 }
 
 /** Returns the item whose label is at this point. */
-function nameAt({ names = [] }: Scene, x: number, y: number): Hit | undefined {
+function nameAt({ names = [] }: HitTestScene, x: number, y: number): TimelineHit | undefined {
   return names.findLast(
     ({ fromPx, toPx, topPx }) => x >= fromPx && x <= toPx && y >= topPx && y < topPx + SPAN_ROW_PX,
   )?.hit;
 }
 
 function hitOperation(
-  scene: Scene,
+  scene: HitTestScene,
   operations: readonly OperationRow[],
   x: number,
   y: number,

@@ -60,12 +60,12 @@ function formOf(kind: LaneMarkKind): string {
 }
 
 /** Returns the topmost marker at a point. */
-export function hitMark(placed: readonly PlacedMark[], x: number, y: number): PlacedMark | undefined {
+export function findMarkAt(placed: readonly PlacedMark[], x: number, y: number): PlacedMark | undefined {
   return placed.findLast((one) => Math.abs(one.x - x) <= REACH_PX + 1 && Math.abs(one.y - y) <= REACH_PX + 1);
 }
 
 /** The short name of each kind of marker. */
-export const MARK_WORDS: Record<LaneMarkKind, string> = {
+export const LANE_MARK_LABELS: Record<LaneMarkKind, string> = {
   'configuration-adopted': 'configuration adopted',
   'configuration-committed': 'configuration committed',
   'configuration-rolled-back': 'configuration rolled back',

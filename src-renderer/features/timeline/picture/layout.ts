@@ -8,7 +8,7 @@ export const RULER_PX = 32;
  * The row of the ruler that holds the tick labels and the cursor's time. Bookmark flags have their own row
  * below it.
  */
-export const MOMENTS = { topPx: 1, heightPx: 17 } as const;
+export const RULER_LABEL_ROW = { topPx: 1, heightPx: 17 } as const;
 const BOOKMARK_PX = 14;
 export const SPAN_ROW_PX = 20;
 export const SPAN_BAR_PX = 16;

@@ -1,28 +1,30 @@
 /**
  * The data for the log strip below each lane: when the node's log grew and when its commit index advanced.
  */
-import type { LogIndex, NodeId, QueryAnswer } from '../../../../src-main/api/index.ts';
+import type { LogIndex, NodeId, QueryResult } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
-import { spanOf } from '../../../drawing/viewport.ts';
+import { viewportSpan } from '../../../drawing/viewport.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
 
 /** The time ranges in which each node appended and committed entries. */
-export interface LogCourse {
+export interface LogActivity {
   readonly appended: ReadonlyMap<NodeId, readonly Viewport[]>;
   readonly committed: ReadonlyMap<NodeId, readonly Viewport[]>;
 }
 
 type Buckets = Viewport & { readonly buckets: number };
 
-export function logCourse({ nodes, appended }: QueryAnswer<'commits'>, window: Buckets): LogCourse {
+export function buildLogActivity({ nodes, appended }: QueryResult<'commits'>, window: Buckets): LogActivity {
   return {
-    appended: new Map(appended.map(({ node, buckets }) => [node, stretches(buckets, window)])),
-    committed: new Map(nodes.map(({ node, indexes }) => [node, stretches(runsOf(indexes), window)])),
+    appended: new Map(appended.map(({ node, buckets }) => [node, toTimeRanges(buckets, window)])),
+    committed: new Map(
+      nodes.map(({ node, indexes }) => [node, toTimeRanges(encodeCommitRuns(indexes), window)]),
+    ),
   };
 }
 
 /** Run-length encodes the buckets that contain a commit, as a flat list of (first bucket, count) pairs. */
-export function runsOf(indexes: readonly (LogIndex | null)[]): number[] {
+export function encodeCommitRuns(indexes: readonly (LogIndex | null)[]): number[] {
   const runs: number[] = [];
   for (const [at, index] of indexes.entries()) {
     if (index === null) continue;
@@ -33,8 +35,8 @@ export function runsOf(indexes: readonly (LogIndex | null)[]): number[] {
   return runs;
 }
 
-function stretches(runs: readonly number[], window: Buckets): Viewport[] {
-  const widthNs = spanOf(window) / window.buckets;
+function toTimeRanges(runs: readonly number[], window: Buckets): Viewport[] {
+  const widthNs = viewportSpan(window) / window.buckets;
   const found: Viewport[] = [];
   for (let at = 0; at + 1 < runs.length; at += 2) {
     const fromNs = window.fromNs + (runs[at] ?? 0) * widthNs;

@@ -1,6 +1,6 @@
 /** Loads everything that is needed to draw one view of the Timeline. */
 import type {
-  BallotCrowd,
+  BallotBucket,
   BallotRow,
   ElectionRow,
   EventDetail,
@@ -9,35 +9,35 @@ import type {
   LaneMark,
   LaneSegment,
   LeaderlessRow,
-  LeaseStretch,
+  LeasePeriod,
   MessageClass,
   MessageRow,
   NodeId,
   OperationBucket,
   OperationRow,
-  QueryAnswer,
+  QueryResult,
   QueryName,
   QueryParams,
   TimelineFilter,
 } from '../../../../src-main/api/index.ts';
-import { inRows } from '../../../../src-main/api/index.ts';
+import { columnsToRows } from '../../../../src-main/api/index.ts';
 import { isInterruption } from '../../../drawing/spans.ts';
-import { roundBuckets } from '../../../drawing/ticks.ts';
+import { alignBuckets } from '../../../drawing/ticks.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
-import { contestsOf, type SlotContest } from '../../../wording/ballots.ts';
-import { spanOf } from '../../../drawing/viewport.ts';
-import { usualFlightNs } from './arrows.ts';
-import type { LoadedFor } from './buffer.ts';
-import { columnFor, messageLimit, wantedWindow } from './buffer.ts';
-import type { SilentStretch } from './clients.ts';
-import { silentStretches } from './clients.ts';
-import type { Haze } from './haze.ts';
-import { buildHaze } from './haze.ts';
-import type { LogCourse } from './log-strip.ts';
-import { logCourse } from './log-strip.ts';
+import { groupBallotsBySlot, type SlotContest } from '../../../wording/ballots.ts';
+import { viewportSpan } from '../../../drawing/viewport.ts';
+import { medianTransitNs } from './arrows.ts';
+import type { LoadedRange } from './buffer.ts';
+import { columnDurationFor, messageLimit, rangeToLoad } from './buffer.ts';
+import type { DowntimePeriod } from './clients.ts';
+import { findDowntimePeriods } from './clients.ts';
+import type { MessageHeatMap } from './haze.ts';
+import { buildMessageHeatMap } from './haze.ts';
+import type { LogActivity } from './log-strip.ts';
+import { buildLogActivity } from './log-strip.ts';
 
 /** The data of a run that does not depend on the visible range. */
-export interface RunFacts {
+export interface RunWideData {
   readonly elections: readonly ElectionRow[];
   /** The periods in which a leader could not commit and then recovered without an election. */
   readonly interruptions: readonly LeaderlessRow[];
@@ -48,7 +48,7 @@ export interface RunFacts {
 }
 
 /** The counts of the messages that match the filter. */
-export interface Passing {
+export interface FilterMatchCounts {
   /** The number of messages in the view, matching or not. */
   readonly all: number;
   /** The number of matching messages in the view. */
@@ -60,22 +60,22 @@ export interface Passing {
 }
 
 /** The result of one load: everything that the Timeline draws. */
-export interface TimelineData extends RunFacts {
-  readonly loaded: LoadedFor;
+export interface TimelineData extends RunWideData {
+  readonly loaded: LoadedRange;
   readonly segments: readonly LaneSegment[];
-  readonly leases: readonly LeaseStretch[];
+  readonly leases: readonly LeasePeriod[];
   /** The messages that are drawn as individual arrows. */
   readonly messages: readonly MessageRow[];
   /** The median transit time of those messages. */
   readonly flightNs: number;
   /** The message classes that are too dense for arrows and appear in the heat map instead. */
   readonly crowded: readonly MessageClass[];
-  readonly haze: Haze | null;
+  readonly haze: MessageHeatMap | null;
   /** Null if no filter is active. */
-  readonly passing: Passing | null;
+  readonly passing: FilterMatchCounts | null;
   readonly buckets: readonly OperationBucket[];
   /** The periods in which clients waited and no operation was acknowledged. */
-  readonly silences: readonly SilentStretch[];
+  readonly silences: readonly DowntimePeriod[];
   /** The individual client operations, or null if there are too many. */
   readonly operations: readonly OperationRow[] | null;
   readonly marks: readonly LaneMark[];
@@ -84,15 +84,18 @@ export interface TimelineData extends RunFacts {
    * instead.
    */
   readonly ballots: readonly BallotRow[];
-  readonly crowds: readonly BallotCrowd[];
+  readonly crowds: readonly BallotBucket[];
   /** The slots that those ballots competed for. */
   readonly contests: readonly SlotContest[];
-  readonly logs: LogCourse;
+  readonly logs: LogActivity;
 }
 
-export type Query = <Q extends QueryName>(name: Q, params: QueryParams<Q>) => Promise<QueryAnswer<Q>>;
+export type TraceQueryFunction = <Q extends QueryName>(
+  name: Q,
+  params: QueryParams<Q>,
+) => Promise<QueryResult<Q>>;
 
-export interface Wish {
+export interface TimelineRequest {
   readonly view: Viewport;
   readonly plotPx: number;
   readonly nodes: readonly NodeId[];
@@ -118,13 +121,13 @@ const OPERATIONS_MAX = 500;
 const BALLOTS_MAX = 900;
 const NO_BALLOTS = { ballots: [], crowds: [] } as const;
 
-export async function askFacts(query: Query): Promise<RunFacts> {
+export async function loadRunWideData(query: TraceQueryFunction): Promise<RunWideData> {
   const [elections, leaderless, faults, findings, refused] = await Promise.all([
     query('elections', {}),
     query('leaderless', {}),
     query('faults', {}),
     query('findings', {}),
-    askRefused(query),
+    loadRejectedCommands(query),
   ]);
   return {
     elections: elections.elections,
@@ -138,7 +141,7 @@ export async function askFacts(query: Query): Promise<RunFacts> {
 /** Far more commands than a manually controlled run has. */
 const COMMANDS_MAX = 2_000;
 
-async function askRefused(query: Query): Promise<EventDetail[]> {
+async function loadRejectedCommands(query: TraceQueryFunction): Promise<EventDetail[]> {
   const { events } = await query('events', {
     fromNs: 0,
     toNs: Number.MAX_SAFE_INTEGER,
@@ -152,21 +155,25 @@ async function askRefused(query: Query): Promise<EventDetail[]> {
  * Loads the data for a view.
  * @throws The reader's error if a query fails.
  */
-export async function askTimeline(query: Query, facts: RunFacts, wish: Wish): Promise<TimelineData> {
-  const { view, plotPx, nodes, edgeNs } = wish;
-  const columnNs = columnFor(view, plotPx);
-  const columns = wantedWindow(view, columnNs, edgeNs);
+export async function loadTimelineData(
+  query: TraceQueryFunction,
+  facts: RunWideData,
+  request: TimelineRequest,
+): Promise<TimelineData> {
+  const { view, plotPx, nodes, edgeNs } = request;
+  const columnNs = columnDurationFor(view, plotPx);
+  const columns = rangeToLoad(view, columnNs, edgeNs);
   const { fromNs, toNs } = columns;
   const window = { fromNs, toNs };
-  const bars = roundBuckets(window, columnNs * BAR_COLUMNS);
+  const bars = alignBuckets(window, columnNs * BAR_COLUMNS);
   const [lanes, traffic, clients, commits, marks, ballots, operations] = await Promise.all([
     query('lanes', window),
-    askMessages(query, wish, columns),
+    loadMessages(query, request, columns),
     query('operationBuckets', bars),
     query('commits', columns),
     query('marks', bars),
-    wish.isLed ? NO_BALLOTS : query('ballots', { ...bars, limit: BALLOTS_MAX }),
-    spanOf(view) <= OPERATIONS_NS_MAX
+    request.isLed ? NO_BALLOTS : query('ballots', { ...bars, limit: BALLOTS_MAX }),
+    viewportSpan(view) <= OPERATIONS_NS_MAX
       ? query('operations', { ...window, limit: OPERATIONS_MAX, allOrNone: true })
       : null,
   ]);
@@ -176,50 +183,54 @@ export async function askTimeline(query: Query, facts: RunFacts, wish: Wish): Pr
     segments: lanes.segments,
     leases: lanes.leases,
     messages: traffic.rows,
-    flightNs: usualFlightNs(traffic.rows),
+    flightNs: medianTransitNs(traffic.rows),
     crowded: traffic.crowded,
     passing: traffic.passing,
-    haze: traffic.haze.length > 0 ? buildHaze(traffic, nodes, columns) : null,
+    haze: traffic.haze.length > 0 ? buildMessageHeatMap(traffic, nodes, columns) : null,
     buckets: clients.buckets,
-    silences: silentStretches(clients.buckets, facts.elections),
+    silences: findDowntimePeriods(clients.buckets, facts.elections),
     operations: operations && operations.total <= OPERATIONS_MAX ? operations.operations : null,
     marks: marks.marks,
     ballots: ballots.ballots,
     crowds: ballots.crowds,
-    contests: contestsOf(ballots.ballots),
-    logs: logCourse(commits, columns),
+    contests: groupBallotsBySlot(ballots.ballots),
+    logs: buildLogActivity(commits, columns),
   };
 }
 
 /** The messages to draw as arrows, and the counts of the rest. */
-interface Traffic extends Omit<QueryAnswer<'traffic'>, 'rows'> {
+interface Traffic extends Omit<QueryResult<'traffic'>, 'rows'> {
   rows: MessageRow[];
-  passing: Passing | null;
+  passing: FilterMatchCounts | null;
 }
 
-async function askMessages(
-  query: Query,
-  wish: Wish,
+async function loadMessages(
+  query: TraceQueryFunction,
+  request: TimelineRequest,
   columns: { fromNs: number; toNs: number; buckets: number },
 ): Promise<Traffic> {
-  const { plotPx, heartbeats, filter } = wish;
+  const { plotPx, heartbeats, filter } = request;
   const limit = 3 * messageLimit(plotPx);
   if (filter)
-    return { crowded: [], haze: [], ...(await askPassing(query, wish, columns, { limit, filter })) };
+    return {
+      crowded: [],
+      haze: [],
+      ...(await loadMatchingMessages(query, request, columns, { limit, filter })),
+    };
   const { rows, crowded, haze } = await query('traffic', { ...columns, limit, heartbeats });
-  return { rows: inRows(rows), crowded, haze, passing: null };
+  return { rows: columnsToRows(rows), crowded, haze, passing: null };
 }
 
 /**
  * Loads the matching messages in the view and, if the search is fast enough, those on either side for
  * panning.
  */
-async function askPassing(
-  query: Query,
-  { view, edgeNs, heartbeats }: Wish,
+async function loadMatchingMessages(
+  query: TraceQueryFunction,
+  { view, edgeNs, heartbeats }: TimelineRequest,
   { fromNs, toNs }: Viewport,
   asked: { limit: number; filter: TimelineFilter },
-): Promise<{ rows: MessageRow[]; passing: Passing }> {
+): Promise<{ rows: MessageRow[]; passing: FilterMatchCounts }> {
   const viewFromNs = Math.max(Math.floor(view.fromNs), 0);
   const viewToNs = Math.max(Math.ceil(Math.min(view.toNs, edgeNs + 1)), viewFromNs + 1);
   const { rows, total, all, goOnNs } = await query('messages', {

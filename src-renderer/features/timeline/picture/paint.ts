@@ -4,32 +4,32 @@
  */
 import type { LaneSegment } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
-import { timeAxis } from '../../../drawing/axis.ts';
+import { createTimeAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import type { TimeScale } from '../../../drawing/ruler.ts';
 import type { StackedFault } from '../../../drawing/spans.ts';
 import { chooseTicks } from '../../../drawing/ticks.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
-import type { Followed } from '../../following/followed-story.ts';
+import type { FollowedItem } from '../../following/followed-story.ts';
 import type { MessageArrow } from './arrows.ts';
-import { messageArrows } from './arrows.ts';
+import { layOutMessageArrows } from './arrows.ts';
 import type { LogicalClocks } from './causal.ts';
-import { causalAxis, stepTicks } from './causal.ts';
+import { createCausalAxis, causalStepTicks } from './causal.ts';
 import { NO_BALLOTS, placeBallots } from './ballots.ts';
 import type { PlacedBallots } from './ballots.ts';
-import { drawBallotLabels, drawBallots, drawOutbids } from './draw-ballots.ts';
+import { drawBallotLabels, drawBallots, drawPreemptions } from './draw-ballots.ts';
 import { drawClients } from './draw-clients.ts';
-import { drawContests } from './draw-contests.ts';
+import { drawSlotContests } from './draw-contests.ts';
 import { drawElections, drawInterruptions } from './draw-elections.ts';
 import { drawFollowed } from './draw-followed.ts';
 import { drawLaneBars, drawLaneLabels } from './draw-lanes.ts';
 import { drawArrows } from './draw-messages.ts';
 import type { PlacedTick } from './draw-plot.ts';
 import { drawRuler, placeTicks } from './draw-plot.ts';
-import { drawFaultShade, drawFaults, drawFindings, drawRefused } from './draw-spans.ts';
-import type { WrittenName } from './draw-spans.ts';
-import { drawLeases, drawStrips } from './draw-strips.ts';
-import { drawHaze } from './haze.ts';
+import { drawFaultShade, drawFaults, drawFindings, drawRejectedRequests } from './draw-spans.ts';
+import type { PlacedLabel } from './draw-spans.ts';
+import { drawLeases, drawLogStrips } from './draw-strips.ts';
+import { drawMessageHeatMap } from './haze.ts';
 import type { PlacedMark } from './lane-marks.ts';
 import { drawMarks, placeMarks } from './lane-marks.ts';
 import type { TimelineLayout } from './layout.ts';
@@ -52,9 +52,9 @@ export interface TimelinePicture {
   readonly ballots: PlacedBallots;
   readonly faults: readonly StackedFault[];
   /** The followed entry or operation, which is highlighted. */
-  readonly followed?: Followed | null;
+  readonly followed?: FollowedItem | null;
   /** The positions of the election and fault labels. Only known after painting. */
-  readonly names?: readonly WrittenName[];
+  readonly names?: readonly PlacedLabel[];
 }
 
 /** The opacity of message arrows while ballots are shown, since the ballots matter more. */
@@ -63,15 +63,15 @@ const BEHIND_BALLOTS = 0.35;
 const FAR_NS = 1e16;
 
 /** The result of one paint. */
-export interface Painted {
+export interface PaintResult {
   /** The number of lanes that have a bar. */
   readonly lanes: number;
   /** The number of shapes and labels drawn. */
   readonly primitives: number;
-  readonly names: readonly WrittenName[];
+  readonly names: readonly PlacedLabel[];
 }
 
-export interface PictureGiven {
+export interface PictureInput {
   readonly layout: TimelineLayout;
   readonly view: Viewport;
   readonly data: TimelineData | null;
@@ -83,9 +83,9 @@ export interface PictureGiven {
   readonly faults: readonly StackedFault[];
 }
 
-export function placePicture(given: PictureGiven): TimelinePicture {
+export function layOutPicture(given: PictureInput): TimelinePicture {
   const { layout, view, data, edgeNs, scale, clocks, faults } = given;
-  const axis = clocks ? causalAxis(clocks, view, layout.plotPx) : timeAxis(view, layout.plotPx);
+  const axis = clocks ? createCausalAxis(clocks, view, layout.plotPx) : createTimeAxis(view, layout.plotPx);
   const stepZeroNs = scale.mode === 'relative' ? scale.zeroNs : given.cursorNs;
   return {
     layout,
@@ -94,10 +94,10 @@ export function placePicture(given: PictureGiven): TimelinePicture {
     data,
     edgeNs,
     ticks: clocks
-      ? stepTicks(clocks, view, layout.plotPx, stepZeroNs)
+      ? causalStepTicks(clocks, view, layout.plotPx, stepZeroNs)
       : placeTicks(chooseTicks(view, layout.plotPx, scale), axis),
     bars: laneRects(clocks ? unclipped(data) : (data?.segments ?? []), layout, axis, edgeNs),
-    arrows: data ? messageArrows(data.messages, layout, axis, data.flightNs) : [],
+    arrows: data ? layOutMessageArrows(data.messages, layout, axis, data.flightNs) : [],
     marks: placeMarks(data?.marks ?? [], layout, axis),
     ballots: data ? placeBallots(data, layout, axis, edgeNs) : NO_BALLOTS,
     faults,
@@ -126,34 +126,34 @@ export function paintTimeline(
   context: CanvasRenderingContext2D,
   picture: TimelinePicture,
   palette: Palette,
-): Painted {
+): PaintResult {
   const { layout, axis, data, edgeNs, bars } = picture;
   context.save();
   context.translate(layout.gutterPx, 0);
   context.beginPath();
   context.rect(0, 0, layout.plotPx, layout.heightPx);
   context.clip();
-  const names: WrittenName[] = [];
+  const names: PlacedLabel[] = [];
   let primitives = drawRuler(context, layout, picture.ticks, palette);
   const isContended = picture.ballots !== NO_BALLOTS;
   if (data) {
     primitives += drawFaultShade(context, data.faults, layout, axis, edgeNs, palette);
     if (data.haze && axis.arrangement === 'time')
-      primitives += drawHaze(context, data.haze, layout, axis, palette);
-    primitives += drawStrips(context, data.logs, layout, axis, palette);
+      primitives += drawMessageHeatMap(context, data.haze, layout, axis, palette);
+    primitives += drawLogStrips(context, data.logs, layout, axis, palette);
     primitives += drawLaneBars(context, bars, palette);
     primitives += drawLeases(context, data.leases, layout, axis, edgeNs, palette);
     primitives += drawArrows(context, picture.arrows, palette, isContended ? BEHIND_BALLOTS : 1);
     primitives += drawBallots(context, picture.ballots, palette);
     primitives += drawLaneLabels(context, bars, palette);
-    primitives += drawOutbids(context, picture.ballots, palette);
+    primitives += drawPreemptions(context, picture.ballots, palette);
     primitives += drawBallotLabels(context, picture.ballots, layout.plotPx, palette);
     primitives += drawMarks(context, picture.marks, palette);
     primitives += drawElections(context, data, layout, axis, palette, names);
     primitives += drawInterruptions(context, data, layout, axis, palette, names);
-    primitives += drawContests(context, data.contests, layout, axis, edgeNs, palette, names);
+    primitives += drawSlotContests(context, data.contests, layout, axis, edgeNs, palette, names);
     primitives += drawFaults(context, picture.faults, layout, axis, palette, names);
-    primitives += drawRefused(context, data.refused, layout, axis, palette);
+    primitives += drawRejectedRequests(context, data.refused, layout, axis, palette);
     primitives += drawFindings(context, data.findings, layout, axis, palette);
     primitives += drawClients(context, data, layout, axis, palette);
   }

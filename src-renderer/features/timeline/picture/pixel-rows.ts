@@ -25,7 +25,7 @@ export class PixelRows {
    * Blends a colour over the pixels of a row from `fromPx` up to, but not including, `toPx`. The range is
    * clipped to the row.
    */
-  lay(row: number, fromPx: number, toPx: number, [red, green, blue]: Rgb, alpha: number): void {
+  blend(row: number, fromPx: number, toPx: number, [red, green, blue]: Rgb, alpha: number): void {
     const { data, width } = this.#image;
     const end = 4 * (row * width + Math.min(toPx, width));
     for (let at = 4 * (row * width + Math.max(fromPx, 0)); at < end; at += 4) {
@@ -57,7 +57,7 @@ let shared: PixelRows | undefined;
  * Returns a cleared, shared buffer that is valid until the next call. Sharing is safe because painting is
  * sequential, and it avoids the cost of creating a canvas.
  */
-export function emptyRows(widthPx: number, rows: number): PixelRows {
+export function getClearedPixelRows(widthPx: number, rows: number): PixelRows {
   shared ??= new PixelRows();
   shared.clear(widthPx, rows);
   return shared;

@@ -1,16 +1,16 @@
 /**
  * Lays out and labels the bars of the node lanes. Colour shows the term, and shape shows the role and status.
  */
-import { RAFT_WORDS } from '../../../../src-main/api/index.ts';
-import type { LaneSegment, ProtocolWords, Role } from '../../../../src-main/api/index.ts';
+import { RAFT_VOCABULARY } from '../../../../src-main/api/index.ts';
+import type { LaneSegment, ProtocolVocabulary, Role } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { LaneRow, TimelineLayout } from './layout.ts';
 
-export type LaneForm = Role | 'paused' | 'dead' | 'absent';
+export type LaneShape = Role | 'paused' | 'dead' | 'absent';
 
 export interface LaneRect {
   readonly segment: LaneSegment;
-  readonly form: LaneForm;
+  readonly form: LaneShape;
   /** The position in pixels from the left edge of the plot, clipped to the plot. */
   readonly x: number;
   readonly width: number;
@@ -20,7 +20,7 @@ export interface LaneRect {
   readonly startsHere: boolean;
 }
 
-export function formOf(segment: LaneSegment): LaneForm {
+export function getLaneShape(segment: LaneSegment): LaneShape {
   switch (segment.status) {
     case 'absent':
     case 'starting':
@@ -37,8 +37,8 @@ export function formOf(segment: LaneSegment): LaneForm {
 }
 
 /** Returns the label of a bar: its term, preceded by the role or status unless the node is a follower. */
-export function labelOf(segment: LaneSegment, words: ProtocolWords = RAFT_WORDS): string {
-  const form = formOf(segment);
+export function segmentLabel(segment: LaneSegment, words: ProtocolVocabulary = RAFT_VOCABULARY): string {
+  const form = getLaneShape(segment);
   const term = `${words.named(segment.term)}`;
   if (form === 'absent') return '';
   if (form === 'dead') return segment.status;
@@ -48,9 +48,9 @@ export function labelOf(segment: LaneSegment, words: ProtocolWords = RAFT_WORDS)
 }
 
 /** Describes a segment for the tooltip. */
-export function sentenceOf(segment: LaneSegment, words: ProtocolWords = RAFT_WORDS): string {
+export function describeSegment(segment: LaneSegment, words: ProtocolVocabulary = RAFT_VOCABULARY): string {
   const term = `${words.named(segment.term)}`;
-  const form = formOf(segment);
+  const form = getLaneShape(segment);
   if (form === 'absent') return `${segment.node} is starting`;
   if (!words.isLed) return `${segment.node} ${form === 'dead' ? segment.status : form}`;
   if (form === 'dead') return `${segment.node} ${segment.status}, last in ${term}`;
@@ -59,7 +59,7 @@ export function sentenceOf(segment: LaneSegment, words: ProtocolWords = RAFT_WOR
 }
 
 /** The priority of each shape when several bars fall on the same pixel. The higher one is drawn. */
-const TELLING: Record<LaneForm, number> = {
+const SHAPE_PRIORITY: Record<LaneShape, number> = {
   absent: 0,
   follower: 1,
   learner: 1,
@@ -97,7 +97,7 @@ export function laneRects(
     const before = at === undefined ? undefined : rects[at];
     if (rect.width > 1) narrow.delete(segment.node);
     else if (at !== undefined && before && rect.x < before.x + 1) {
-      if (TELLING[rect.form] > TELLING[before.form]) rects[at] = { ...rect, x: before.x };
+      if (SHAPE_PRIORITY[rect.form] > SHAPE_PRIORITY[before.form]) rects[at] = { ...rect, x: before.x };
       continue;
     } else narrow.set(segment.node, rects.length);
     rects.push(rect);
@@ -107,7 +107,7 @@ export function laneRects(
 
 function rectOf(segment: LaneSegment, lane: LaneRow, left: number, right: number, plotPx: number): LaneRect {
   const x = Math.max(left, 0);
-  const form = formOf(segment);
+  const form = getLaneShape(segment);
   const height = form === 'leader' ? lane.leaderPx : lane.followerPx;
   return {
     segment,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Command } from 'commander';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
-import { addCheckHistory } from '../../../../src-main/cli/check-history.ts';
+import { addCheckHistoryCommand } from '../../../../src-main/cli/check-history.ts';
 import { UsageError } from '../../../../src-main/cli/output.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'check-history-'));
@@ -25,7 +25,7 @@ async function check(text: string, ...flags: string[]): Promise<{ exit: number |
     return true;
   });
   const program = new Command().exitOverride();
-  addCheckHistory(program, (code) => (exit = code));
+  addCheckHistoryCommand(program, (code) => (exit = code));
   const usual = ['--format', 'jepsen', '--model', 'cas-register'];
   await program.parseAsync(['check-history', file, ...usual, ...flags], { from: 'user' });
   return { exit, said };

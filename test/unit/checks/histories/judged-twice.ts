@@ -1,9 +1,9 @@
 /** What is said of a history that stands in a file, whichever way it is taken. */
 import { expect } from 'vitest';
-import type { Interpretation } from '../../../../src-main/checks/histories/interpret.ts';
-import { judgeCalls } from '../../../../src-main/checks/histories/judge-history.ts';
+import type { ModelOptions } from '../../../../src-main/checks/histories/interpret.ts';
+import { checkHistoryCalls } from '../../../../src-main/checks/histories/judge-history.ts';
 import { readHistory } from '../../../../src-main/checks/histories/read-history.ts';
-import { JUDGE_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
+import { DEFAULT_SEARCH_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
 import type { Folder } from '../../trace/exchange/exchanged.ts';
 
@@ -17,9 +17,9 @@ export interface Told {
 }
 
 /** Judges the file, or a folder, and the trace that an import makes of it: both must say the same. */
-export async function judgedTwice(folder: Folder, file: string, asked: Interpretation = {}): Promise<Told> {
-  const judging = { limits: JUDGE_LIMITS, moment: String };
-  const ofFile = await judgeCalls(readHistory(file), asked, judging);
+export async function judgedTwice(folder: Folder, file: string, asked: ModelOptions = {}): Promise<Told> {
+  const judging = { limits: DEFAULT_SEARCH_LIMITS, moment: String };
+  const ofFile = await checkHistoryCalls(readHistory(file), asked, judging);
   const { out } = await folder.imported(file);
   const { linearizability: ofTrace } = await checkTrace(out, { asked });
   const told = ({ verdict, model, reason, explanation }: typeof ofFile | typeof ofTrace): Told => ({

@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { interpret } from '../../../../src-main/checks/histories/interpret.ts';
+import { interpretHistory } from '../../../../src-main/checks/histories/interpret.ts';
 import { readHistory, type HistoryFormat } from '../../../../src-main/checks/histories/read-history.ts';
-import { explain } from '../../../../src-main/checks/model/linearizability/explain.ts';
-import { modelOf } from '../../../../src-main/checks/model/linearizability/models/index.ts';
+import { explainViolation } from '../../../../src-main/checks/model/linearizability/explain.ts';
+import { findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import type { Operation } from '../../../../src-main/checks/model/linearizability/operation.ts';
-import { searchOrder } from '../../../../src-main/checks/model/linearizability/search.ts';
+import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'histories-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -15,12 +15,14 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 function read(text: string, format: HistoryFormat = 'edn', model = 'cas-register'): readonly Operation[] {
   const file = path.join(folder, 'history');
   writeFileSync(file, text);
-  return interpret(readHistory(file, format), { model }).operations;
+  return interpretHistory(readHistory(file, format), { model }).operations;
 }
 
 function verdictOf(operations: readonly Operation[], name = 'cas-register'): string | undefined {
-  const model = modelOf(name);
-  return model && searchOrder(model, operations, { isOver: () => false, cacheBytesMax: 2 ** 24 }).verdict;
+  const model = findModel(name);
+  return (
+    model && findLinearization(model, operations, { isOver: () => false, cacheBytesMax: 2 ** 24 }).verdict
+  );
 }
 
 const log = (...lines: string[]): string => lines.map((line) => `INFO  jepsen.util - ${line}`).join('\n');
@@ -143,11 +145,11 @@ describe('a foreign history', () => {
       `[${[op(0, 'invoke', 1), op(0, 'ok', 1), op(1, 'invoke', 2), op(1, 'ok', 2), op(2, 'invoke', -1), wrong].join(' ')}]`,
     );
     expect(operations.map(({ id }) => id)).toEqual(['line 1', 'line 1 (2)', 'line 1 (3)']);
-    const model = modelOf('cas-register');
+    const model = findModel('cas-register');
     if (model === undefined) throw new Error('no model');
-    const found = searchOrder(model, operations, { isOver: () => false, cacheBytesMax: 2 ** 24 });
+    const found = findLinearization(model, operations, { isOver: () => false, cacheBytesMax: 2 ** 24 });
     expect(found.verdict).toBe('not-linearizable');
-    expect(explain(model, operations, found, undefined).contradiction.map(({ id }) => id)).toContain(
+    expect(explainViolation(model, operations, found, undefined).contradiction.map(({ id }) => id)).toContain(
       'line 1 (3)',
     );
   });

@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import type { Interpretation } from '../../../../src-main/checks/histories/interpret.ts';
-import { judgeCalls } from '../../../../src-main/checks/histories/judge-history.ts';
-import { JUDGE_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
+import type { ModelOptions } from '../../../../src-main/checks/histories/interpret.ts';
+import { checkHistoryCalls } from '../../../../src-main/checks/histories/judge-history.ts';
+import { DEFAULT_SEARCH_LIMITS } from '../../../../src-main/checks/judge/judge.ts';
 import { readHistory } from '../../../../src-main/checks/histories/read-history.ts';
 import type { LinearizabilityVerdict } from '../../../../src-main/checks/model/verdict.ts';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
@@ -12,7 +12,7 @@ import { judgedTwice, type Told } from './judged-twice.ts';
 const folder = new Folder();
 afterAll(() => folder.remove());
 
-function judged(text: string, asked: Interpretation = {}): Promise<Told> {
+function judged(text: string, asked: ModelOptions = {}): Promise<Told> {
   return judgedTwice(folder, folder.write(text.startsWith('{') ? 'edn' : 'txt', text), asked);
 }
 
@@ -140,7 +140,11 @@ describe('a history, and the trace that is made of it,', () => {
       verdict: 'not-linearizable',
       missingInitial: undefined,
     });
-    const { explanation } = await judgeCalls(readHistory(file), {}, { limits: JUDGE_LIMITS, moment: String });
+    const { explanation } = await checkHistoryCalls(
+      readHistory(file),
+      {},
+      { limits: DEFAULT_SEARCH_LIMITS, moment: String },
+    );
     expect(explanation?.story.at(-1)).toMatch(
       /7 \(process 0\) \[line 1\], which was answered with :fail at 2/,
     );

@@ -1,19 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import {
-  contradictionIn,
+  findMinimalContradiction,
   isSelfContained,
 } from '../../../../src-main/checks/model/linearizability/contradiction.ts';
-import { explain, type Explanation } from '../../../../src-main/checks/model/linearizability/explain.ts';
+import {
+  explainViolation,
+  type Explanation,
+} from '../../../../src-main/checks/model/linearizability/explain.ts';
 import type { Model } from '../../../../src-main/checks/model/linearizability/model.ts';
-import { modelOf } from '../../../../src-main/checks/model/linearizability/models/index.ts';
+import { findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
-import { searchOrder } from '../../../../src-main/checks/model/linearizability/search.ts';
+import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
 import { randomOf, soundHistory, spoiled, textHistory, type HistoryShape } from './generated.ts';
 
 const patient = { isOver: () => false, cacheBytesMax: 256 * 1024 * 1024 };
 
 function model(name: string): Model {
-  const found = modelOf(name);
+  const found = findModel(name);
   if (found === undefined) throw new Error(`no model ${name}`);
   return found;
 }
@@ -27,9 +30,15 @@ function op(process: string, call: string, times: string, fields: Partial<Operat
 }
 
 function explained(name: string, history: readonly Operation[]): Explanation {
-  const found = searchOrder(model(name), history, patient);
+  const found = findLinearization(model(name), history, patient);
   expect(found.verdict).toBe('not-linearizable');
-  return explain(model(name), history, found, name.endsWith('kv') ? 'lamp' : undefined, (at) => `${at} s`);
+  return explainViolation(
+    model(name),
+    history,
+    found,
+    name.endsWith('kv') ? 'lamp' : undefined,
+    (at) => `${at} s`,
+  );
 }
 
 /** Every way to leave operations out, or to keep only their effect, up to so many. */
@@ -51,7 +60,7 @@ function* subsets(
 }
 
 const hasNoOrder = (of: Model, set: readonly Operation[]): boolean =>
-  searchOrder(of, set, patient).verdict === 'not-linearizable';
+  findLinearization(of, set, patient).verdict === 'not-linearizable';
 
 describe('the explanation of a history without an order', () => {
   it('names no single origin of a sum, nor of what a transaction read in several places', () => {
@@ -197,9 +206,9 @@ describe('the explanation of a history without an order', () => {
     const sizes: number[] = [];
     while (sizes.length < 40) {
       const history = spoiled(soundHistory(shape, random), random);
-      const found = searchOrder(model('cas-register'), history, patient);
+      const found = findLinearization(model('cas-register'), history, patient);
       if (found.verdict !== 'not-linearizable') continue;
-      const few = contradictionIn(model('cas-register'), history, found);
+      const few = findMinimalContradiction(model('cas-register'), history, found);
       expect(hasNoOrder(model('cas-register'), few)).toBe(true);
       sizes.push(few.length);
     }
@@ -225,7 +234,7 @@ describe('the fewest operations that contradict each other', () => {
     const random = randomOf(11);
     for (let round = 0; round < 80;) {
       const history = spoiled(soundHistory(shape, random), random).sort((a, b) => a.invoked - b.invoked);
-      const found = searchOrder(cas, history, patient);
+      const found = findLinearization(cas, history, patient);
       if (found.verdict !== 'not-linearizable') continue;
       round++;
       const until = history[found.stuckAt ?? -1]?.completed ?? Infinity;
@@ -233,7 +242,7 @@ describe('the fewest operations that contradict each other', () => {
         .filter(({ invoked }) => invoked <= until)
         .map((one) => ((one.completed ?? 0) > until ? { ...one, completed: null } : one))
         .filter(({ call, completed }) => call !== 'read' || completed !== null);
-      const { length } = contradictionIn(cas, history, found);
+      const { length } = findMinimalContradiction(cas, history, found);
       for (const set of subsets(cas, known, length - 1))
         if (isSelfContained(cas, known, set)) expect(hasNoOrder(cas, set)).toBe(false);
     }

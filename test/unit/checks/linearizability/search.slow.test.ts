@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Model } from '../../../../src-main/checks/model/linearizability/model.ts';
-import { MODEL_NAMES, modelOf } from '../../../../src-main/checks/model/linearizability/models/index.ts';
+import { MODEL_NAMES, findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
-import { searchOrder } from '../../../../src-main/checks/model/linearizability/search.ts';
+import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
 import { replayWitness } from '../../../../src-main/checks/model/linearizability/witness.ts';
 import {
   randomOf,
@@ -20,7 +20,7 @@ import {
 const patient = { isOver: () => false, cacheBytesMax: 256 * 1024 * 1024 };
 
 function model(name: string): Model {
-  const found = modelOf(name);
+  const found = findModel(name);
   if (found === undefined) throw new Error(`no model ${name}`);
   return found;
 }
@@ -57,7 +57,7 @@ function hasOrder(of: Model, left: readonly Operation[], state: unknown = of.ini
 }
 
 function verdict(name: string, history: readonly Operation[]): string {
-  return searchOrder(model(name), history, patient).verdict;
+  return findLinearization(model(name), history, patient).verdict;
 }
 
 describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
@@ -69,7 +69,7 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
       op('read', [7, 8], { result: 1 }),
       op('read', [10, 11], { result: 2 }),
     ];
-    const { verdict: found, order } = searchOrder(model('register'), history, patient);
+    const { verdict: found, order } = findLinearization(model('register'), history, patient);
     expect(found).toBe('linearizable');
     expect(order).toEqual([0, 1, 3, 2, 4]);
   });
@@ -80,7 +80,7 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
       op('write', [3, 4], { value: 2 }),
       op('read', [5, 6], { result: 1 }),
     ];
-    const found = searchOrder(model('register'), history, patient);
+    const found = findLinearization(model('register'), history, patient);
     expect(found).toMatchObject({ verdict: 'not-linearizable', stuckAt: 2, order: [] });
   });
 
@@ -105,9 +105,9 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
     // Whatever stands in the queue first, in any of more orders than can be tried, it is not that.
     const enqueued = Array.from({ length: 30 }, (_, value) => op('enqueue', [value, 100 + value], { value }));
     const history = [...enqueued, op('dequeue', [200, 201], { result: 'none of these' })];
-    const late = searchOrder(model('queue'), history, { ...patient, isOver: () => true });
+    const late = findLinearization(model('queue'), history, { ...patient, isOver: () => true });
     expect(late).toMatchObject({ verdict: 'unknown', reason: 'deadline' });
-    const full = searchOrder(model('queue'), history, { ...patient, cacheBytesMax: 4 * 1024 * 1024 });
+    const full = findLinearization(model('queue'), history, { ...patient, cacheBytesMax: 4 * 1024 * 1024 });
     expect(full).toMatchObject({ verdict: 'unknown', reason: 'memory' });
   });
 
@@ -127,7 +127,7 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
       const expected = hasOrder(cas, history);
       if (!expected) wrong++;
       if (round % 2 === 0) expect(expected).toBe(true);
-      const found = searchOrder(cas, history, patient);
+      const found = findLinearization(cas, history, patient);
       expect(found.verdict === 'linearizable').toBe(expected);
       if (expected) expectProof(cas, history, found.order);
       else expect(hasOrder(cas, knownAt(history, found.stuckAt))).toBe(false);
@@ -149,7 +149,7 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
       const expected = hasOrder(of, history);
       if (!expected) wrong++;
       if (round % 2 === 0) expect(expected).toBe(true);
-      const found = searchOrder(of, history, patient);
+      const found = findLinearization(of, history, patient);
       expect(found.verdict === 'linearizable').toBe(expected);
       if (expected) expectProof(of, history, found.order);
       else expect(hasOrder(of, knownAt(history, found.stuckAt))).toBe(false);
@@ -160,22 +160,25 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
   it.each([3, 20, 1e9])('judges 10,000 operations of 64 clients on one of %i values', (values) => {
     const shape: HistoryShape = { operations: 10_000, clients: 64, keys: 1, values, open: 0.01 };
     const sound = soundHistory(shape, randomOf(5));
-    const { verdict: found, order } = searchOrder(cas, sound, patient);
+    const { verdict: found, order } = findLinearization(cas, sound, patient);
     expect(found).toBe('linearizable');
     expectProof(cas, sound, order);
     const late = sound.findLastIndex(({ call }) => call === 'read');
     const spoilt = sound.map((one, at) => (at === late ? { ...one, result: 'nobody wrote this' } : one));
-    expect(searchOrder(cas, spoilt, patient)).toMatchObject({ verdict: 'not-linearizable', stuckAt: late });
+    expect(findLinearization(cas, spoilt, patient)).toMatchObject({
+      verdict: 'not-linearizable',
+      stuckAt: late,
+    });
   });
 
   it('keeps little of texts to which many append', () => {
     const texts = textHistory(1_500, 50, randomOf(3));
     const tight = { ...patient, cacheBytesMax: 16 * 1024 * 1024 };
-    expect(searchOrder(model('append-kv'), texts, tight).verdict).toBe('linearizable');
+    expect(findLinearization(model('append-kv'), texts, tight).verdict).toBe('linearizable');
     const read = texts.findLast(({ result }) => typeof result === 'string');
     const without = String(read?.result).replace(/x\d+y/, '');
     const spoilt = texts.map((one) => (one === read ? { ...one, result: without } : one));
-    expect(searchOrder(model('append-kv'), spoilt, tight).verdict).toBe('not-linearizable');
+    expect(findLinearization(model('append-kv'), spoilt, tight).verdict).toBe('not-linearizable');
   });
 });
 
@@ -209,9 +212,9 @@ describe('the models', () => {
   it('of registers begin with nothing, or with what is said', () => {
     const read = [op('read', [1, 2], { result: 0 })];
     expect(verdict('cas-register', read)).toBe('not-linearizable');
-    const begun = modelOf('cas-register', 0);
-    expect(begun && searchOrder(begun, read, patient).verdict).toBe('linearizable');
-    expect(modelOf('mutex', 0)).toBeUndefined();
+    const begun = findModel('cas-register', 0);
+    expect(begun && findLinearization(begun, read, patient).verdict).toBe('linearizable');
+    expect(findModel('mutex', 0)).toBeUndefined();
   });
 
   it('of queues tell one that keeps its order from one that does not', () => {

@@ -1,25 +1,28 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Model } from '../../../../src-main/checks/model/linearizability/model.ts';
-import { modelOf } from '../../../../src-main/checks/model/linearizability/models/index.ts';
+import { findModel } from '../../../../src-main/checks/model/linearizability/models/index.ts';
 import {
-  joined,
-  registerByRegister,
+  groupBySharedRegisters,
+  splitByRegister,
 } from '../../../../src-main/checks/model/linearizability/models/rw-register.ts';
-import type { Operation, Step } from '../../../../src-main/checks/model/linearizability/operation.ts';
-import { searchOrder } from '../../../../src-main/checks/model/linearizability/search.ts';
+import type {
+  Operation,
+  TransactionStep,
+} from '../../../../src-main/checks/model/linearizability/operation.ts';
+import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
 
 const BUDGET = { isOver: () => false, cacheBytesMax: 2 ** 26 };
 
 function model(name: string): Model {
-  const found = modelOf(name);
+  const found = findModel(name);
   if (found === undefined) throw new Error(`no model ${name}`);
   return found;
 }
 
 /** The verdict of the search that works for any object. */
 function searched({ search: _, ...plain }: Model, operations: readonly Operation[]): string {
-  return searchOrder(plain, operations, BUDGET).verdict;
+  return findLinearization(plain, operations, BUDGET).verdict;
 }
 
 interface Drawn {
@@ -76,7 +79,7 @@ describe('a set that only grows', () => {
           const elements = [...held].filter((element) => call.spoiled !== element);
           return { ...timed(call), call: 'read', elements };
         });
-        const { verdict } = searchOrder(model('set'), operations, BUDGET);
+        const { verdict } = findLinearization(model('set'), operations, BUDGET);
         verdicts.add(verdict);
         expect(verdict).toBe(searched(model('set'), operations));
       }),
@@ -99,7 +102,7 @@ describe('a counter', () => {
           total += value;
           return { ...timed(call), call: 'add', value };
         });
-        const { verdict } = searchOrder(model('counter'), operations, BUDGET);
+        const { verdict } = findLinearization(model('counter'), operations, BUDGET);
         verdicts.add(verdict);
         expect(verdict).toBe(searched(model('counter'), operations));
       }),
@@ -116,7 +119,7 @@ describe('transactions on lists', () => {
       fc.property(drawn, (calls) => {
         const lists: number[][] = [[], []];
         const operations = inOrder(calls).map((call): Operation => {
-          const steps: Step[] = [];
+          const steps: TransactionStep[] = [];
           const touch = (key: number, isAppend: boolean, value: number): void => {
             const list = lists[key] ?? [];
             if (isAppend) {
@@ -133,7 +136,7 @@ describe('transactions on lists', () => {
           if (call.kind === 5) touch(call.key, true, 10 * call.at + 2);
           return { ...timed(call), call: 'txn', steps };
         });
-        const { verdict } = searchOrder(model('list-append'), operations, BUDGET);
+        const { verdict } = findLinearization(model('list-append'), operations, BUDGET);
         verdicts.add(verdict);
         expect(verdict).toBe(searched(model('list-append'), operations));
       }),
@@ -150,7 +153,7 @@ describe('transactions on registers', () => {
       fc.property(drawn, (calls) => {
         const registers: (number | null)[] = [null, null];
         const operations = inOrder(calls).map((call): Operation => {
-          const steps: Step[] = [];
+          const steps: TransactionStep[] = [];
           const touch = (key: number, isWrite: boolean): void => {
             const value = isWrite ? call.at : call.spoiled === 0 ? 1 : (registers[key] ?? null);
             if (isWrite) registers[key] = value;
@@ -162,13 +165,13 @@ describe('transactions on registers', () => {
         });
         const whole = searched(model('rw-register'), operations);
         verdicts.add(whole);
-        const isJoined = byKey(joined(operations)).every(
+        const isJoined = byKey(groupBySharedRegisters(operations)).every(
           (group) => searched(model('rw-register'), group) === 'linearizable',
         );
         expect(isJoined).toBe(whole === 'linearizable');
         if (whole !== 'linearizable') return;
-        for (const group of byKey(registerByRegister(operations)))
-          expect(searchOrder(model('cas-register'), group, BUDGET).verdict).toBe('linearizable');
+        for (const group of byKey(splitByRegister(operations)))
+          expect(findLinearization(model('cas-register'), group, BUDGET).verdict).toBe('linearizable');
       }),
       { numRuns: 3_000 },
     );

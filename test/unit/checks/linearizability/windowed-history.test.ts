@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { keyValue } from '../../../../src-main/checks/model/linearizability/models/register.ts';
+import { keyValueModel } from '../../../../src-main/checks/model/linearizability/models/register.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
-import { searchOrder } from '../../../../src-main/checks/model/linearizability/search.ts';
+import { findLinearization } from '../../../../src-main/checks/model/linearizability/search.ts';
 import {
   WindowedHistory,
   type HistoryFinding,
@@ -76,7 +76,7 @@ function isWrong(operations: readonly Operation[]): boolean {
   const keys = new Set(operations.map(({ key }) => key));
   return [...keys].some((key) => {
     const of = operations.filter((operation) => operation.key === key);
-    return searchOrder(keyValue, of, patient()).verdict === 'not-linearizable';
+    return findLinearization(keyValueModel, of, patient()).verdict === 'not-linearizable';
   });
 }
 

@@ -2,14 +2,14 @@
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { LiveChecking } from '../../../../src-main/cluster/live-checking.ts';
+import { CheckerSupervisor } from '../../../../src-main/cluster/live-checking.ts';
 import { Reaper } from '../../../../src-main/cluster/reaper.ts';
 import type { NewFinding } from '../../../../src-main/trace/model/rows.ts';
 import { elect, SampleRun, startNode } from '../../trace/sample-run.ts';
 
 let folder: string;
 let reaper: Reaper;
-let checking: LiveChecking | undefined;
+let checking: CheckerSupervisor | undefined;
 beforeEach(() => {
   folder = mkdtempSync(`${tmpdir()}/live-checking-`);
   reaper = new Reaper();
@@ -38,7 +38,7 @@ function breakElectionSafety(run: SampleRun): void {
 }
 
 interface Follow {
-  readonly checking: LiveChecking;
+  readonly checking: CheckerSupervisor;
   readonly found: NewFinding[];
   /** Resolves with the first findings told. */
   readonly first: Promise<readonly NewFinding[]>;
@@ -51,7 +51,7 @@ function follow({ spoolFolder }: SampleRun): Follow {
   let tell = (_findings: readonly NewFinding[]): void => undefined;
   const first = new Promise<readonly NewFinding[]>((resolve) => (tell = resolve));
   const reached: number[] = [];
-  checking = new LiveChecking(
+  checking = new CheckerSupervisor(
     { spoolFolder, facts: { clientSessions: true } },
     reaper,
     (findings) => {
@@ -72,7 +72,7 @@ describe('A run that is checked while it goes on', () => {
     expect(await first).toMatchObject([
       { rule: 'election-safety', text: 'n3 became leader of term 1, which n1 led (Raft §5.2).' },
     ]);
-    expect(checking.told(1, { stopsAtFinding: true, frozenAt: null })).toMatchObject({
+    expect(checking.status(1, { stopsAtFinding: true, frozenAt: null })).toMatchObject({
       findings: 1,
       stopsAtFinding: true,
     });
@@ -117,7 +117,7 @@ describe('A run that is checked while it goes on', () => {
     const { checking, found, reached } = follow(run);
     expect(reached).toEqual([0]);
     breakElectionSafety(run);
-    await checking.knowsAll(run.nowNs);
+    await checking.waitUntilChecked(run.nowNs);
     expect(found).toHaveLength(1);
     expect(reached.at(-1)).toBeGreaterThanOrEqual(run.nowNs);
     run.close();
@@ -127,14 +127,14 @@ describe('A run that is checked while it goes on', () => {
 
   it('has no verdict, and goes on, where no such process can live', async () => {
     const run = begin();
-    const gone = new LiveChecking(
+    const gone = new CheckerSupervisor(
       { spoolFolder: `${run.spoolFolder}-elsewhere`, facts: { clientSessions: true } },
       reaper,
       () => expect.unreachable(),
     );
     gone.start();
     expect(await gone.finish()).toBeUndefined();
-    expect(gone.told(0, { stopsAtFinding: false, frozenAt: null })).toBeNull();
+    expect(gone.status(0, { stopsAtFinding: false, frozenAt: null })).toBeNull();
     run.close();
     // Six processes start one after another, which takes a busy machine a while.
   }, 120_000);

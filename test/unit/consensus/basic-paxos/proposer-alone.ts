@@ -2,7 +2,7 @@
 import type { BasicPaxosOptions } from '../../../../src-main/consensus/basic-paxos/options.ts';
 import type { BasicPaxosBug } from '../../../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { createBasicPaxos } from '../../../../src-main/consensus/basic-paxos/replica.ts';
-import { votersOnly } from '../../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type { Effects, Row } from '../../../../src-main/consensus/replica.ts';
 import { ReplicaAlone } from '../replica-alone.ts';
 
@@ -20,7 +20,7 @@ export class BasicPaxosAlone extends ReplicaAlone {
     super(
       createBasicPaxos({
         id: 'n1',
-        configuration: votersOnly(['n1', 'n2', 'n3'], { n1: 'd1' }),
+        configuration: createVoterConfiguration(['n1', 'n2', 'n3'], { n1: 'd1' }),
         storageId: disk,
         options: { electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 50, ...options },
         rows,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { applyCommand, applyText } from '../../../../src-main/consensus/kv/apply.ts';
+import { applyCommand, applyEncodedCommand } from '../../../../src-main/consensus/kv/apply.ts';
 import {
   decodeCommand,
   describeCommand,
@@ -34,7 +34,7 @@ describe('the text of a command', () => {
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         const decoded = decodeCommand(text);
         expect(isBadCommand(decoded) ? decoded.error.length > 0 : JSON.parse(text)).toBeTruthy();
-        const outcome = applyText(() => undefined, text);
+        const outcome = applyEncodedCommand(() => undefined, text);
         if (isBadCommand(decoded))
           expect(outcome).toMatchObject({ result: { ok: false, value: null }, writes: [] });
         expect(describeCommand(text).length).toBeGreaterThan(0);

@@ -2,15 +2,20 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   SESSION_OPERATIONS_MAX,
-  Sessions,
-  type Session,
+  SessionTable,
+  type SessionRecord,
 } from '../../../../src-main/consensus/kv/sessions.ts';
 
 const CLIENTS_MAX = 3;
 const resultOf = (number: number) => (number % 3 === 0 ? { ok: true, value: `v${number}` } : null);
 
 /** The same, said as plainly as can be: the list is in the order of last use. */
-function remembered(all: readonly Session[], client: string, number: number, usedAt: number): Session[] {
+function remembered(
+  all: readonly SessionRecord[],
+  client: string,
+  number: number,
+  usedAt: number,
+): SessionRecord[] {
   const before = all.find((session) => session.client === client);
   const numbers = [...(before?.numbers ?? []), number].sort((left, right) => left - right);
   const forgotten = numbers.length > SESSION_OPERATIONS_MAX ? numbers.shift() : before?.forgotten;
@@ -34,8 +39,8 @@ describe('Sessions', () => {
   it('remember the latest operations of the latest clients, also when they were loaded on the way', () => {
     fc.assert(
       fc.property(operations, fc.nat(900), (applied, loadedAt) => {
-        const sessions = new Sessions(CLIENTS_MAX);
-        let plain: Session[] = [];
+        const sessions = new SessionTable(CLIENTS_MAX);
+        let plain: SessionRecord[] = [];
         for (const [index, { client, late }] of applied.entries()) {
           if (index === loadedAt) sessions.load([...sessions.all].reverse());
           const number = Math.max(0, index - late);

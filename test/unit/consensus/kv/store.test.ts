@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { encodeCommand } from '../../../../src-main/consensus/kv/command.ts';
 import type { KeyCommand } from '../../../../src-main/consensus/kv/command.ts';
 import {
-  parseOperation,
+  parseOperationId,
   SESSION_OPERATIONS_MAX,
-  Sessions,
+  SessionTable,
 } from '../../../../src-main/consensus/kv/sessions.ts';
 import { KeyValueStore } from '../../../../src-main/consensus/kv/store.ts';
 import type { Entry } from '../../../../src-main/consensus/replica.ts';
@@ -109,7 +109,7 @@ describe('the key-value store', () => {
   });
 
   it('forgets the client that was applied longest ago when there are too many', () => {
-    const sessions = new Sessions(2);
+    const sessions = new SessionTable(2);
     const result = { ok: true, value: null };
     sessions.remember('a', 1, result, 1);
     sessions.remember('b', 1, result, 2);
@@ -122,7 +122,7 @@ describe('the key-value store', () => {
 
 describe('the id of an operation', () => {
   it('names a client and a number, or has no session', () => {
-    expect(parseOperation('c3/17')).toEqual({ client: 'c3', number: 17 });
-    for (const id of ['c3', 'c3/', '/3', 'c3/x', 'c3/1.5']) expect(parseOperation(id)).toBeUndefined();
+    expect(parseOperationId('c3/17')).toEqual({ client: 'c3', number: 17 });
+    for (const id of ['c3', 'c3/', '/3', 'c3/x', 'c3/1.5']) expect(parseOperationId(id)).toBeUndefined();
   });
 });

@@ -1,5 +1,5 @@
 /** One replica of Multi-Paxos, which can be made to lead. */
-import { votersOnly } from '../../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type { PaxosOptions } from '../../../../src-main/consensus/paxos/options.ts';
 import type { PaxosBug } from '../../../../src-main/consensus/paxos/planted-bugs.ts';
 import { createPaxos } from '../../../../src-main/consensus/paxos/replica.ts';
@@ -22,7 +22,7 @@ export class PaxosAlone extends ReplicaAlone {
     super(
       createPaxos({
         id: 'n1',
-        configuration: votersOnly(names, { n1: 'd1' }),
+        configuration: createVoterConfiguration(names, { n1: 'd1' }),
         storageId: disk,
         options: { electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 50, ...options },
         rows,

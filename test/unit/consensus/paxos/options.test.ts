@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { flawOnPaxosDisks } from '../../../../src-main/consensus/paxos/options.ts';
+import { validatePaxosDiskReuse } from '../../../../src-main/consensus/paxos/options.ts';
 import { PAXOS } from '../../../../src-main/consensus/paxos/record.ts';
 
 const among = (prepare: number, accept: number) => ({
@@ -8,10 +8,10 @@ const among = (prepare: number, accept: number) => ({
 });
 
 it('lets a cluster begin on the disks of another only if its leaders hear of all that was chosen there', () => {
-  expect(flawOnPaxosDisks(among(0, 0), among(3, 3), 5)).toBeUndefined();
-  expect(flawOnPaxosDisks(among(2, 4), among(0, 0), 5)).toBeUndefined();
+  expect(validatePaxosDiskReuse(among(0, 0), among(3, 3), 5)).toBeUndefined();
+  expect(validatePaxosDiskReuse(among(2, 4), among(0, 0), 5)).toBeUndefined();
   // Each is sound by itself.
-  expect(flawOnPaxosDisks(among(4, 2), among(0, 0), 5)).toMatch(
+  expect(validatePaxosDiskReuse(among(4, 2), among(0, 0), 5)).toMatch(
     /^quorums\.prepare cannot shrink from 4 to 3 of 5 voters: 2 were enough/,
   );
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ballotAbove, proposerOf } from '../../../../src-main/consensus/paxos/ballots.ts';
+import { nextBallot, proposerOf } from '../../../../src-main/consensus/paxos/ballots.ts';
 import type { Input, Row } from '../../../../src-main/consensus/replica.ts';
 import { kindsOf, sentBy, value } from '../replica-alone.ts';
 import { PaxosAlone } from './acceptor-alone.ts';
@@ -11,9 +11,9 @@ const promised = (term: number): Row => row('meta', 0, { term, votedFor: propose
 
 describe('ballots', () => {
   it('are the first of the own above everything seen, and name their node', () => {
-    expect([0, 101, 103, 502].map((seen) => ballotAbove(seen, 'n2'))).toEqual([102, 102, 202, 602]);
+    expect([0, 101, 103, 502].map((seen) => nextBallot(seen, 'n2'))).toEqual([102, 102, 202, 602]);
     expect([0, 101, 909].map(proposerOf)).toEqual([null, 'n1', 'n9']);
-    expect(() => ballotAbove(0, 'leader')).toThrow('its ballots need a node n1 to n99');
+    expect(() => nextBallot(0, 'leader')).toThrow('its ballots need a node n1 to n99');
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { votersOnly } from '../../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import { FIVE, sentIn, sentOfType, SingleReplica, THREE, transitionsOf } from './single-replica.ts';
 
 const CHECK = { checkQuorum: true };
@@ -39,7 +39,7 @@ describe('dissertation §6.2 CheckQuorum', () => {
   });
 
   it('a learner that answers does not keep a leader in office', () => {
-    const configuration = { ...votersOnly(THREE), learners: ['n4'] };
+    const configuration = { ...createVoterConfiguration(THREE), learners: ['n4'] };
     const leader = new SingleReplica({ configuration, options: CHECK });
     leader.becomeLeader();
     for (let round = 0; round < 3; round++) {
@@ -50,7 +50,7 @@ describe('dissertation §6.2 CheckQuorum', () => {
   });
 
   it('while joint it needs a majority of both halves', () => {
-    const configuration = { ...votersOnly(['n1', 'n4', 'n5']), outgoing: THREE };
+    const configuration = { ...createVoterConfiguration(['n1', 'n4', 'n5']), outgoing: THREE };
     const leader = new SingleReplica({ configuration, options: CHECK });
     leader.becomeLeader();
     for (let round = 0; round < 3; round++) {

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_CONFIGURATION, votersOnly } from '../../../../src-main/consensus/configuration.ts';
+import {
+  EMPTY_CONFIGURATION,
+  createVoterConfiguration,
+} from '../../../../src-main/consensus/configuration.ts';
 import type { Configuration, Effects, MembershipChange } from '../../../../src-main/consensus/replica.ts';
 import {
   appendReplyIn,
@@ -60,7 +63,7 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
 
   it('§4.1 a follower adopts it on append, before it is committed', () => {
     const follower = new SingleReplica({ term: 1 });
-    const data = JSON.stringify(votersOnly(['n1', 'n2', 'n3', 'n4']));
+    const data = JSON.stringify(createVoterConfiguration(['n1', 'n2', 'n3', 'n4']));
     follower.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'configuration', data }] });
     expect(follower.status).toMatchObject({ commitIndex: 0, configuration: { index: 1 } });
     expect(inForce(follower).voters).toHaveLength(4);
@@ -68,7 +71,7 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
 
   it('§4.1 a follower whose configuration entry is removed goes back to the one before', () => {
     const follower = new SingleReplica({ term: 1 });
-    const data = JSON.stringify(votersOnly(['n2', 'n3']));
+    const data = JSON.stringify(createVoterConfiguration(['n2', 'n3']));
     follower.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'configuration', data }] });
     expect(follower.status.role).toBe('learner');
     const effects = follower.append('n3', 2, { entries: [entryOf(1, 2)] });
@@ -80,7 +83,7 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
 
   it('§4.2.2 a server without a vote by a change that may not be committed stands for election, and its own vote does not count', () => {
     const replica = new SingleReplica({ term: 1 });
-    const data = JSON.stringify(votersOnly(['n2', 'n3']));
+    const data = JSON.stringify(createVoterConfiguration(['n2', 'n3']));
     replica.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'configuration', data }] });
     expect(replica.deadline).toBeGreaterThan(replica.now);
     replica.timeout();
@@ -93,7 +96,7 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
 
   it('§4.2.2 once that change is known to be committed, it stands no more', () => {
     const replica = new SingleReplica({ term: 1 });
-    const data = JSON.stringify(votersOnly(['n2', 'n3']));
+    const data = JSON.stringify(createVoterConfiguration(['n2', 'n3']));
     const entries = [{ index: 1, term: 1, kind: 'configuration', data }] as const;
     replica.append('n2', 1, { entries, leaderCommit: 1 });
     replica.operator({ kind: 'campaign' });
@@ -102,7 +105,7 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
   });
 
   it('§4.1 a restarted server works by the newest configuration in its log', () => {
-    const configuration = votersOnly(['n1', 'n2', 'n3', 'n4', 'n5']);
+    const configuration = createVoterConfiguration(['n1', 'n2', 'n3', 'n4', 'n5']);
     const first = new SingleReplica({ term: 1 });
     const { persist } = first.append('n2', 1, {
       entries: [
@@ -166,7 +169,7 @@ describe('§6, dissertation §4.1 one change at a time', () => {
 
 describe('dissertation §4.2.1 learners', () => {
   it('§4.2.1 a learner receives the log and counts nowhere', () => {
-    const configuration = { ...votersOnly(THREE), learners: ['n4'] };
+    const configuration = { ...createVoterConfiguration(THREE), learners: ['n4'] };
     const replica = new SingleReplica({ configuration });
     const elected = replica.becomeLeader();
     expect(sentOfType(elected, 'AppendEntries').map(({ to }) => to)).toEqual(['n2', 'n3', 'n4']);
@@ -178,7 +181,7 @@ describe('dissertation §4.2.1 learners', () => {
   });
 
   it('§4.2.1 a learner arms no election timer and refuses to stand', () => {
-    const configuration = { ...votersOnly(['n2', 'n3']), learners: ['n1'] };
+    const configuration = { ...createVoterConfiguration(['n2', 'n3']), learners: ['n1'] };
     const learner = new SingleReplica({ configuration });
     expect(learner.status.role).toBe('learner');
     expect(learner.raft.deadline).toBeUndefined();
@@ -188,16 +191,16 @@ describe('dissertation §4.2.1 learners', () => {
   });
 
   it('a server that was promoted without having heard of it votes all the same, or nobody could win', () => {
-    const configuration = { ...votersOnly(['n2', 'n3']), learners: ['n1'] };
+    const configuration = { ...createVoterConfiguration(['n2', 'n3']), learners: ['n1'] };
     const learner = new SingleReplica({ configuration });
     expect(voteReplyIn(learner.requestVote('n2', 3, 5, 2)).granted).toBe(true);
     expect(learner.status).toMatchObject({ role: 'learner', votedFor: 'n2' });
   });
 
   it('a promoted learner arms its election timer as soon as it has the entry', () => {
-    const configuration = { ...votersOnly(['n2', 'n3']), learners: ['n1'] };
+    const configuration = { ...createVoterConfiguration(['n2', 'n3']), learners: ['n1'] };
     const learner = new SingleReplica({ configuration });
-    const data = JSON.stringify(votersOnly(THREE));
+    const data = JSON.stringify(createVoterConfiguration(THREE));
     learner.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'configuration', data }] });
     expect(learner.status.role).toBe('follower');
     expect(learner.deadline).toBe(225);
@@ -208,7 +211,12 @@ describe('dissertation §4.2.1 learners', () => {
     expect(replica.status.role).toBe('learner');
     replica.append('n1', 1, {
       entries: [
-        { index: 1, term: 1, kind: 'configuration', data: JSON.stringify(votersOnly([...THREE, 'n4'])) },
+        {
+          index: 1,
+          term: 1,
+          kind: 'configuration',
+          data: JSON.stringify(createVoterConfiguration([...THREE, 'n4'])),
+        },
       ],
     });
     expect(replica.status.role).toBe('follower');
@@ -255,7 +263,7 @@ describe('dissertation §4.2.2 removing the leader', () => {
 });
 
 describe('dissertation §4.2.2 a server that its own newest configuration leaves out', () => {
-  const without = JSON.stringify(votersOnly(['n2', 'n3']));
+  const without = JSON.stringify(createVoterConfiguration(['n2', 'n3']));
 
   it('§4.2.2 stands for election until that is committed; its own vote does not count', () => {
     const replica = new SingleReplica({ term: 1 });
@@ -309,7 +317,7 @@ describe('§6, dissertation §4.3 joint consensus', () => {
   });
 
   it('§6 while joint, a candidate needs both majorities as well', () => {
-    const configuration = { ...votersOnly(['n1', 'n4', 'n5']), outgoing: THREE };
+    const configuration = { ...createVoterConfiguration(['n1', 'n4', 'n5']), outgoing: THREE };
     const candidate = new SingleReplica({ configuration });
     expect(sentIn(candidate.timeout()).map(({ to }) => to)).toEqual(['n2', 'n3', 'n4', 'n5']);
     candidate.persistAll();
@@ -348,7 +356,7 @@ describe('§6, dissertation §4.3 joint consensus', () => {
   });
 
   it('a new leader leaves a joint configuration that it inherited, once an entry of its own has committed', () => {
-    const joint = { ...votersOnly(['n1', 'n2', 'n4']), outgoing: THREE, autoLeave: true };
+    const joint = { ...createVoterConfiguration(['n1', 'n2', 'n4']), outgoing: THREE, autoLeave: true };
     const replica = new SingleReplica({ configuration: joint });
     replica.becomeLeader();
     replica.persistAll();
@@ -399,17 +407,20 @@ describe('bad input: a membership that could not work is refused with the reason
       given: { ...EMPTY_CONFIGURATION, outgoing: THREE },
       reason: 'the incoming half of a joint configuration is empty',
     },
-    { given: { ...votersOnly(THREE), learners: ['n2'] }, reason: 'n2 is both voter and learner' },
     {
-      given: { ...votersOnly(['n1']), outgoing: THREE, learners: ['n3'] },
+      given: { ...createVoterConfiguration(THREE), learners: ['n2'] },
+      reason: 'n2 is both voter and learner',
+    },
+    {
+      given: { ...createVoterConfiguration(['n1']), outgoing: THREE, learners: ['n3'] },
       reason: 'n3 is both voter and learner',
     },
     {
-      given: { ...votersOnly(THREE), learnersNext: ['n2'] },
+      given: { ...createVoterConfiguration(THREE), learnersNext: ['n2'] },
       reason: 'n2 is to become a learner, but it is no voter that leaves',
     },
     {
-      given: { ...votersOnly(THREE), voters: ['n1', 'n1'] },
+      given: { ...createVoterConfiguration(THREE), voters: ['n1', 'n1'] },
       reason: 'must be lists of nodes, each named once',
     },
   ])('a replica does not begin with one: $reason', ({ given, reason }) => {
@@ -418,7 +429,7 @@ describe('bad input: a membership that could not work is refused with the reason
 });
 
 describe('a disk that the configuration does not know', () => {
-  const known = votersOnly(THREE, { n1: 'd1', n2: 'd2', n3: 'd3' });
+  const known = createVoterConfiguration(THREE, { n1: 'd1', n2: 'd2', n3: 'd3' });
 
   it('has no vote, stands for nothing and says why', () => {
     const wiped = new SingleReplica({ configuration: known, storageId: 'd9' });
@@ -489,7 +500,11 @@ describe('a disk that the configuration does not know', () => {
   });
 
   it('that takes the place of a learner’s has acknowledged nothing', () => {
-    const configuration = { ...votersOnly(['n1', 'n2']), learners: ['n3'], storage: { n3: 'd3' } };
+    const configuration = {
+      ...createVoterConfiguration(['n1', 'n2']),
+      learners: ['n3'],
+      storage: { n3: 'd3' },
+    };
     const leader = leaderOf({ configuration });
     leader.acknowledge('n3', 1);
     const effects = change(leader, [{ kind: 'add-learner', node: 'n3', storage: 'd9' }]);

@@ -3,11 +3,14 @@
  * do its worst: lose, repeat and reorder messages, finish writes late, crash servers before their writes are done, replace
  * disks, change the membership. Every step is held against the safety properties of Figure 3 and against linearizable reads.
  */
-import { EMPTY_CONFIGURATION, votersOnly } from '../../../../src-main/consensus/configuration.ts';
-import type { RaftOptionsGiven } from '../../../../src-main/consensus/raft/options.ts';
+import {
+  EMPTY_CONFIGURATION,
+  createVoterConfiguration,
+} from '../../../../src-main/consensus/configuration.ts';
+import type { RaftOptionsInput } from '../../../../src-main/consensus/raft/options.ts';
 import type { RaftBug } from '../../../../src-main/consensus/raft/planted-bugs.ts';
 import { createRaft } from '../../../../src-main/consensus/raft/replica.ts';
-import type { ReplicaStatus, WatchedReplica } from '../../../../src-main/consensus/status.ts';
+import type { ReplicaStatus, InspectableReplica } from '../../../../src-main/consensus/status.ts';
 import type {
   ChainHash,
   Effects,
@@ -57,10 +60,10 @@ export class Network implements World {
   readonly #readFloor = new Map<ReadId, LogIndex>();
 
   /** @param spare servers that are up and take no part until a change brings them in */
-  constructor(size: number, options: RaftOptionsGiven, seed: number, spare = 0, bug?: RaftBug) {
+  constructor(size: number, options: RaftOptionsInput, seed: number, spare = 0, bug?: RaftBug) {
     const ids = Array.from({ length: size + spare }, (_, at) => `n${at + 1}`);
     const storage = Object.fromEntries(ids.map((id) => [id, `disk of ${id}`]));
-    const configuration = votersOnly(ids.slice(0, size), storage);
+    const configuration = createVoterConfiguration(ids.slice(0, size), storage);
     this.servers = ids.map(
       (id, at) =>
         new Server(this, {
@@ -242,7 +245,7 @@ export class Network implements World {
     this.#votes.set(voter, to);
   }
 
-  #checkStep(server: Server, raft: WatchedReplica, before: ReplicaStatus, effects: Effects): void {
+  #checkStep(server: Server, raft: InspectableReplica, before: ReplicaStatus, effects: Effects): void {
     const { status, log } = raft;
     require(status.term >= before.term, `the term of ${server.id} fell`);
     require(status.commitIndex >= before.commitIndex, `the commit index of ${server.id} fell`);
@@ -273,7 +276,7 @@ export class Network implements World {
    * Election Safety and Leader Completeness: the leader of a term holds what was committed in lower ones. (It may rightly be
    * elected after a later term has committed more.)
    */
-  #checkLeader(server: Server, { status, log }: WatchedReplica): void {
+  #checkLeader(server: Server, { status, log }: InspectableReplica): void {
     this.elections += 1;
     const other = this.#leaders.get(status.term) ?? server.id;
     require(other === server.id, `Election Safety: ${other} and ${server.id} both lead term ${status.term}`);
@@ -288,7 +291,7 @@ export class Network implements World {
   }
 
   /** Log Matching: an index and a term name one entry with one past, in all logs, for ever. */
-  #checkEntry(log: WatchedReplica['log'], index: LogIndex): void {
+  #checkEntry(log: InspectableReplica['log'], index: LogIndex): void {
     const name = `${index}@${log.termAt(index)}`;
     const hash = this.#hashOfEntry.get(name) ?? log.hashAt(index);
     require(hash === log.hashAt(index), `Log Matching: two different logs end with ${name}`);

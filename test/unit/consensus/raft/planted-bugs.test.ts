@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InvariantBroken } from '../../../../src-main/consensus/invariant.ts';
-import { votersOnly } from '../../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type { RaftBug } from '../../../../src-main/consensus/raft/planted-bugs.ts';
 import { Network, SafetyViolated } from './network.ts';
 import { carryOut, complete, WITH_WIPES } from './schedule.ts';
@@ -98,7 +98,7 @@ const SYMPTOMS: readonly Symptom[] = [
     broken: 0,
     see(setup) {
       const follower = new SingleReplica({ ...setup, term: 1 });
-      const data = JSON.stringify(votersOnly(['n1', 'n2', 'n3', 'n4']));
+      const data = JSON.stringify(createVoterConfiguration(['n1', 'n2', 'n3', 'n4']));
       follower.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'configuration', data }] });
       return follower.status.configuration.index;
     },
@@ -163,7 +163,7 @@ const SYMPTOMS: readonly Symptom[] = [
     sound: false,
     broken: true,
     see(setup) {
-      const configuration = votersOnly(THREE, { n1: 'd1' });
+      const configuration = createVoterConfiguration(THREE, { n1: 'd1' });
       const wiped = new SingleReplica({ ...setup, configuration, storageId: 'd9' });
       return voteReplyIn(wiped.requestVote('n2', 1, 0, 0)).granted;
     },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { votersOnly } from '../../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import { createRaft } from '../../../../src-main/consensus/raft/replica.ts';
 import type { Row } from '../../../../src-main/consensus/replica.ts';
 import { entriesAfter, rowsOf, SingleReplica, THREE, voteReplyIn } from './single-replica.ts';
@@ -8,7 +8,7 @@ function createFrom(rows: readonly Row[], applied = 0): ReturnType<typeof create
   const options = { electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 50 };
   return createRaft({
     id: 'n1',
-    configuration: votersOnly(THREE),
+    configuration: createVoterConfiguration(THREE),
     options,
     rows,
     applied,

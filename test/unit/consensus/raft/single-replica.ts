@@ -1,7 +1,7 @@
 /** One replica under test: its clock, its disk and the questions a test asks of it. */
 import { votersOf } from '../../../../src-main/consensus/members.ts';
 import { chainHash } from '../../../../src-main/consensus/chain-hash.ts';
-import { votersOnly } from '../../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type {
   AppendEntriesBody,
   AppendEntriesReplyBody,
@@ -10,7 +10,7 @@ import type {
   RequestVoteBody,
   RequestVoteReplyBody,
 } from '../../../../src-main/consensus/raft/messages.ts';
-import type { RaftOptionsGiven } from '../../../../src-main/consensus/raft/options.ts';
+import type { RaftOptionsInput } from '../../../../src-main/consensus/raft/options.ts';
 import { createRaft, type RaftReplica } from '../../../../src-main/consensus/raft/replica.ts';
 import type { RaftBug } from '../../../../src-main/consensus/raft/planted-bugs.ts';
 import type {
@@ -19,7 +19,7 @@ import type {
   Entry,
   Input,
   LogIndex,
-  MachineAnswer,
+  StateMachineResponse,
   Message,
   NodeId,
   OperatorInput,
@@ -46,7 +46,7 @@ export interface Setup {
   readonly term?: Term;
   readonly votedFor?: NodeId | null;
   readonly applied?: LogIndex;
-  readonly options?: Partial<RaftOptionsGiven>;
+  readonly options?: Partial<RaftOptionsInput>;
   readonly random?: () => number;
   readonly bug?: RaftBug;
   /** Instead of `terms`, `term` and `votedFor`. */
@@ -88,7 +88,7 @@ export class SingleReplica {
     const term = setup.term ?? terms.at(-1) ?? 0;
     this.raft = createRaft({
       id: this.id,
-      configuration: setup.configuration ?? votersOnly(this.voters),
+      configuration: setup.configuration ?? createVoterConfiguration(this.voters),
       options: { electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 50, ...setup.options },
       rows: setup.rows ?? (term === 0 ? [] : rowsOf(terms, term, setup.votedFor ?? null)),
       applied: setup.applied ?? 0,
@@ -137,7 +137,7 @@ export class SingleReplica {
   }
 
   /** What the state machine answers. */
-  machine(answer: MachineAnswer): Effects {
+  machine(answer: StateMachineResponse): Effects {
     return this.step({ kind: 'machine', answer });
   }
 

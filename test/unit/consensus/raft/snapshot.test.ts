@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { chainHash } from '../../../../src-main/consensus/chain-hash.ts';
-import { votersOnly } from '../../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type {
   InstallSnapshotBody,
   InstallSnapshotReplyBody,
@@ -17,7 +17,7 @@ import {
 } from './single-replica.ts';
 
 const IMAGE = new Uint8Array([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
-const configuration = votersOnly(THREE);
+const configuration = createVoterConfiguration(THREE);
 
 /** The chain hash of a log with entries of these terms. */
 function hashOf(...terms: number[]): number {
@@ -100,7 +100,7 @@ describe('§7 taking a snapshot', () => {
 
   it('holds the configuration that was in force at its entry, not a newer one', () => {
     const replica = new SingleReplica({ terms: [1, 1], applied: 2, options: { snapshotKeepEntries: 0 } });
-    const data = JSON.stringify(votersOnly(['n1', 'n2']));
+    const data = JSON.stringify(createVoterConfiguration(['n1', 'n2']));
     replica.append('n2', 1, {
       prevLogIndex: 2,
       prevLogTerm: 1,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { votersOnly } from '../../../../src-main/consensus/configuration.ts';
+import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type { Effects } from '../../../../src-main/consensus/replica.ts';
 import { sentOfType, SingleReplica, THREE, transitionsOf, type Setup } from './single-replica.ts';
 
@@ -84,7 +84,7 @@ describe('dissertation §3.10 leadership transfer', () => {
     { to: 'n4', reason: 'n4 is no voter' },
     { to: 'n9', reason: 'n9 is no voter' },
   ])('is refused to $to', ({ to, reason }) => {
-    const leader = leaderOf({ configuration: { ...votersOnly(THREE), learners: ['n4'] } });
+    const leader = leaderOf({ configuration: { ...createVoterConfiguration(THREE), learners: ['n4'] } });
     expect(transitionsOf(handOver(leader, to), 'refuse')).toMatchObject([
       { what: 'transfer-leadership', reason },
     ]);
@@ -130,7 +130,9 @@ describe('dissertation §3.10 TimeoutNow', () => {
   });
 
   it('to a learner is refused', () => {
-    const learner = new SingleReplica({ configuration: { ...votersOnly(['n2', 'n3']), learners: ['n1'] } });
+    const learner = new SingleReplica({
+      configuration: { ...createVoterConfiguration(['n2', 'n3']), learners: ['n1'] },
+    });
     const effects = learner.receive({ type: 'TimeoutNow', from: 'n2', to: 'n1', term: 2, body: {} });
     expect(transitionsOf(effects, 'refuse')).toMatchObject([
       { what: 'TimeoutNow', reason: 'n1 has no vote' },

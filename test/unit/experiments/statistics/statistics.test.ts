@@ -12,22 +12,22 @@ import {
   kolmogorovSmirnov,
   kolmogorovTail,
   mannWhitney,
-  shareUpTo,
+  empiricalCdf,
 } from '../../../../src-main/experiments/statistics/distributions.ts';
 import {
-  ascending,
-  farOutFrom,
+  sortAscending,
+  outlierThreshold,
   mean,
   quantile,
   quantileInterval,
-  valuesNeeded,
+  minSampleSize,
 } from '../../../../src-main/experiments/statistics/quantiles.ts';
 import { randomStream } from '../../../../src-main/node/random.ts';
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 const drawn = (seed: number, count: number, shift = 0) => {
   const random = randomStream(seed);
-  return ascending(Array.from({ length: count }, () => shift - Math.log(1 - random())));
+  return sortAscending(Array.from({ length: count }, () => shift - Math.log(1 - random())));
 };
 
 describe('a quantile', () => {
@@ -40,20 +40,20 @@ describe('a quantile', () => {
   });
 
   it('is unknown where it falls on a trial that was given up, and only there', () => {
-    const values = ascending([3, Infinity, 1, Infinity, 2]);
+    const values = sortAscending([3, Infinity, 1, Infinity, 2]);
     expect(quantile(values, 0.6)).toBe(3);
     expect(quantile(values, 0.7)).toBe(Infinity);
   });
 
   it('needs as many values as lie beyond it once', () => {
-    expect([0.1, 0.5, 0.9, 0.99, 0.999].map(valuesNeeded)).toEqual([10, 2, 10, 100, 1_000]);
+    expect([0.1, 0.5, 0.9, 0.99, 0.999].map(minSampleSize)).toEqual([10, 2, 10, 100, 1_000]);
   });
 
   it('has the interval that drawn resamples come close to', () => {
     const values = drawn(1, 201);
     const exact = quantileInterval(values, 0.5);
-    const sampled = bootstrapInterval(values, (some) => quantile(ascending(some), 0.5), randomStream(5));
-    const rank = (value: number) => shareUpTo(values, value) * values.length;
+    const sampled = bootstrapInterval(values, (some) => quantile(sortAscending(some), 0.5), randomStream(5));
+    const rank = (value: number) => empiricalCdf(values, value) * values.length;
     expect(Math.abs(rank(exact.low) - rank(sampled.low))).toBeLessThanOrEqual(2);
     expect(Math.abs(rank(exact.high) - rank(sampled.high))).toBeLessThanOrEqual(2);
   });
@@ -71,7 +71,7 @@ describe('a quantile', () => {
   });
 
   it('tells values that are far out, by the middle half', () => {
-    expect(farOutFrom(upTo(100))).toBe(75 + 3 * 50);
+    expect(outlierThreshold(upTo(100))).toBe(75 + 3 * 50);
   });
 });
 

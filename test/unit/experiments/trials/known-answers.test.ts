@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Reading } from '../../../../src-main/experiments/measures/gauge.ts';
-import { Readings } from '../../../../src-main/experiments/measures/measures.ts';
+import type { MeasureReading } from '../../../../src-main/experiments/measures/gauge.ts';
+import { MeasureCollector } from '../../../../src-main/experiments/measures/measures.ts';
 import { readEventsOfKinds } from '../../../../src-main/trace/reader/rows.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
@@ -21,7 +21,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Ends the trial at `endMs`, and reads it as that of an experiment is read. */
-async function measure(endMs: number, ...ids: string[]): Promise<Record<string, Reading>> {
+async function measure(endMs: number, ...ids: string[]): Promise<Record<string, MeasureReading>> {
   run.at(endMs).record('lab', { kind: 'operator', command: { kind: 'end' }, origin: 'scenario' });
   // How a run is ended counts for nothing.
   for (const node of ['n1', 'n2', 'n3'])
@@ -31,7 +31,7 @@ async function measure(endMs: number, ...ids: string[]): Promise<Record<string, 
   await TraceRecording.make(file, run.spoolFolder, sampleHeader()).close('complete', 'over');
   const trace = openDatabase(file, { readonly: true });
   try {
-    const readings = new Readings(ids, {});
+    const readings = new MeasureCollector(ids, {});
     for (const event of readEventsOfKinds(trace, readings.kinds)) readings.feed(event);
     return readings.read(trace);
   } finally {

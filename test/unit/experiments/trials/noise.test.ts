@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NoiseMeter, spoils, type Noise } from '../../../../src-main/experiments/trials/noise.ts';
+import { NoiseMeter, noiseWarning, type Noise } from '../../../../src-main/experiments/trials/noise.ts';
 import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';
 
 const head = { incarnation: 1, seq: 1, atNs: 0, step: 0 };
@@ -30,12 +30,12 @@ describe('the noise of a run', () => {
       ...{ timerLateMsP50: 1, timerLateMsP99: 2, timerLateMsMax: 3, timerLateShare: 0.01 },
       ...{ syncMsP50: 1, syncShare: 0.01, stolen: 0, busy: 0.3 },
     };
-    expect(spoils([quiet, quiet])).toBeUndefined();
-    expect(spoils([{ ...quiet, timerLateShare: 0.08 }])).toContain('timers ran 8 % too long');
-    expect(spoils([{ ...quiet, syncShare: 0.3 }])).toContain(
+    expect(noiseWarning([quiet, quiet])).toBeUndefined();
+    expect(noiseWarning([{ ...quiet, timerLateShare: 0.08 }])).toContain('timers ran 8 % too long');
+    expect(noiseWarning([{ ...quiet, syncShare: 0.3 }])).toContain(
       'a write to disk took as long as 30 % of a timeout',
     );
-    expect(spoils([{ ...quiet, stolen: 0.2, busy: 0.97 }])).toContain(
+    expect(noiseWarning([{ ...quiet, stolen: 0.2, busy: 0.97 }])).toContain(
       "other guests of the host had 20 % of the processors' time, the processors were busy for 97 % of the time",
     );
   });

@@ -2,17 +2,17 @@ import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { runCrew } from '../../../../src-main/experiments/trials/crew.ts';
+import { runTrialPool } from '../../../../src-main/experiments/trials/crew.ts';
 import { parseExperiment, readExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
-import { fingerprintOf } from '../../../../src-main/experiments/trials/fingerprint.ts';
-import { placeFor } from '../../../../src-main/experiments/trials/place.ts';
+import { experimentFingerprint } from '../../../../src-main/experiments/trials/fingerprint.ts';
+import { chooseResultsFolder } from '../../../../src-main/experiments/trials/place.ts';
 import { ResultsFile } from '../../../../src-main/experiments/trials/results-file.ts';
 import { runExperiment } from '../../../../src-main/experiments/trials/run-experiment.ts';
 import {
   recordSimulatedTrial,
   runSimulatedTrial,
 } from '../../../../src-main/experiments/trials/simulated-trial.ts';
-import { summarise } from '../../../../src-main/experiments/trials/summary.ts';
+import { summarizeExperiment } from '../../../../src-main/experiments/trials/summary.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 
 const text = `format: quorum-lab/experiment
@@ -54,7 +54,7 @@ async function run(name: string, threads: number, stopAfter = Infinity) {
         if (++ran >= stopAfter) ended.abort();
       },
     });
-    return { isWhole, ran, done: results.done(0).size, points: summarise(experiment(), results) };
+    return { isWhole, ran, done: results.done(0).size, points: summarizeExperiment(experiment(), results) };
   } finally {
     results.close();
   }
@@ -129,7 +129,7 @@ describe('an experiment that runs', () => {
 
 it('Trials on disks in memory are not mixed with those on real ones', () => {
   const by = (engine: string, disks: string) =>
-    fingerprintOf(parseExperiment(file(), `${text}engine: ${engine}\ndisks: ${disks}\n`));
+    experimentFingerprint(parseExperiment(file(), `${text}engine: ${engine}\ndisks: ${disks}\n`));
   expect(by('process', 'memory')).not.toBe(by('process', 'real'));
   expect(by('simulation', 'memory')).toBe(by('simulation', 'real'));
 });
@@ -159,15 +159,15 @@ it('An interrupted run is found again, and named where it cannot go on', () => {
   const root = path.join(folder, 'interrupted');
   const left = path.join(root, '2026-01-01T00-00-00');
   ResultsFile.open(path.join(left, 'results.db'), experiment(), HEAD).close();
-  expect(placeFor(root, experiment())).toEqual({ folder: left, leftBehind: undefined });
+  expect(chooseResultsFolder(root, experiment())).toEqual({ folder: left, leftBehind: undefined });
   const changed = parseExperiment(file(), text.replace('clients: 2', 'clients: 3'));
-  expect(placeFor(root, changed).leftBehind).toBe(left);
-  expect(placeFor(root, changed).folder).not.toBe(left);
+  expect(chooseResultsFolder(root, changed).leftBehind).toBe(left);
+  expect(chooseResultsFolder(root, changed).folder).not.toBe(left);
   const other = parseExperiment(
     file(),
     text.replace('title: Crashes', 'title: Others').replace('[3, 5]', '[3]'),
   );
-  expect(placeFor(root, other).leftBehind).toBeUndefined();
+  expect(chooseResultsFolder(root, other).leftBehind).toBeUndefined();
 });
 
 describe('what only a trial needs', () => {
@@ -180,7 +180,13 @@ describe('what only a trial needs', () => {
       const numbers = Array.from({ length: 1_000 }, (_, at) => at + 1);
       const ended = new AbortController();
       const start = { experiment: parseExperiment(file(), recorded), folder };
-      const crew = runCrew(start, [{ point: 0, numbers, record: false }], 1, () => undefined, ended.signal);
+      const crew = runTrialPool(
+        start,
+        [{ point: 0, numbers, record: false }],
+        1,
+        () => undefined,
+        ended.signal,
+      );
       const spooled = () =>
         readdirSync(temporary, { recursive: true }).filter((name) => /n1/.test(String(name)));
       await vi.waitFor(() => expect(spooled()).not.toEqual([]), { timeout: 60_000, interval: 5 });
@@ -202,7 +208,7 @@ describe('a rule to stop by', () => {
       const out = path.join(folder, `ruled-${threads}`);
       const results = ResultsFile.open(path.join(out, 'results.db'), ruled, HEAD);
       await runExperiment({ experiment: ruled, results, folder: out, threads });
-      const points = summarise(ruled, results);
+      const points = summarizeExperiment(ruled, results);
       counts.push(results.counted);
       for (const { figures } of points) {
         const { medianFrom, medianTo, quantiles } = figures['election'] ?? {};

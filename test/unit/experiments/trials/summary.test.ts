@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Reading } from '../../../../src-main/experiments/measures/gauge.ts';
-import { Reference } from '../../../../src-main/experiments/trials/comparison.ts';
-import { summaryOf } from '../../../../src-main/experiments/trials/summary.ts';
+import type { MeasureReading } from '../../../../src-main/experiments/measures/gauge.ts';
+import { ReferenceSample } from '../../../../src-main/experiments/trials/comparison.ts';
+import { summarizePoint } from '../../../../src-main/experiments/trials/summary.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
 
 const upTo = (count: number, from = 1) => Array.from({ length: count }, (_, at) => from + at);
-function trialsOf(values: readonly Reading[]): TrialResult[] {
+function trialsOf(values: readonly MeasureReading[]): TrialResult[] {
   const nothing = { failure: null, unmet: [], noise: null, trace: null };
   return values.map((election, at) => ({
     ...{ point: 0, number: at + 1, seed: at, readings: { election, splitVotes: 0 }, ...nothing },
@@ -13,22 +13,22 @@ function trialsOf(values: readonly Reading[]): TrialResult[] {
 }
 const asked = { measures: ['election' as const, 'splitVotes' as const], quantiles: [50, 90], trials: 100 };
 const point = { labels: {}, values: {}, published: undefined };
-const against = (values: readonly Reading[]) => new Reference(trialsOf(values), asked.measures);
+const against = (values: readonly MeasureReading[]) => new ReferenceSample(trialsOf(values), asked.measures);
 
 describe('the figures of a point', () => {
   it('say where each quantile lies, and nothing where that falls on trials that were given up', () => {
-    const { figures } = summaryOf(asked, point, trialsOf(upTo(100)), null);
+    const { figures } = summarizePoint(asked, point, trialsOf(upTo(100)), null);
     const { p50, p90 } = figures['election']?.intervals ?? {};
     expect([p50?.from, p50?.to]).toEqual([40, 60]);
     expect([p90?.from, p90?.to]).toEqual([83, 95]);
     const given = trialsOf([...upTo(92), ...upTo(8).map(() => ({ atLeast: 200 }))]);
-    expect(summaryOf(asked, point, given, null).figures['election']).toMatchObject({
+    expect(summarizePoint(asked, point, given, null).figures['election']).toMatchObject({
       ...{ quantiles: { p90: 90 }, intervals: { p90: { from: 83, to: null } }, comparison: null },
     });
   });
 
   it('are held against those of another, by how likely a trial takes longer and by chance', () => {
-    const { figures } = summaryOf(asked, point, trialsOf(upTo(100, 26)), against(upTo(100)));
+    const { figures } = summarizePoint(asked, point, trialsOf(upTo(100, 26)), against(upTo(100)));
     const { larger = 0, largerP = 1, distance, distanceP = 1 } = figures['election']?.comparison ?? {};
     expect(larger).toBeCloseTo(1 - (75 * 75) / (2 * 100 * 100), 2);
     expect(distance).toBeCloseTo(0.25, 12);
@@ -45,18 +45,18 @@ describe('the figures of a point', () => {
 
   it('are compared as far as all trials were seen', () => {
     const given = upTo(50).map(() => ({ atLeast: 60 }));
-    const { figures } = summaryOf(asked, point, trialsOf([...upTo(50), ...given]), against(upTo(100)));
+    const { figures } = summarizePoint(asked, point, trialsOf([...upTo(50), ...given]), against(upTo(100)));
     // Up to 60 the other one has ten more; what comes first beyond nobody knows.
     expect(figures['election']?.comparison?.distance).toBeCloseTo(0.1, 12);
     expect(figures['election']?.comparison?.larger).toBeCloseTo(0.525, 12);
     expect(
-      summaryOf(asked, point, trialsOf([null]), against([1])).figures['election']?.comparison,
+      summarizePoint(asked, point, trialsOf([null]), against([1])).figures['election']?.comparison,
     ).toBeNull();
   });
 
   it('say that the most trials did not make the median as sure as the rule wants it', () => {
     const ruled = (medianWithin: number, count = 100) =>
-      summaryOf(
+      summarizePoint(
         { ...asked, trials: { atLeast: 30, atMost: 100, medianWithin } },
         point,
         trialsOf(upTo(count)),
@@ -70,7 +70,7 @@ describe('the figures of a point', () => {
   it('have the share of split votes that the closed form expects beside the counted one', () => {
     const closedForm = { servers: 5, alive: 4, latencyMs: 15, timeoutMs: '<range.timeouts>' };
     const at = (min: number, max: number) =>
-      summaryOf(
+      summarizePoint(
         { ...asked, closedForm },
         { ...point, values: { range: { timeouts: { min, max } } } },
         trialsOf([1]),

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Row } from '../../../../src-main/consensus/replica.ts';
 import { inheritedEntries } from '../../../../src-main/node/restore/inherited.ts';
-import type { NodeAtMoment } from '../../../../src-main/node/restore/node-at-moment.ts';
+import type { ReconstructedNode } from '../../../../src-main/node/restore/node-at-moment.ts';
 import { PaxosDisks } from '../../../../src-main/node/restore/paxos-disks.ts';
 import type { RestoredNode } from '../../../../src-main/node/restore/restore-messages.ts';
-import { joined } from '../../../../src-main/simulation/engine/journal.ts';
+import { toJournalListener } from '../../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../../src-main/simulation/engine/simulation.ts';
-import { drawSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
 import { initialState, reduce } from '../../../../src-main/trace/model/reducer.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, at) => at + 1);
@@ -15,7 +15,7 @@ const MOMENTS = 20;
 interface Moment {
   readonly disks: PaxosDisks;
   /** Nodes that run, each with what its virtual disk holds. */
-  readonly nodes: readonly { readonly restored: NodeAtMoment; readonly real: readonly Row[] }[];
+  readonly nodes: readonly { readonly restored: ReconstructedNode; readonly real: readonly Row[] }[];
 }
 
 type Kind = 'paxos' | 'basic-paxos';
@@ -29,8 +29,8 @@ function* moments(protocol: Kind): Generator<Moment> {
   for (const seed of SEEDS) {
     const disks = disksOf(protocol);
     const state = initialState([]);
-    const schedule = drawSchedule(seed, { protocol });
-    const recorded = joined((event) => {
+    const schedule = generateSchedule(seed, { protocol });
+    const recorded = toJournalListener((event) => {
       disks.feed(event);
       reduce(state, event);
     });
@@ -59,7 +59,7 @@ function inOrder(rows: readonly Row[]): Row[] {
   return [...rows].sort((left, right) => left.space.localeCompare(right.space) || left.key - right.key);
 }
 
-function hasHole({ facts }: NodeAtMoment): boolean {
+function hasHole({ facts }: ReconstructedNode): boolean {
   const runs = facts.acceptor?.runs ?? [];
   return runs.some(({ first }, at) => at > 0 && first > (runs[at - 1]?.last ?? 0) + 1);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { carriedEntries } from '../../../../src-main/trace/exchange/carried-entries.ts';
+import { formatCarriedEntries } from '../../../../src-main/trace/exchange/carried-entries.ts';
 
 it.each([
   [
@@ -28,5 +28,5 @@ it.each([
   [{ round: 3 }, undefined],
   [{ entries: null }, undefined],
 ])('names the places in the log that a message is about, and leaves holes out: %j', (body, said) => {
-  expect(carriedEntries(body)).toBe(said);
+  expect(formatCarriedEntries(body)).toBe(said);
 });

@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
-import { beginningOf } from '../../../../src-main/scenarios/beginning.ts';
-import { runHeader } from '../../../../src-main/scenarios/header.ts';
+import { resolveClusterSetup } from '../../../../src-main/scenarios/beginning.ts';
+import { createRunHeader } from '../../../../src-main/scenarios/header.ts';
 import { recordSimulated } from '../../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { sized } from '../../../full-size.ts';
@@ -28,8 +28,8 @@ it.each(Array.from({ length: sized(3, 50) }, (_, at) => at + 1))(
   'seed %i: no effect sorts before its cause in a trace, in its export, or after an import',
   async (seed) => {
     const scenario = parseScenario('at-once.yaml', TEXT);
-    const { options } = beginningOf(scenario);
-    const header = runHeader({ title: '', ...scenario.cluster, protocol: 'raft', options, seed });
+    const { options } = resolveClusterSetup(scenario);
+    const header = createRunHeader({ title: '', ...scenario.cluster, protocol: 'raft', options, seed });
     const traceFile = folder.file('qlab');
     await recordSimulated({ scenario, header, options, folder: folder.file('run'), traceFile });
     const ids = expectCausalOrder(traceFile);

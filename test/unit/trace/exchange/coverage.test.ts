@@ -2,7 +2,7 @@
 import { copyFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import { schemaOf } from '../../../../src-main/trace/migrate/migrate.ts';
+import { schemaForVersion } from '../../../../src-main/trace/migrate/migrate.ts';
 import { FULL_COVERAGE, type Coverage } from '../../../../src-main/trace/model/coverage.ts';
 import { deriveCoverage, formatCoverage } from '../../../../src-main/trace/model/format-coverage.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
@@ -48,7 +48,7 @@ describe('coverage', () => {
     copyFileSync(logs, file);
     const database = openDatabase(file);
     database.exec('DROP TABLE coverage; DROP TABLE fault; PRAGMA user_version = 5');
-    database.exec(schemaOf(5)?.get('fault') ?? '');
+    database.exec(schemaForVersion(5)?.get('fault') ?? '');
     database.close();
     expect(coverageIn(file)).toEqual(LOGS);
   });

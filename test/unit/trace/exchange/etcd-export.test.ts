@@ -1,9 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { changesBetween } from '../../../../src-main/trace/exchange/etcd-changes.ts';
-import { EtcdLines } from '../../../../src-main/trace/exchange/etcd-lines.ts';
+import { diffConfigurations } from '../../../../src-main/trace/exchange/etcd-changes.ts';
+import { EtcdLineGenerator } from '../../../../src-main/trace/exchange/etcd-lines.ts';
 import type { EtcdLine, EtcdMessage } from '../../../../src-main/trace/exchange/etcd-words.ts';
-import { EMPTY_CONFIGURATION, votersOnly } from '../../../../src-main/consensus/configuration.ts';
-import { drawSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import {
+  EMPTY_CONFIGURATION,
+  createVoterConfiguration,
+} from '../../../../src-main/consensus/configuration.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { History } from '../../checks/history.ts';
 import { sampleHeader } from '../sample-run.ts';
@@ -13,7 +16,7 @@ const folder = new Folder();
 afterAll(() => folder.remove());
 
 function linesOf(run: History): EtcdLine[] {
-  const lines = new EtcdLines(['n1', 'n2', 'n3']);
+  const lines = new EtcdLineGenerator(['n1', 'n2', 'n3']);
   return run.events.flatMap((event) => lines.of(event));
 }
 
@@ -60,7 +63,7 @@ describe('a trace in the shape of etcd-io/raft’s', () => {
 
   it('says which change a leader asks for, and goes by the new configuration once that is applied', () => {
     const run = elected();
-    const next = votersOnly(['n1', 'n2', 'n3', 'n4']);
+    const next = createVoterConfiguration(['n1', 'n2', 'n3', 'n4']);
     run.create('n1', next).sync('n1').commit('n1', 2);
     run.record('n1', { kind: 'configuration', stage: 'committed', index: 2, configuration: next });
     run.create('n1', 'c1/1 put x a');
@@ -118,19 +121,19 @@ describe('a trace in the shape of etcd-io/raft’s', () => {
   });
 
   it('names every way in which a member changes, and nothing when a joint configuration is left', () => {
-    const before = { ...votersOnly(['n1', 'n2', 'n3']), learners: ['n4'] };
+    const before = { ...createVoterConfiguration(['n1', 'n2', 'n3']), learners: ['n4'] };
     const joint = {
       ...EMPTY_CONFIGURATION,
       voters: ['n2', 'n3', 'n4'],
       outgoing: ['n1', 'n2', 'n3'],
       learners: ['n5'],
     };
-    expect(changesBetween(before, joint)).toEqual([
+    expect(diffConfigurations(before, joint)).toEqual([
       { nid: '4', action: 'AddNewServer' },
       { nid: '5', action: 'AddLearner' },
       { nid: '1', action: 'RemoveServer' },
     ]);
-    expect(changesBetween(joint, { ...joint, outgoing: [] })).toEqual([]);
+    expect(diffConfigurations(joint, { ...joint, outgoing: [] })).toEqual([]);
   });
 });
 
@@ -143,7 +146,7 @@ describe('the lines of a whole run', () => {
   let written: Written[] = [];
   beforeAll(async () => {
     const file = folder.file('qlab');
-    await writeSimulatedTrace(drawSchedule(7), file, sampleHeader());
+    await writeSimulatedTrace(generateSchedule(7), file, sampleHeader());
     written = folder
       .exported(file, 'etcd-ndjson')
       .trimEnd()

@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import { appliedOf } from '../../../../src-main/trace/model/state.ts';
+import { getAppliedIndex } from '../../../../src-main/trace/model/state.ts';
 import type { NodeState } from '../../../../src-main/trace/model/state.ts';
 import { line, message } from './etcd-lines.ts';
 import type { Line } from './etcd-lines.ts';
@@ -293,7 +293,7 @@ describe('a node of an etcd trace', () => {
   it('does not tell what it applied, which process it is and how long its disk took', async () => {
     const file = await imported(REPLACED);
     const node = nodeAtEnd(file, 'n1');
-    expect(node && appliedOf(node)).toBeNull();
+    expect(node && getAppliedIndex(node)).toBeNull();
     expect(node).toMatchObject({ status: 'running', pid: null, lastSyncNs: null, durableIndex: 2 });
     expect(textsOf(file, 'persist-completed')).toContain("n1's disk holds its log up to 2");
   });

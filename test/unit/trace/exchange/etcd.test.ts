@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { createChecks } from '../../../../src-main/checks/model/checks.ts';
-import { drawSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { sampleHeader } from '../sample-run.ts';
 import { MEMBERS, line, message } from './etcd-lines.ts';
@@ -136,7 +136,7 @@ describe('a trace of etcd-io/raft', () => {
 describe('a trace of ours in the shape of etcd-io/raft’s', () => {
   it('comes back with the same leaders and terms', async () => {
     const file = folder.file('qlab');
-    await writeSimulatedTrace(drawSchedule(7), file, sampleHeader());
+    await writeSimulatedTrace(generateSchedule(7), file, sampleHeader());
     const { out } = await folder.imported(folder.exportedFile(file, 'etcd-ndjson'));
     const elections = [file, out].map((trace) =>
       reading(trace, (open) =>

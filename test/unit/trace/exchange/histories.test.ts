@@ -1,10 +1,10 @@
 import { copyFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import { verdictOf } from '../../../../src-main/cluster/checking.ts';
-import { EdnError, EdnSet, Keyword, readEdn, writeEdn } from '../../../../src-main/trace/exchange/edn.ts';
+import { toRunVerdict } from '../../../../src-main/cluster/checking.ts';
+import { EdnError, EdnSet, EdnKeyword, readEdn, writeEdn } from '../../../../src-main/trace/exchange/edn.ts';
 import type { OperationRow } from '../../../../src-main/trace/model/rows.ts';
-import { drawSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader } from '../sample-run.ts';
@@ -14,7 +14,7 @@ const folder = new Folder();
 let simulated: string;
 beforeAll(async () => {
   simulated = folder.file('qlab');
-  await writeSimulatedTrace(drawSchedule(7), simulated, sampleHeader());
+  await writeSimulatedTrace(generateSchedule(7), simulated, sampleHeader());
 });
 afterAll(() => folder.remove());
 
@@ -36,7 +36,7 @@ describe('EDN', () => {
     expect(end).toBe(text.length);
     expect(value).toEqual(
       new Map<string, unknown>([
-        ['f', new Keyword('cas')],
+        ['f', new EdnKeyword('cas')],
         ['value', [1, 'a"b']],
         ['time', 12],
         ['ok?', true],
@@ -126,7 +126,7 @@ describe('a history of Jepsen or Maelstrom', () => {
     const check = await judged(ops);
     expect(check.linearizability.verdict).toBe('not-linearizable');
     // The finding cites the calls and returns that contradict each other.
-    const [finding] = verdictOf(check).findings;
+    const [finding] = toRunVerdict(check).findings;
     expect(check.linearizability.evidence.map(({ text }) => text)).toHaveLength(4);
     expect(finding?.events).toEqual(check.linearizability.evidence.map(({ id }) => id));
     expect(finding?.event).toBe(finding?.events.at(-1));
@@ -264,9 +264,9 @@ describe('what clients of ours did, as a history', () => {
       const process = op.get('process');
       // The nemesis has a name, and says everything twice.
       if (typeof process !== 'number') continue;
-      const begins = (op.get('type') as Keyword).name === 'invoke';
+      const begins = (op.get('type') as EdnKeyword).name === 'invoke';
       expect(busy.get(process) ?? false).toBe(!begins);
-      busy.set(process, begins || (op.get('type') as Keyword).name === 'info');
+      busy.set(process, begins || (op.get('type') as EdnKeyword).name === 'info');
     }
     expect(busy.size).toBeGreaterThan(1);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { faultsOf } from '../../../../src-main/trace/exchange/history-faults.ts';
+import { deriveFaults } from '../../../../src-main/trace/exchange/history-faults.ts';
 import { readEdnOps } from '../../../../src-main/trace/exchange/history-edn.ts';
 
 /** Makes faults of the nemesis's words, `kill ["n1"]` a line: `2-5 kill n1` began with line 2 and ended with line 5. */
@@ -13,7 +13,7 @@ function faultsIn(...said: readonly string[]): string[] {
   });
   const ops = Array.from(readEdnOps('history.edn', lines), ({ op, line }) => ({ op, at: line.number }));
   const faults = new Map<string, { from: number; to?: number; name: string }>();
-  for (const [at, moments] of faultsOf(ops))
+  for (const [at, moments] of deriveFaults(ops))
     for (const moment of moments) {
       const fault = faults.get(moment.fault);
       if (moment.kind === 'fault-ended') Object.assign(fault ?? {}, { to: at });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loggedNs } from '../../../../src-main/trace/exchange/logged-time.ts';
+import { parseLogTimestamp } from '../../../../src-main/trace/exchange/logged-time.ts';
 import { line } from './etcd-lines.ts';
 import { Folder, reading } from './exchanged.ts';
 
@@ -18,21 +18,21 @@ describe('the time of a logged line', () => {
     ['a date with an offset of RFC 3339', '2023-11-14T16:43:20.250000000-05:30'],
     ['a date with a blank and no offset', '2023-11-14 22:13:20,250'],
   ])('is read from %s', (_how, logged) => {
-    expect(loggedNs(logged)).toBe(MOMENT);
+    expect(parseLogTimestamp(logged)).toBe(MOMENT);
   });
 
   it('is the microsecond that a number means, not the double beside it', () => {
-    expect(loggedNs(1_700_000_000.01)).toBe(1_700_000_000_010_000_000n);
+    expect(parseLogTimestamp(1_700_000_000.01)).toBe(1_700_000_000_010_000_000n);
   });
 
   it('keeps nanoseconds that no number of JavaScript could', () => {
-    expect(loggedNs('2023-11-14T22:13:20.123456789Z')).toBe(1_700_000_000_123_456_789n);
+    expect(parseLogTimestamp('2023-11-14T22:13:20.123456789Z')).toBe(1_700_000_000_123_456_789n);
   });
 
   it.each([['soon'], [''], [-1], [null], [undefined], ['2023-13-14T22:13:20Z'], ['1e9']])(
     'is not known from %s',
     (logged) => {
-      expect(loggedNs(logged)).toBeUndefined();
+      expect(parseLogTimestamp(logged)).toBeUndefined();
     },
   );
 

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { drawSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { exportTrace } from '../../../../src-main/trace/exchange/export.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
-import { expectedObjects } from '../../../../src-main/trace/schema.ts';
+import { expectedSchemaObjects } from '../../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader, writeSampleRun } from '../sample-run.ts';
 import { Folder, reading, statesOf } from './exchanged.ts';
@@ -15,7 +15,7 @@ let simulated: string;
 let exported: string;
 beforeAll(async () => {
   simulated = folder.file('qlab');
-  await writeSimulatedTrace(drawSchedule(7), simulated, { ...sampleHeader(), title: 'Simulated, "7"' });
+  await writeSimulatedTrace(generateSchedule(7), simulated, { ...sampleHeader(), title: 'Simulated, "7"' });
   note(simulated);
   exported = folder.exportedFile(simulated, 'ndjson');
 });
@@ -47,7 +47,7 @@ function note(file: string): void {
 /** Everything that a trace holds, but for how far its spools were read. */
 function contents(file: string): Record<string, unknown[]> {
   const database = openDatabase(file, { readonly: true });
-  const tables = [...expectedObjects()].filter(
+  const tables = [...expectedSchemaObjects()].filter(
     ([name, sql]) => sql.startsWith('CREATE TABLE') && name !== 'spool',
   );
   const rows = tables.map(([name]) => [name, database.prepare(`SELECT * FROM ${name}`).all()] as const);
@@ -190,7 +190,7 @@ describe('our own ndjson', () => {
     await expect(folder.imported(file)).rejects.toThrow(file);
   });
 
-  it('replaces a file only when it is told to, and leaves it as it was after an error', () => {
+  it('replaces a file only when it is told to, and leaves it was after an error', () => {
     const out = folder.write('ndjson', 'mine');
     const asked = {
       traceFile: simulated,

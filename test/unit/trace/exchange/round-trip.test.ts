@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import { runHeader } from '../../../../src-main/scenarios/header.ts';
+import { createRunHeader } from '../../../../src-main/scenarios/header.ts';
 import { readProfile, resolveOptions } from '../../../../src-main/scenarios/profile.ts';
 import { recordSimulated } from '../../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
@@ -53,7 +53,7 @@ async function recorded(course: string): Promise<string> {
   const scenario = parseScenario('there-and-back.yaml', text);
   const { nodes, profile, options: overrides } = scenario.cluster;
   const options = resolveOptions(readProfile(profile), overrides);
-  const header = runHeader({ title: scenario.title, profile, options, nodes, seed: 5, scenario: text });
+  const header = createRunHeader({ title: scenario.title, profile, options, nodes, seed: 5, scenario: text });
   const traceFile = folder.file('qlab');
   await recordSimulated({ scenario, header, options, folder: folder.file('run'), traceFile });
   return traceFile;

@@ -1,7 +1,7 @@
-import type { Apart, Model } from '../model.ts';
+import type { SubsetModel, Model } from '../model.ts';
 import type { Operation } from '../operation.ts';
-import { valueText } from '../value-text.ts';
-import { seenTexts } from './seen-texts.ts';
+import { formatValue } from '../value-text.ts';
+import { createObservedPrefixModel } from './seen-texts.ts';
 
 /** A store with one string per key that supports appends. Every string starts empty. */
 export const appendKeyValue: Model<string> = {
@@ -21,7 +21,7 @@ export const appendKeyValue: Model<string> = {
     }
   },
   identify: (state) => state,
-  describe: (state) => (state === '' ? 'nothing' : valueText(state)),
+  describe: (state) => (state === '' ? 'nothing' : formatValue(state)),
   isKeyed: true,
   reads: ({ call }) => call === 'read',
   needs: ({ call, completed }, other) =>
@@ -29,14 +29,14 @@ export const appendKeyValue: Model<string> = {
   replaces: ({ call }) => call === 'write',
   effectOf: (operation) => (operation.call === 'read' ? undefined : operation),
   apart,
-  seenBy: (history) => seenTexts(appendKeyValue, history),
+  seenBy: (history) => createObservedPrefixModel(appendKeyValue, history),
 };
 
 /**
  * Describes subsets of a history: without some of the appends, a read returns the string without their parts.
  * Returns undefined if the parts cannot be distinguished, in which case a read depends on every write.
  */
-function apart(history: readonly Operation[]): Apart | undefined {
+function apart(history: readonly Operation[]): SubsetModel | undefined {
   const written = history.filter(({ call }) => call !== 'read').map(({ value }) => String(value ?? ''));
   const parts = new Set(written.filter((part) => part !== ''));
   if (parts.size < written.filter((part) => part !== '').length) return undefined;

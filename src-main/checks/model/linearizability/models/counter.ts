@@ -1,10 +1,10 @@
 import type { Model } from '../model.ts';
 import type { Operation, Value } from '../operation.ts';
 import type { SearchResult } from '../search-result.ts';
-import { valueText } from '../value-text.ts';
+import { formatValue } from '../value-text.ts';
 
 /** A counter that starts at 0. Increments may be negative. */
-export const counter: Model<number> = startingWith(0);
+export const counterModel: Model<number> = startingWith(0);
 
 function startingWith(initial: Value): Model<number> {
   const first = Number(initial);
@@ -20,7 +20,7 @@ function startingWith(initial: Value): Model<number> {
     identify: (state) => state,
     search: (operations) => outOfBounds(first, operations),
     startingWith: (value) => startingWith(value) as Model,
-    describe: valueText,
+    describe: formatValue,
     isKeyed: false,
     reads: ({ call }) => call === 'read',
     needs: ({ call, completed }, other) =>

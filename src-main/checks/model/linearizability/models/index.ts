@@ -1,24 +1,24 @@
 import type { Model } from '../model.ts';
 import type { Value } from '../operation.ts';
 import { appendKeyValue } from './append-register.ts';
-import { counter } from './counter.ts';
+import { counterModel } from './counter.ts';
 import { listAppend } from './list-append.ts';
 import { mutex } from './mutex.ts';
 import { queue, unorderedQueue } from './queue.ts';
-import { casRegister, keyValue, register } from './register.ts';
+import { casRegister, keyValueModel, registerModel } from './register.ts';
 import { rwRegister } from './rw-register.ts';
-import { set } from './set.ts';
+import { setModel } from './set.ts';
 
 const MODELS: readonly Model[] = [
-  register,
+  registerModel,
   casRegister,
   mutex,
   queue,
   unorderedQueue,
-  keyValue,
+  keyValueModel,
   appendKeyValue,
-  set,
-  counter,
+  setModel,
+  counterModel,
   listAppend,
   rwRegister,
 ] as readonly Model[];
@@ -26,7 +26,7 @@ const MODELS: readonly Model[] = [
 export const MODEL_NAMES: readonly string[] = MODELS.map(({ name }) => name);
 
 /** A description of each model and the calls that it supports. */
-export const MODEL_WORDS: Readonly<Record<string, string>> = {
+export const MODEL_DESCRIPTIONS: Readonly<Record<string, string>> = {
   register: '`read`, `write`',
   'cas-register': 'the same, plus `cas [old new]`, which fails if the current value is not `old`',
   kv: 'one register per key (`:key`, or `[key value]` as the value), plus `delete`',
@@ -46,9 +46,9 @@ export const MODEL_WORDS: Readonly<Record<string, string>> = {
  *
  * @param initial Overrides the model's initial value.
  */
-export function modelOf(name: string, initial?: Value): Model | undefined {
+export function findModel(name: string, initial?: Value): Model | undefined {
   const model = MODELS.find((one) => one.name === name);
   if (initial === undefined) return model;
   const begun = model?.startingWith?.(initial);
-  return begun === undefined ? undefined : { ...begun, begunWith: initial };
+  return begun === undefined ? undefined : { ...begun, initialValue: initial };
 }

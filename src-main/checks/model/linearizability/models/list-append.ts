@@ -1,8 +1,8 @@
-import type { Apart, Model } from '../model.ts';
-import type { Operation, Step, Value } from '../operation.ts';
+import type { SubsetModel, Model } from '../model.ts';
+import type { Operation, TransactionStep, Value } from '../operation.ts';
 import { orderByPrecedence } from '../precedence.ts';
-import { listText } from '../value-text.ts';
-import { precedenceOfLists } from './list-versions.ts';
+import { formatValueList } from '../value-text.ts';
+import { buildListPrecedence } from './list-versions.ts';
 
 type Lists = ReadonlyMap<string, readonly Value[]>;
 
@@ -15,12 +15,12 @@ export const listAppend: Model<Lists> = {
   identify: (lists) => JSON.stringify([...lists].sort(([a], [b]) => (a < b ? -1 : 1))),
   search(operations) {
     // If each element has a single writer, a read reveals all the appends before it.
-    return hasTwins(operations) ? undefined : orderByPrecedence(operations, precedenceOfLists);
+    return hasDuplicateAppends(operations) ? undefined : orderByPrecedence(operations, buildListPrecedence);
   },
   describe: (lists) =>
     lists.size === 0
       ? 'nothing'
-      : [...lists].map(([key, list]) => `${listText(list)} at key ${key}`).join(' and '),
+      : [...lists].map(([key, list]) => `${formatValueList(list)} at key ${key}`).join(' and '),
   isKeyed: false,
   reads: ({ steps = [] }) => steps.every(({ call }) => call === 'read'),
   needs: ({ steps = [] }, other) =>
@@ -31,7 +31,7 @@ export const listAppend: Model<Lists> = {
     ),
   replaces: () => false,
   effectOf: (operation) => (listAppend.reads(operation) ? undefined : operation),
-  apart: (history) => (hasTwins(history) ? undefined : apart(history)),
+  apart: (history) => (hasDuplicateAppends(history) ? undefined : apart(history)),
 };
 
 function step(state: Lists, { steps = [], result }: Operation): Lists | undefined {
@@ -49,7 +49,7 @@ function isSame(a: readonly Value[], b: readonly Value[]): boolean {
 }
 
 /** Calls `add` for every appended element. */
-function appendedIn(operations: readonly Operation[], add: (key: string, value: Value) => void): void {
+function forEachAppend(operations: readonly Operation[], add: (key: string, value: Value) => void): void {
   for (const { steps = [] } of operations)
     for (const { call, key, value = null } of steps) if (call === 'append') add(key, value);
 }
@@ -58,7 +58,7 @@ class Elements {
   readonly #of = new Map<string, Set<Value>>();
 
   constructor(operations: readonly Operation[]) {
-    appendedIn(operations, (key, value) => {
+    forEachAppend(operations, (key, value) => {
       const known = this.#of.get(key);
       if (known === undefined) this.#of.set(key, new Set([value]));
       else known.add(value);
@@ -74,9 +74,9 @@ class Elements {
   }
 }
 
-function hasTwins(operations: readonly Operation[]): boolean {
+function hasDuplicateAppends(operations: readonly Operation[]): boolean {
   let count = 0;
-  appendedIn(operations, () => count++);
+  forEachAppend(operations, () => count++);
   return new Elements(operations).count < count;
 }
 
@@ -84,7 +84,7 @@ function hasTwins(operations: readonly Operation[]): boolean {
  * Describes subsets of a history. Without the omitted appends, a read returns the remaining elements plus any
  * that were never appended.
  */
-function apart(history: readonly Operation[]): Apart {
+function apart(history: readonly Operation[]): SubsetModel {
   const appended = new Elements(history);
   return {
     needs: () => false,
@@ -93,7 +93,7 @@ function apart(history: readonly Operation[]): Apart {
       const kept = new Elements(few);
       return few.map((operation) => {
         let isPartial = false;
-        const steps = operation.steps?.map((step): Step => {
+        const steps = operation.steps?.map((step): TransactionStep => {
           const { key, list } = step;
           const left = list?.filter((value) => kept.has(key, value) || !appended.has(key, value));
           if (left === undefined || left.length === list?.length) return step;

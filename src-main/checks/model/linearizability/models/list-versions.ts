@@ -3,10 +3,10 @@
  * the writer of the next element follows it.
  */
 import type { Operation, Value } from '../operation.ts';
-import { Precedence, type Place } from '../precedence.ts';
+import { PrecedenceGraph, type PrecedenceVertex } from '../precedence.ts';
 
 /** One transaction's access to one list: the elements that it observed and those that it appended. */
-interface Touch {
+interface ListAccess {
   readonly at: number;
   /** Undefined if the transaction did not read the list or its result is unknown. */
   found: readonly Value[] | undefined;
@@ -14,9 +14,9 @@ interface Touch {
 }
 
 /** @param operations The transactions. No two may append the same element to the same list. */
-export function precedenceOfLists(operations: readonly Operation[]): Precedence {
-  const precedence = new Precedence(operations.length);
-  const lists = new Map<string, Touch[]>();
+export function buildListPrecedence(operations: readonly Operation[]): PrecedenceGraph {
+  const precedence = new PrecedenceGraph(operations.length);
+  const lists = new Map<string, ListAccess[]>();
   for (const [at, operation] of operations.entries()) {
     const touches = touchesOf(at, operation);
     if (touches === undefined) {
@@ -37,8 +37,8 @@ export function precedenceOfLists(operations: readonly Operation[]): Precedence 
 function touchesOf(
   at: number,
   { steps = [], result, completed }: Operation,
-): ReadonlyMap<string, Touch> | undefined {
-  const touches = new Map<string, Touch>();
+): ReadonlyMap<string, ListAccess> | undefined {
+  const touches = new Map<string, ListAccess>();
   for (const { call, key, value = null, list } of steps) {
     const touch = touches.get(key) ?? { at, found: undefined, appended: [] };
     touches.set(key, touch);
@@ -46,23 +46,23 @@ function touchesOf(
     else if (list !== undefined && result !== undefined && completed !== null) {
       const found = list.slice(0, Math.max(0, list.length - touch.appended.length));
       if (!endsWith(list, touch.appended)) return undefined;
-      if (touch.found !== undefined && !isBeginning(touch.found, found, true)) return undefined;
+      if (touch.found !== undefined && !isPrefix(touch.found, found, true)) return undefined;
       touch.found = found;
     }
   }
   return touches;
 }
 
-function orderList(precedence: Precedence, touches: readonly Touch[]): void {
+function orderList(precedence: PrecedenceGraph, touches: readonly ListAccess[]): void {
   const writers = new Map<Value, number>();
   for (const { at, appended } of touches) for (const value of appended) writers.set(value, at);
   const longest = longestOf(touches);
   const places = new Map(longest.map((value, at) => [value, at]));
   const readers = new Map<number, number[]>();
   for (const { at, found, appended } of touches) {
-    if (!isInOnePiece(appended, longest, places)) precedence.never(at);
+    if (!isContiguous(appended, longest, places)) precedence.never(at);
     if (found === undefined) continue;
-    if (!isBeginning([...found, ...appended].slice(0, longest.length), longest)) precedence.never(at);
+    if (!isPrefix([...found, ...appended].slice(0, longest.length), longest)) precedence.never(at);
     const others = readers.get(found.length);
     if (others === undefined) readers.set(found.length, [at]);
     else others.push(at);
@@ -103,11 +103,11 @@ function orderList(precedence: Precedence, touches: readonly Touch[]): void {
  * state and then appended.
  */
 function appendRest(
-  precedence: Precedence,
-  touches: readonly Touch[],
+  precedence: PrecedenceGraph,
+  touches: readonly ListAccess[],
   longest: readonly Value[],
   readers: readonly number[],
-  before: Place,
+  before: PrecedenceVertex,
 ): void {
   const seen = new Set(longest);
   const writers = touches.filter(({ appended }) => appended.some((value) => !seen.has(value)));
@@ -125,7 +125,7 @@ function appendRest(
 }
 
 /** True if the elements that one transaction appended are contiguous, up to the end of the list. */
-function isInOnePiece(
+function isContiguous(
   appended: readonly Value[],
   list: readonly Value[],
   places: ReadonlyMap<Value, number>,
@@ -136,7 +136,7 @@ function isInOnePiece(
 }
 
 /** Returns the longest list that any transaction observed. */
-function longestOf(touches: readonly Touch[]): readonly Value[] {
+function longestOf(touches: readonly ListAccess[]): readonly Value[] {
   let longest: readonly Value[] = [];
   for (const { found } of touches) if (found !== undefined && found.length > longest.length) longest = found;
   return longest;
@@ -147,7 +147,7 @@ function longestOf(touches: readonly Touch[]): readonly Value[] {
  *
  * @param isWhole Requires the two lists to be equal.
  */
-function isBeginning(list: readonly Value[], of: readonly Value[], isWhole = false): boolean {
+function isPrefix(list: readonly Value[], of: readonly Value[], isWhole = false): boolean {
   if (isWhole ? list.length !== of.length : list.length > of.length) return false;
   return list.every((value, at) => value === of[at]);
 }

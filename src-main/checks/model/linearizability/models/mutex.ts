@@ -1,4 +1,4 @@
-import type { Apart, Model } from '../model.ts';
+import type { SubsetModel, Model } from '../model.ts';
 import type { Operation } from '../operation.ts';
 
 /**
@@ -46,7 +46,7 @@ export const mutex: Model<boolean> = {
  * Describes subsets of a history. If each process releases only its own lock, an acquire and its release can
  * be removed as a pair without affecting anything else. Returns undefined otherwise.
  */
-function apart(history: readonly Operation[]): Apart | undefined {
+function apart(history: readonly Operation[]): SubsetModel | undefined {
   const held = new Map<string, Operation>();
   const partners = new Map<string, string>();
   for (const operation of history.toSorted((a, b) => a.invoked - b.invoked)) {

@@ -1,6 +1,6 @@
 import type { Model } from '../model.ts';
 import type { Value } from '../operation.ts';
-import { valueText } from '../value-text.ts';
+import { formatValue } from '../value-text.ts';
 
 /** A FIFO queue. A dequeue from an empty queue returns null. */
 export const queue: Model<readonly Value[]> = {
@@ -15,7 +15,7 @@ export const queue: Model<readonly Value[]> = {
     return items.length === 0 ? items : rest;
   },
   identify: (items) => JSON.stringify(items),
-  describe: (items) => (items.length === 0 ? 'empty' : items.map(valueText).join(', ')),
+  describe: (items) => (items.length === 0 ? 'empty' : items.map(formatValue).join(', ')),
   isKeyed: false,
   reads: () => false,
   // An item that is never dequeued blocks all later ones, so an enqueue depends on every dequeue that may

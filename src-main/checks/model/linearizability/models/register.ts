@@ -1,7 +1,7 @@
 /** Register models, in which a read returns the last value written. */
-import type { Exchange, Model } from '../model.ts';
+import type { ValueTransition, Model } from '../model.ts';
 import type { Operation, Value } from '../operation.ts';
-import { valueText } from '../value-text.ts';
+import { formatValue } from '../value-text.ts';
 
 function step(state: Value, { call, value, expected, result }: Operation): Value | undefined {
   switch (call) {
@@ -24,7 +24,7 @@ function exchange({
   expected = null,
   result,
   completed,
-}: Operation): Exchange | undefined {
+}: Operation): ValueTransition | undefined {
   switch (call) {
     case 'read':
       return result === undefined ? {} : { finds: result };
@@ -81,7 +81,7 @@ function effectOf(operation: Operation): Operation | undefined {
     : operation;
 }
 
-function modelOf(
+function createRegisterModel(
   name: string,
   calls: readonly string[],
   isKeyed: boolean,
@@ -90,12 +90,12 @@ function modelOf(
   return {
     name,
     initial,
-    startingWith: (value) => modelOf(name, calls, isKeyed, value) as Model,
+    startingWith: (value) => createRegisterModel(name, calls, isKeyed, value) as Model,
     calls,
     step,
     identify: (state) => state,
     exchange,
-    describe: (state) => (state === null ? 'nothing' : valueText(state)),
+    describe: (state) => (state === null ? 'nothing' : formatValue(state)),
     isKeyed,
     reads: ({ call }) => call === 'read',
     needs,
@@ -105,8 +105,8 @@ function modelOf(
 }
 
 /** A read/write register that starts as nil. */
-export const register = modelOf('register', ['read', 'write'], false);
+export const registerModel = createRegisterModel('register', ['read', 'write'], false);
 /** A register with compare-and-set, which fails and changes nothing if the comparison does not match. */
-export const casRegister = modelOf('cas-register', ['read', 'write', 'cas'], false);
+export const casRegister = createRegisterModel('cas-register', ['read', 'write', 'cas'], false);
 /** A store with one register per key. */
-export const keyValue = modelOf('kv', ['read', 'write', 'cas', 'delete'], true);
+export const keyValueModel = createRegisterModel('kv', ['read', 'write', 'cas', 'delete'], true);

@@ -1,6 +1,6 @@
 import type { Model } from '../model.ts';
-import type { Operation, Step, Value } from '../operation.ts';
-import { valueText } from '../value-text.ts';
+import type { Operation, TransactionStep, Value } from '../operation.ts';
+import { formatValue } from '../value-text.ts';
 
 /** The maximum number of registers to list in the name of a group. */
 const NAMED_MAX = 4;
@@ -32,8 +32,8 @@ function startingWith(initial: Value): Model<Registers> {
     identify: (registers) => JSON.stringify([...registers].sort(([a], [b]) => (a < b ? -1 : 1))),
     describe: (registers) =>
       registers.size === 0
-        ? valueText(initial)
-        : [...registers].map(([key, value]) => `${valueText(value)} at key ${key}`).join(' and '),
+        ? formatValue(initial)
+        : [...registers].map(([key, value]) => `${formatValue(value)} at key ${key}`).join(' and '),
     startingWith: (value) => startingWith(value) as Model,
     isKeyed: false,
     reads: ({ steps = [] }) => steps.every(({ call }) => call === 'read'),
@@ -50,7 +50,7 @@ function startingWith(initial: Value): Model<Registers> {
   };
 }
 
-function leaves(write: Step, read: Step): boolean {
+function leaves(write: TransactionStep, read: TransactionStep): boolean {
   return write.call === 'write' && write.key === read.key && (write.value ?? null) === read.value;
 }
 
@@ -58,7 +58,7 @@ function leaves(write: Step, read: Step): boolean {
  * Splits transactions into operations on single registers. If the transactions are linearizable, so are these
  * operations, and a violation on one register is quick to find.
  */
-export function registerByRegister(transactions: readonly Operation[]): readonly Operation[] {
+export function splitByRegister(transactions: readonly Operation[]): readonly Operation[] {
   return transactions.flatMap((transaction) => {
     const keys = new Set(transaction.steps?.map(({ key }) => key));
     return [...keys].flatMap((key) => onRegister(transaction, key) ?? []);
@@ -88,24 +88,24 @@ function onRegister(transaction: Operation, key: string): Operation | undefined 
  * Assigns the same key to transactions that are connected through shared registers. Different groups are
  * independent. Writes with an unknown outcome are dropped if no transaction read them.
  */
-export function joined(transactions: readonly Operation[]): readonly Operation[] {
+export function groupBySharedRegisters(transactions: readonly Operation[]): readonly Operation[] {
   const read = new Set(
     transactions.flatMap(({ steps = [], completed }) =>
       completed === null ? [] : steps.flatMap((step) => (step.call === 'read' ? placeOf(step) : [])),
     ),
   );
-  const telling = transactions.filter(
+  const relevant = transactions.filter(
     ({ steps = [], completed }) => completed !== null || steps.some((step) => read.has(placeOf(step))),
   );
   const groups = new Groups();
-  for (const { steps = [] } of telling) groups.join(steps.map(({ key }) => key));
-  return telling.map((transaction) => ({
+  for (const { steps = [] } of relevant) groups.join(steps.map(({ key }) => key));
+  return relevant.map((transaction) => ({
     ...transaction,
     key: groups.nameOf(transaction.steps?.[0]?.key ?? ''),
   }));
 }
 
-function placeOf({ key, value = null }: Step): string {
+function placeOf({ key, value = null }: TransactionStep): string {
   return JSON.stringify([key, value]);
 }
 

@@ -5,27 +5,27 @@ import type { Operation } from '../operation.ts';
  * A prefix of a string that was read: the index of the first such string, and the prefix length. The length
  * is -1 if no read had this prefix.
  */
-interface Beginning {
+interface ObservedPrefix {
   readonly of: number;
   readonly length: number;
 }
 
-const UNSEEN: Beginning = { of: -1, length: -1 };
+const UNSEEN: ObservedPrefix = { of: -1, length: -1 };
 
 /**
  * Returns a model whose states are prefixes of the strings that the history's reads returned. Strings grow
  * with every append and differ for every order, so merging all unobserved strings into one state keeps the
  * search small.
  */
-export function seenTexts(whole: Model<string>, history: readonly Operation[]): Model {
+export function createObservedPrefixModel(whole: Model<string>, history: readonly Operation[]): Model {
   const texts = readIn(history);
-  const places = new Map(texts.map((text) => [text, beginningIn(texts, text)]));
-  const model: Model<Beginning> = {
+  const places = new Map(texts.map((text) => [text, findPrefix(texts, text)]));
+  const model: Model<ObservedPrefix> = {
     ...whole,
-    initial: beginningIn(texts, ''),
+    initial: findPrefix(texts, ''),
     step(state, { call, value, result }) {
       const text = String(value ?? '');
-      if (call === 'write') return beginningIn(texts, text);
+      if (call === 'write') return findPrefix(texts, text);
       if (call === 'append') return appended(texts, state, text);
       if (call !== 'read') return undefined;
       if (result === undefined) return state;
@@ -47,17 +47,17 @@ function readIn(history: readonly Operation[]): readonly string[] {
   return [...new Set(texts)].sort((a, b) => (a < b ? -1 : 1));
 }
 
-function appended(texts: readonly string[], state: Beginning, text: string): Beginning {
+function appended(texts: readonly string[], state: ObservedPrefix, text: string): ObservedPrefix {
   const { of, length } = state;
   const first = texts[of];
   if (first === undefined || text === '') return state;
   return first.startsWith(text, length)
     ? { of, length: length + text.length }
-    : beginningIn(texts, first.slice(0, length) + text);
+    : findPrefix(texts, first.slice(0, length) + text);
 }
 
 /** Finds by binary search the first string that starts with `text`. */
-function beginningIn(texts: readonly string[], text: string): Beginning {
+function findPrefix(texts: readonly string[], text: string): ObservedPrefix {
   let from = 0;
   let to = texts.length;
   while (from < to) {

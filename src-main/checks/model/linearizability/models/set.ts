@@ -1,10 +1,10 @@
-import type { Apart, Model } from '../model.ts';
+import type { SubsetModel, Model } from '../model.ts';
 import type { Operation, Value } from '../operation.ts';
-import { orderByPrecedence, Precedence } from '../precedence.ts';
-import { listText } from '../value-text.ts';
+import { orderByPrecedence, PrecedenceGraph } from '../precedence.ts';
+import { formatValueList } from '../value-text.ts';
 
 /** A grow-only set that starts empty. */
-export const set: Model<readonly Value[]> = {
+export const setModel: Model<readonly Value[]> = {
   name: 'set',
   initial: [],
   calls: ['add', 'read'],
@@ -18,7 +18,7 @@ export const set: Model<readonly Value[]> = {
   },
   identify: (state) => JSON.stringify(state.map((element) => JSON.stringify(element)).sort()),
   search: (operations) => orderByPrecedence(operations, precedenceOf),
-  describe: listText,
+  describe: formatValueList,
   isKeyed: false,
   reads: ({ call }) => call === 'read',
   needs: ({ elements }, other) => other.call === 'add' && elements?.includes(other.value ?? null) === true,
@@ -31,8 +31,8 @@ export const set: Model<readonly Value[]> = {
  * Builds the precedence constraints. In a grow-only set, smaller reads are earlier, and each element was
  * added between the last read without it and the first read with it.
  */
-function precedenceOf(operations: readonly Operation[]): Precedence {
-  const precedence = new Precedence(operations.length);
+function precedenceOf(operations: readonly Operation[]): PrecedenceGraph {
+  const precedence = new PrecedenceGraph(operations.length);
   const reads = operations.flatMap(({ call, completed, elements }, at) =>
     call === 'read' && completed !== null && elements !== undefined
       ? [{ at, elements: new Set(elements) }]
@@ -96,7 +96,7 @@ function bySize(reads: readonly Read[]): readonly (readonly Read[])[] {
  * Describes subsets of a history. Without the omitted adds, a read returns the remaining elements plus any
  * that were never added.
  */
-function apart(history: readonly Operation[]): Apart {
+function apart(history: readonly Operation[]): SubsetModel {
   const addedIn = (operations: readonly Operation[]): Set<Value> =>
     new Set(operations.flatMap(({ call, value = null }) => (call === 'add' ? [value] : [])));
   const added = addedIn(history);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { alignClocks, commonUs } from '../../../../../src-main/trace/exchange/server-logs/clocks.ts';
-import type { Order } from '../../../../../src-main/trace/exchange/server-logs/clock-bounds.ts';
+import { alignClocks, toCommonClock } from '../../../../../src-main/trace/exchange/server-logs/clocks.ts';
+import type { ClockConstraint } from '../../../../../src-main/trace/exchange/server-logs/clock-bounds.ts';
 
 const HOUR_US = 3_600 * 1e6;
 
 /** Server 1 asks and server 0 answers, and the other way round, each on its way for 1 ms. */
-function exchange(atUs: number, aheadUs: number): Order[] {
+function exchange(atUs: number, aheadUs: number): ClockConstraint[] {
   return [
     { from: 0, to: 1, causeUs: atUs, effectUs: atUs + 1_000 + aheadUs },
     { from: 1, to: 0, causeUs: atUs + 1_000 + aheadUs, effectUs: atUs + 2_000 },
@@ -15,7 +15,7 @@ function exchange(atUs: number, aheadUs: number): Order[] {
 describe('clocks of servers', () => {
   it('are as far apart as what both ends logged says, and as sure as the way was short', () => {
     const [, clock] = alignClocks([true, true], exchange(5e6, 3e6));
-    expect(clock?.settings).toEqual([{ fromUs: -Infinity, aheadUs: 3e6, sureUs: 1_000 }]);
+    expect(clock?.settings).toEqual([{ fromUs: -Infinity, aheadUs: 3e6, uncertaintyUs: 1_000 }]);
   });
 
   it('are compared anew where one was set', () => {
@@ -23,14 +23,20 @@ describe('clocks of servers', () => {
     const [, clock] = alignClocks([true, true], orders);
     expect(clock?.settings.map(({ aheadUs }) => Math.round(aheadUs / 1e6))).toEqual([3, 0]);
     if (clock === undefined) return;
-    expect(commonUs(clock, 13e6)).toBe(10e6);
-    expect(commonUs(clock, 31e6)).toBe(31e6);
+    expect(toCommonClock(clock, 13e6)).toBe(10e6);
+    expect(toCommonClock(clock, 31e6)).toBe(31e6);
   });
 
   it('are believed where nothing speaks against them', () => {
     const late = [{ from: 0, to: 1, causeUs: 0, effectUs: 60e6 }];
-    expect(alignClocks([true, true], late)[1]?.settings[0]).toMatchObject({ aheadUs: 0, sureUs: Infinity });
-    expect(alignClocks([true, true], [])[1]?.settings[0]).toMatchObject({ aheadUs: 0, sureUs: Infinity });
+    expect(alignClocks([true, true], late)[1]?.settings[0]).toMatchObject({
+      aheadUs: 0,
+      uncertaintyUs: Infinity,
+    });
+    expect(alignClocks([true, true], [])[1]?.settings[0]).toMatchObject({
+      aheadUs: 0,
+      uncertaintyUs: Infinity,
+    });
   });
 
   it('are believed between bounds that leave room, and not moved to their middle', () => {
@@ -41,7 +47,7 @@ describe('clocks of servers', () => {
         { from: 1, to: 0, causeUs: 10e6, effectUs: 15e6 },
       ],
     );
-    expect(clock?.settings).toEqual([{ fromUs: -Infinity, aheadUs: 0, sureUs: 5e6 }]);
+    expect(clock?.settings).toEqual([{ fromUs: -Infinity, aheadUs: 0, uncertaintyUs: 5e6 }]);
   });
 
   it('are taken to be whole time zones apart where a log names none and little is known', () => {

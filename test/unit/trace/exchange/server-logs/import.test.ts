@@ -8,7 +8,7 @@ import type {
   ImportOptions,
   ImportOutcome,
 } from '../../../../../src-main/trace/exchange/exchange-messages.ts';
-import { toldIndex } from '../../../../../src-main/trace/model/state.ts';
+import { getRecordedIndex } from '../../../../../src-main/trace/model/state.ts';
 import { Folder, FRESH_ID, reading } from '../exchanged.ts';
 import { etcdLog, type Writer } from './written-logs.ts';
 
@@ -154,7 +154,7 @@ describe('logs of the members of etcd', () => {
     expect(Object.values(verdicts)).not.toContain('violated');
     expect(linearizability.verdict).toBe('unknown');
     const { nodes } = reading(out, (trace) => trace.query('stateAt', { atNs: 50e9 }));
-    expect(nodes.map((node) => toldIndex(node, 'commit'))).toEqual([null, null, null]);
+    expect(nodes.map((node) => getRecordedIndex(node, 'commit'))).toEqual([null, null, null]);
   });
 
   it('do not say whose machines they were once the run is redacted', async () => {

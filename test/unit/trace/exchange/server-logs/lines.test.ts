@@ -1,14 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import type { Fact } from '../../../../../src-main/trace/exchange/server-logs/facts.ts';
-import { LogLines } from '../../../../../src-main/trace/exchange/server-logs/log-line.ts';
-import { factsOf, systemOf } from '../../../../../src-main/trace/exchange/server-logs/log-system.ts';
+import type { LogFact } from '../../../../../src-main/trace/exchange/server-logs/facts.ts';
+import { LogLineParser } from '../../../../../src-main/trace/exchange/server-logs/log-line.ts';
+import {
+  parseLogFacts,
+  detectLogSystem,
+} from '../../../../../src-main/trace/exchange/server-logs/log-system.ts';
 import type { LogSystem } from '../../../../../src-main/trace/exchange/server-logs/log-system.ts';
 
-function told(system: LogSystem, text: string): { at: string | null; facts: readonly Fact[] } {
-  const line = new LogLines(2026).read(text);
+function told(system: LogSystem, text: string): { at: string | null; facts: readonly LogFact[] } {
+  const line = new LogLineParser(2026).read(text);
   if (line === undefined) throw new Error(`no line: ${text}`);
   const at = line.atUs === undefined ? null : new Date(line.atUs / 1_000).toISOString();
-  return { at, facts: factsOf(system, line) };
+  return { at, facts: parseLogFacts(system, line) };
 }
 
 const LEADS = [
@@ -174,19 +177,19 @@ describe('a line of a server with hashicorp/raft', () => {
 });
 
 it('tells by its lines which system wrote a log, and nothing of others', () => {
-  expect(systemOf(['noise', '2026-05-01 10:00:03 I | raft: c4 became leader at term 7'])).toBe('etcd');
+  expect(detectLogSystem(['noise', '2026-05-01 10:00:03 I | raft: c4 became leader at term 7'])).toBe('etcd');
   expect(
-    systemOf([
+    detectLogSystem([
       '2026-05-01T10:00:03Z [WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader=',
     ]),
   ).toBe('hashicorp/raft');
   expect(
-    systemOf(['2026-05-01T10:00:03Z [INFO] web: started', '{"msg":"hello","ts":1}', '{"log":']),
+    detectLogSystem(['2026-05-01T10:00:03Z [INFO] web: started', '{"msg":"hello","ts":1}', '{"log":']),
   ).toBeUndefined();
 });
 
 it('goes on into the next year where a carrier names none', () => {
-  const lines = new LogLines(2025);
+  const lines = new LogLineParser(2025);
   const at = (text: string): number =>
     lines.read(`${text} host etcd[1]: c4 became leader at term 7`)?.atUs ?? 0;
   expect(at('Jan  1 00:00:01') - at('Dec 31 23:59:59')).toBeLessThan(0);
