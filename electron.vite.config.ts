@@ -114,7 +114,7 @@ export default defineConfig({
   },
   renderer: {
     root: source('src-renderer'),
-    // Taken out and put in anew by whoever serves the page: see src-main/lab/page.ts.
+    // Taken out and put in anew by whoever serves the page: see src-main/lab/ui-files.ts.
     html: { cspNonce: 'NONCE-OF-THIS-LOAD' },
     plugins: [vue(), tailwindcss(), fontLicences()],
     build: {

@@ -63,7 +63,7 @@ export default tseslint.config(
     ignores: [
       'src-main/desktop/{launcher,packaging}/**',
       'src-main/cli/doctor-in-checkout.ts',
-      'src-main/runtime/started-as.ts',
+      'src-main/runtime/command-text.ts',
     ],
     rules: { 'quorum/typed-commands': 'error' },
   },

@@ -9,10 +9,10 @@ import { clusterCommands } from './features/cluster/cluster-commands.ts';
 import { membershipCommands } from './features/cluster/member-commands.ts';
 import { compareCommands } from './features/compare/compare-commands.ts';
 import CompareDialog from './features/compare/CompareDialog.vue';
-import RunEnding from './features/ending/RunEnding.vue';
+import RunSummaryBar from './features/ending/RunSummaryBar.vue';
 import ExercisePanel from './features/exercises/ExercisePanel.vue';
 import { useExercisesStore } from './features/exercises/exercises-store.ts';
-import HandOverDialog from './features/exchange/HandOverDialog.vue';
+import ExportDialog from './features/exchange/ExportDialog.vue';
 import ImportBars from './features/exchange/ImportBars.vue';
 import { faultCommands } from './features/faults/fault-commands.ts';
 import InjectDialog from './features/faults/InjectDialog.vue';
@@ -21,15 +21,15 @@ import { followingCommands } from './features/following/following-commands.ts';
 import FollowPrompt from './features/following/FollowPrompt.vue';
 import { forkCommands } from './features/fork/fork-commands.ts';
 import ForkDialog from './features/fork/ForkDialog.vue';
-import { syncUrl } from './features/places/address.ts';
+import { syncUrl } from './features/places/sync-url.ts';
 import { linkCommands } from './features/places/link-commands.ts';
 import LinkPrompt from './features/places/LinkPrompt.vue';
 import { playbackCommands } from './features/playback/playback-commands.ts';
 import { reportCommands } from './features/report/report-commands.ts';
 import ReportDialog from './features/report/ReportDialog.vue';
-import { rerunCommands } from './features/runs/again-commands.ts';
-import AgainDialog from './features/runs/AgainDialog.vue';
-import ByHandDialog from './features/runs/ByHandDialog.vue';
+import { rerunCommands } from './features/runs/rerun-commands.ts';
+import RerunDialog from './features/runs/RerunDialog.vue';
+import CommandHistoryDialog from './features/runs/CommandHistoryDialog.vue';
 import RunNotices from './features/runs/RunNotices.vue';
 import { useSampleStore } from './features/runs/sample-store.ts';
 import SampleGuide from './features/runs/SampleGuide.vue';
@@ -112,7 +112,7 @@ onUnmounted(() => {
         <ExercisePanel v-if="view.needsRun && view.name !== 'compare'" />
         <!-- The run summary is hidden while the sample guide shows captions, and in Compare, which shows
              two runs. -->
-        <RunEnding v-if="view.needsRun && view.name !== 'compare' && sample.caption === null" />
+        <RunSummaryBar v-if="view.needsRun && view.name !== 'compare' && sample.caption === null" />
         <main ref="main" class="min-h-0 flex-1 outline-none" tabindex="-1">
           <component :is="current" />
         </main>
@@ -122,15 +122,15 @@ onUnmounted(() => {
     <CommandPalette />
     <InjectDialog />
     <PartitionDialog />
-    <ByHandDialog />
+    <CommandHistoryDialog />
     <ReportDialog />
     <CompareDialog />
     <ForkDialog />
-    <AgainDialog />
+    <RerunDialog />
     <FollowPrompt />
     <BookmarkDialog />
     <LinkPrompt />
     <DropArea />
-    <HandOverDialog />
+    <ExportDialog />
   </ConfigProvider>
 </template>

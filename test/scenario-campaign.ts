@@ -13,9 +13,9 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import type { TraceCheck } from '../src-main/checks/model/verdict.ts';
-import type { Engine, ScenarioResult } from '../src-main/scenarios/judge.ts';
+import type { Engine, ScenarioResult } from '../src-main/scenarios/evaluate-scenario.ts';
 import type { ProtocolId } from '../src-main/consensus/protocols.ts';
-import { applicableProtocols } from '../src-main/scenarios/beginning.ts';
+import { applicableProtocols } from '../src-main/scenarios/cluster-setup.ts';
 import { bugScenarios, shippedScenarios, type ShippedScenario } from '../src-main/scenarios/scenario.ts';
 
 const root = path.resolve(import.meta.dirname, '..');

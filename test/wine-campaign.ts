@@ -10,7 +10,7 @@ import type { TraceCheck } from '../src-main/checks/model/verdict.ts';
 import { ensureBuilt } from '../src-main/desktop/launcher/build.ts';
 import { addSqlite } from '../src-main/desktop/packaging/app.ts';
 import { stagePackageFiles } from '../src-main/desktop/packaging/stage.ts';
-import type { ScenarioResult } from '../src-main/scenarios/judge.ts';
+import type { ScenarioResult } from '../src-main/scenarios/evaluate-scenario.ts';
 import { openDatabase } from '../src-main/trace/sqlite.ts';
 import { cached } from './e2e/runtime/cache.ts';
 import { runCommand } from './e2e/runtime/command.ts';

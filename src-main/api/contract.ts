@@ -22,7 +22,7 @@ import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { ForkedFrom, QueryName, TraceStatus } from '../trace/model/queries.ts';
 import type { BookmarkRow } from '../trace/model/rows.ts';
 import type { Command, CommandResult } from '../trace/model/commands.ts';
-import type { CourseSummary, ExerciseAttempt, ExerciseNote } from './exercise-shown.ts';
+import type { CourseSummary, ExerciseAttempt, ExerciseNote } from './exercise-types.ts';
 
 /** UUIDv7. */
 export type RunId = string;

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { Cluster } from '../cluster/cluster.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
-import { dropReason } from '../node/faults/link-door.ts';
+import { dropReason } from '../node/faults/link-filter.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { allLinks } from '../trace/model/faults/links.ts';

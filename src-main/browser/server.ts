@@ -7,12 +7,12 @@ import { pipeline } from 'node:stream/promises';
 import { WebSocketServer } from 'ws';
 import { CALL_BYTES_MAX } from '../api/limits.ts';
 import { formatLink, parseLink } from '../api/links.ts';
-import { commandText } from '../runtime/started-as.ts';
+import { commandText } from '../runtime/command-text.ts';
 import { createLab, type Lab } from '../lab/lab.ts';
 import { UploadTooLargeError } from '../lab/upload.ts';
-import { getUiFolder, readUiFile } from '../lab/page.ts';
-import { BrowserAuth } from './admission.ts';
-import { serveApiOverWebSocket } from './carrier.ts';
+import { getUiFolder, readUiFile } from '../lab/ui-files.ts';
+import { BrowserAuth } from './auth.ts';
+import { serveApiOverWebSocket } from './websocket-api.ts';
 
 const CLOSE_MS_MAX = 1_000;
 

@@ -6,7 +6,7 @@ import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
 import { benchFaults, type FaultBenchResult } from '../bench/faults.ts';
 import { PROTOCOLS } from '../consensus/protocols.ts';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
-import { describeIgnoredOptions } from '../scenarios/beginning.ts';
+import { describeIgnoredOptions } from '../scenarios/cluster-setup.ts';
 import { readProfile } from '../scenarios/profile.ts';
 import { countSplits, type CountedSplits } from '../experiments/split-votes/count-splits.ts';
 import { measureThroughput, type ThroughputResult, type ThroughputLevel } from '../bench/throughput.ts';

@@ -11,7 +11,7 @@ import { LINEARIZABILITY, type RuleId } from '../checks/model/rule-book.ts';
 import { explainCoverageGap } from '../checks/model/rule-needs.ts';
 import { describeStaleness } from '../checks/model/staleness.ts';
 import type { CheckProgress, FindingWithEvidence } from '../checks/model/verdict.ts';
-import { checkTraceFile, toRunVerdict, type TraceCheck } from '../cluster/checking.ts';
+import { checkTraceFile, toRunVerdict, type TraceCheck } from '../cluster/check-trace-file.ts';
 import { migrateTrace } from '../cluster/migration.ts';
 import { ReaderProcess } from '../cluster/reader-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
@@ -20,7 +20,7 @@ import { isClientHistory, isProtocolTrace } from '../trace/model/coverage.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import { getRuleOutcome } from '../trace/model/rule-outcome.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
-import { fileNeedsMigration } from '../trace/reader/refusal.ts';
+import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
 import { INITIAL_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';
 import { print, printJson, formatTextTable, UsageError } from './output.ts';
 

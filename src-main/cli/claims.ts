@@ -8,11 +8,11 @@ import { readBuiltInClaims, type ClaimFile } from '../experiments/claims/claim-f
 import { claimsRoot } from '../experiments/claims/reports.ts';
 import { withClaimsEngine, folderForClaims, runClaims } from '../experiments/claims/run-claims.ts';
 import { CLAIMS_SOURCE } from '../experiments/model/claim.ts';
-import { ENGINES, type Engine } from '../scenarios/judge.ts';
+import { ENGINES, type Engine } from '../scenarios/evaluate-scenario.ts';
 import type { ClaimMetric, ClaimReport } from '../experiments/model/claim.ts';
 import { ResultsFileError } from '../experiments/trials/results-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
-import { formatNoise } from './experiment-words.ts';
+import { formatNoise } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from './interruptible.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 

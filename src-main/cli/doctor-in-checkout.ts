@@ -8,7 +8,7 @@ import {
   checkDisplay,
   checkSandbox,
   thisMachine,
-} from '../desktop/launcher/can-start.ts';
+} from '../desktop/launcher/startup-checks.ts';
 import { findElectron } from '../desktop/launcher/electron-binary.ts';
 import { resourceFolder } from '../runtime/resources.ts';
 import type { DiagnosticResult } from './doctor.ts';

@@ -13,7 +13,7 @@ import { resultRows, resultsCsv, resultWarnings } from '../exercises/model/resul
 import type { Student } from '../exercises/model/results.ts';
 import { readResults } from '../exercises/results-file.ts';
 import { readText } from '../scenarios/text-file.ts';
-import { writeFileAtomically } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { labVersion } from '../runtime/version.ts';
 import { addBomIfNeeded, printableCsv } from '../trace/model/csv.ts';
 import { readDeclaredFormat } from '../trace/model/file-formats.ts';

@@ -12,13 +12,13 @@ import {
   type AttemptScript,
 } from '../exercises/play.ts';
 import { playRecorded } from '../exercises/play-recorded.ts';
-import { verifyExercise, type ExerciseVerification } from '../exercises/proof.ts';
+import { verifyExercise, type ExerciseVerification } from '../exercises/verify-exercise.ts';
 import { randomSeed } from '../scenarios/header.ts';
-import { ENGINES, type Engine } from '../scenarios/judge.ts';
+import { ENGINES, type Engine } from '../scenarios/evaluate-scenario.ts';
 import { gradeFiles, formatGrade, type GradeOutputOptions } from './exercise-grades.ts';
 import { onInterrupt } from './interruptible.ts';
 import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
-import { chooseRunLocation } from './run-place.ts';
+import { chooseRunLocation } from './run-location.ts';
 
 interface EngineFlags {
   engine: string;

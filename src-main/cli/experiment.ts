@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
 import { describeEnvironment } from '../scenarios/header.ts';
-import { ENGINES } from '../scenarios/judge.ts';
+import { ENGINES } from '../scenarios/evaluate-scenario.ts';
 import { TIMEOUT_MS, TRIALS_MAX, type TimeoutRange } from '../experiments/model/results.ts';
 import {
   assertTrialsRunHere,
@@ -17,14 +17,18 @@ import {
   filterGridPoints,
   type Experiment,
 } from '../experiments/trials/experiment.ts';
-import { buildTimeoutExperiment, RANGES_EXPERIMENT } from '../experiments/trials/own-ranges.ts';
-import { chooseResultsFolder, resultsFileIn, type ResultsLocation } from '../experiments/trials/place.ts';
+import { buildTimeoutExperiment, RANGES_EXPERIMENT } from '../experiments/trials/timeout-experiment.ts';
+import {
+  chooseResultsFolder,
+  resultsFileIn,
+  type ResultsLocation,
+} from '../experiments/trials/results-location.ts';
 import { ResultsFile, ResultsFileError } from '../experiments/trials/results-file.ts';
 import { runExperiment } from '../experiments/trials/run-experiment.ts';
 import { summarizeExperiment, type PointSummary } from '../experiments/trials/summary.ts';
 import { openDataRoot } from '../lab/data-root.ts';
 import { runClaimsCommand } from './claims.ts';
-import { describeOutcome, type ExperimentOutcome } from './experiment-words.ts';
+import { describeOutcome, type ExperimentOutcome } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from './interruptible.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 

@@ -23,15 +23,15 @@ import {
   type PreparedFork,
   type ReplaySource,
 } from '../scenarios/fork.ts';
-import { actionsToScenario } from '../scenarios/forking/scenario-of-actions.ts';
+import { actionsToScenario } from '../scenarios/forking/actions-to-scenario.ts';
 import { toOptionChanges } from '../scenarios/options.ts';
 import type { OptionOverrides } from '../scenarios/options-schema.ts';
-import type { ExpectationResult } from '../scenarios/performing/met.ts';
+import type { ExpectationResult } from '../scenarios/performing/expectation-result.ts';
 import { runScenario } from '../scenarios/run-scenario.ts';
 import { parseScenario, readScenario, type Scenario } from '../scenarios/scenario.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
-import { RecordingRegistry } from '../lab/recordings.ts';
+import { RecordingRegistry } from '../lab/recording-registry.ts';
 import { withRunFolder } from '../lab/run-folder.ts';
 import type { OptionChanges } from '../consensus/protocols.ts';
 import { readActions } from '../simulation/schedule/read.ts';
@@ -40,8 +40,8 @@ import { formatTimestamp } from '../trace/model/time-format.ts';
 import { runInterruptibly } from './interruptible.ts';
 import { addOptionFlag, readOptionFlags } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
-import { validateTracePath, chooseRunLocation, type RunOutputLocation } from './run-place.ts';
-import { assertRunsHere } from '../scenarios/beginning.ts';
+import { validateTracePath, chooseRunLocation, type RunOutputLocation } from './run-location.ts';
+import { assertRunsHere } from '../scenarios/cluster-setup.ts';
 
 interface ForkFlags {
   at: string;

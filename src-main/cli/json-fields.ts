@@ -1,7 +1,7 @@
 /** Descriptions of the `--json` output fields. The tables in the manual are generated from them. */
 import type { ThroughputResult, TracedLevel } from '../bench/throughput.ts';
 import type { TraceBenchResult } from '../bench/traces.ts';
-import type { ScenarioResult } from '../scenarios/judge.ts';
+import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import type { SimulationReport } from './simulate.ts';
 
 type Fields<Printed> = Readonly<Record<keyof Printed, string>>;

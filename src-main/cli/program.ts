@@ -1,11 +1,11 @@
 /** Sets up the commands, runs the requested one, and maps its errors to exit codes. */
 import { Command, CommanderError } from 'commander';
-import { recoverAfterCrash } from '../lab/after-the-dead.ts';
-import { TraceOpenError } from '../trace/reader/trace-refused.ts';
+import { recoverAfterCrash } from '../lab/crash-recovery.ts';
+import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import { exitWhenNpmExits } from '../runtime/npm.ts';
 import { labVersion } from '../runtime/version.ts';
-import { getErrorMessage } from '../runtime/reason.ts';
-import { commandText } from '../runtime/started-as.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
+import { commandText } from '../runtime/command-text.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import { COMMANDS, type AddCommand } from './commands.ts';
 import { escapeControlCharacters, printProgress, UsageError } from './output.ts';

@@ -2,18 +2,18 @@
  * `quorum-lab run SCENARIO`: runs one scenario on real processes or in the simulation, and prints its
  * verdict.
  */
-import { commandText } from '../runtime/started-as.ts';
+import { commandText } from '../runtime/command-text.ts';
 import { PROTOCOLS } from '../consensus/protocols.ts';
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { DEFAULT_WINDOW_RETENTION } from '../cluster/windows-kept.ts';
-import { assertRunsHere, resolveClusterSetup, describeIgnoredOptions } from '../scenarios/beginning.ts';
+import { assertRunsHere, resolveClusterSetup, describeIgnoredOptions } from '../scenarios/cluster-setup.ts';
 import { needsAckTimes } from '../scenarios/expectations.ts';
 import { randomSeed, createRunHeader } from '../scenarios/header.ts';
 import { DURATION_MS_MAX, parseDuration } from '../scenarios/duration.ts';
 import { findLeader } from '../control/live-state.ts';
 import { isSoak } from '../scenarios/performing/soak.ts';
-import { ENGINES, type ScenarioResult } from '../scenarios/judge.ts';
+import { ENGINES, type ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 import { runScenario } from '../scenarios/run-scenario.ts';
 import { readScenario, shippedScenario, shippedScenarios, type Scenario } from '../scenarios/scenario.ts';
 import { parseSize } from '../scenarios/size.ts';
@@ -27,8 +27,8 @@ import { FinishingReport } from './finishing-report.ts';
 import { onInterrupt } from './interruptible.ts';
 import { addOptionFlag, applyOptionFlags, readBug, readOptionFlags, readProtocol } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
-import { formatScenarioResult } from './result-words.ts';
-import { chooseRunLocation } from './run-place.ts';
+import { formatScenarioResult } from './format-scenario-result.ts';
+import { chooseRunLocation } from './run-location.ts';
 
 interface RunFlags {
   engine: string;

@@ -4,7 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { writeFileAtomically } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { createRunHeader } from '../scenarios/header.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { openDataRoot } from '../lab/data-root.ts';
@@ -12,7 +12,11 @@ import { runCampaign, type CampaignListener, type CampaignResult } from '../simu
 import type { RunFinding } from '../simulation/engine/finding.ts';
 import { runSchedule } from '../simulation/run.ts';
 import { simulatedBugsOf, type SimulatedBug } from '../simulation/schedule/bias.ts';
-import { generateSchedule, RANDOM_CLUSTER_SIZES, type ScheduleRequest } from '../simulation/schedule/draw.ts';
+import {
+  generateSchedule,
+  RANDOM_CLUSTER_SIZES,
+  type ScheduleRequest,
+} from '../simulation/schedule/generate.ts';
 import { readSchedule } from '../simulation/schedule/read.ts';
 import { countScheduledEvents, type Schedule } from '../simulation/schedule/schedule.ts';
 import { shrinkSchedule } from '../simulation/shrink.ts';

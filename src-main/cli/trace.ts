@@ -8,13 +8,13 @@ import type { Command } from 'commander';
 import { ReaderProcess } from '../cluster/reader-process.ts';
 import { Reaper } from '../cluster/reaper.ts';
 import { TraceVerifier } from '../cluster/verification.ts';
-import { getErrorMessage } from '../runtime/reason.ts';
-import { writeFileAtomically } from '../runtime/whole-file.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
+import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { parseDuration } from '../scenarios/duration.ts';
 import { openDataRoot, type DataRoot } from '../lab/data-root.ts';
 import { EVENT_KINDS, type EventKind } from '../trace/model/events.ts';
 import type { EventFilter } from '../trace/model/queries.ts';
-import { termToCell } from '../trace/model/protocol-words.ts';
+import { termToCell } from '../trace/model/protocol-vocabulary.ts';
 import { isLeaderlessProtocol, getVocabulary } from '../trace/model/protocols.ts';
 import { getAppliedIndex, getRecordedIndex } from '../trace/model/state.ts';
 import { formatEventTimestamp, formatTimestamp } from '../trace/model/time-format.ts';
@@ -170,7 +170,7 @@ async function finishRecording(file: string, reaper: Reaper): Promise<void> {
     return; // Without a data folder, no spool locations are registered.
   }
   if (!existsSync(root.recordings) || readdirSync(root.recordings).length === 0) return;
-  const { RecordingRegistry } = await import('../lab/recordings.ts');
+  const { RecordingRegistry } = await import('../lab/recording-registry.ts');
   await new RecordingRegistry(root.recordings).finish(file, reaper, (backlogBytes) =>
     printProgress(`Recovering unrecorded events: ${Math.ceil(backlogBytes / 2 ** 20)} MiB left.`),
   );

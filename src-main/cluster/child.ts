@@ -1,6 +1,6 @@
 /** Starts a child process of the lab, exchanges messages with it and stops it. */
 import { fork, type ChildProcess, type Serializable } from 'node:child_process';
-import { childEntryPath, type ChildKind } from './children.ts';
+import { childEntryPath, type ChildKind } from './child-entries.ts';
 import { compileCacheFolder } from './compile-cache.ts';
 import type { Reaper } from './reaper.ts';
 

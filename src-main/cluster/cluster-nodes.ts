@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../consensus/configuration.ts';
-import { mergeOptionChanges } from '../consensus/protocol-record.ts';
+import { mergeOptionChanges } from '../consensus/protocol-definition.ts';
 import type { OptionChanges } from '../consensus/protocols.ts';
 import type { Configuration, NodeId, StorageId } from '../consensus/replica.ts';
 import type { RestoredNode } from '../node/restore/restore-messages.ts';

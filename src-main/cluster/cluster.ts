@@ -5,7 +5,7 @@ import type { RecordedCommand } from '../trace/model/commands.ts';
 import { randomUUID } from 'node:crypto';
 import { parseProtocolId, type OptionChanges, type ProtocolId } from '../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../consensus/replica.ts';
-import { validateCrashPoint } from '../node/faults/missed-points.ts';
+import { validateCrashPoint } from '../node/faults/validate-crash-point.ts';
 import type {
   CallResult,
   ClientCall,
@@ -17,20 +17,20 @@ import type { EventId, FaultId, Nanoseconds } from '../trace/model/events.ts';
 import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/rows.ts';
 import type { ClusterConfig } from './cluster-config.ts';
-import type { HealResult } from './fault-book.ts';
-import { LoadUnavailableError, type Workload } from './load.ts';
+import type { HealResult } from './fault-manager.ts';
+import { LoadUnavailableError, type Workload } from './load-supervisor.ts';
 import type { NamedProcesses } from './memory-log.ts';
 import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
 import { RejectedError } from './refused.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { ClusterRun, type ClusterRunResult, type ClusterEvents } from './run.ts';
-import { NodeLifecycle } from './turnover.ts';
+import { NodeLifecycle } from './node-lifecycle.ts';
 import { explainPauseUnsupported } from '../runtime/platform.ts';
 
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
 export { RejectedError } from './refused.ts';
 export type { ClusterRunResult, ClusterEvents } from './run.ts';
-export type { Workload } from './load.ts';
+export type { Workload } from './load-supervisor.ts';
 
 /** A cluster of Quorum Lab's own node processes. */
 export class Cluster implements RunningCluster {

@@ -15,9 +15,9 @@ import type {
   ExchangeProgress,
   ToExchange,
 } from '../trace/exchange/exchange-messages.ts';
-import { removePartialOutput } from '../trace/exchange/unfinished.ts';
+import { removePartialOutput } from '../trace/exchange/partial-output.ts';
 import { LabChildProcess, type ChildExit } from './child.ts';
-import { ProcessWatchdog, type ProcessLimits } from './process-watch.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface ExchangeTask<T> {

@@ -1,12 +1,12 @@
 /** Applies faults to a node's process and disk from outside the process. */
 import { randomInt } from 'node:crypto';
 import { explainCannotCorrupt, restoreDiskCopy, flipRandomBit, wipeDisk } from '../node/disk/disk-damage.ts';
-import { applyPowerLoss } from '../node/disk/platter.ts';
+import { applyPowerLoss } from '../node/disk/power-loss.ts';
 import { randomStream } from '../node/random.ts';
 import { explainPauseUnsupported } from '../runtime/platform.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
-import { checkFaultPrecondition } from '../trace/model/faults/refusals.ts';
+import { checkFaultPrecondition } from '../trace/model/faults/preconditions.ts';
 import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
 import { RejectedError } from './refused.ts';
 

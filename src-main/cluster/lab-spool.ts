@@ -1,10 +1,10 @@
 /**
  * Records the lab's own actions and observations, with the source `lab`. Every event is flushed immediately.
  */
-import { getErrorMessage } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import type { EventId, EventPayload } from '../trace/model/events.ts';
-import { openSpool, type Spool } from '../trace/spool/unrecorded.ts';
+import { openSpool, type Spool } from '../trace/spool/open-spool.ts';
 
 export class LabSpool {
   readonly #spool: Spool;

@@ -5,7 +5,7 @@
 import { statSync } from 'node:fs';
 import type { FromWriter, ToWriter } from '../trace/trace-messages.ts';
 import { LabChildProcess } from './child.ts';
-import { ProcessWatchdog, type ProcessLimits } from './process-watch.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface MigrationLimits extends ProcessLimits {

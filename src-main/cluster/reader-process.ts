@@ -3,13 +3,13 @@
  * untrusted input.
  */
 import { statSync } from 'node:fs';
-import { TraceOpenError } from '../trace/reader/trace-refused.ts';
+import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { FromReader, ToReader } from '../trace/trace-messages.ts';
-import { fileNeedsMigration } from '../trace/reader/refusal.ts';
+import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
 import { LabChildProcess, READY_MS_MAX } from './child.ts';
 import { migrationLimits, type MigrationLimits } from './migration.ts';
-import { ProcessWatchdog, type ProcessLimits } from './process-watch.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
 import type { Reaper } from './reaper.ts';
 
 export interface ReadingOptions {
@@ -43,7 +43,7 @@ const LOW_LATENCY_FLAGS = [
 ];
 const OPENING_MS_MAX = 1_000;
 const OPENING_MS_PER_MIB_MAX = 15;
-/** Larger traces are only partly inspected when they are opened (see `foreign.ts`). */
+/** Larger traces are only partly inspected when they are opened (see `check-external-trace.ts`). */
 const INSPECTED_MIB_MAX = 32;
 const QUERY_LIMITS: ProcessLimits = { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 3_000, wallMsMax: QUERY_MS_MAX };
 

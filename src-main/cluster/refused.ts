@@ -1,1 +1,1 @@
-export { RejectedError } from '../trace/model/refused.ts';
+export { RejectedError } from '../trace/model/rejected-error.ts';

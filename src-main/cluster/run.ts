@@ -19,8 +19,8 @@ import {
   type ClusterConfig,
 } from './cluster-config.ts';
 import { ClusterNodes } from './cluster-nodes.ts';
-import { FaultManager } from './fault-book.ts';
-import { FreezeOnFinding } from './finding-freeze.ts';
+import { FaultManager } from './fault-manager.ts';
+import { FreezeOnFinding } from './freeze-on-finding.ts';
 import {
   verifyCommittedEntries,
   recordForkOrigin,
@@ -28,15 +28,15 @@ import {
   type ForkedCluster,
 } from './forked-start.ts';
 import { LabSpool } from './lab-spool.ts';
-import { CheckerSupervisor, type RunVerdict } from './live-checking.ts';
-import { LoadSupervisor } from './load.ts';
+import { CheckerSupervisor, type RunVerdict } from './checker-supervisor.ts';
+import { LoadSupervisor } from './load-supervisor.ts';
 import { STOP_GRACE_MS } from './member.ts';
-import { NodeSupervisor } from './node-child.ts';
+import { NodeSupervisor } from './node-supervisor.ts';
 import { ClusterPorts } from './ports.ts';
 import { Reaper } from './reaper.ts';
-import { RecorderSupervisor } from './recording.ts';
+import { RecorderSupervisor } from './recorder-supervisor.ts';
 import type { ForkedStart } from './restore-disks.ts';
-import { StepMode } from './stepping.ts';
+import { StepMode } from './step-mode.ts';
 import { readQuorums } from '../trace/model/quorums.ts';
 
 export interface ClusterEvents {

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import type { FromReader, ToReader, VerifiedPart } from '../trace/trace-messages.ts';
 import { LabChildProcess } from './child.ts';
-import { ProcessWatchdog, type ProcessLimits } from './process-watch.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
 import { readProcessUsage } from './process-usage.ts';
 import type { Reaper } from './reaper.ts';
 

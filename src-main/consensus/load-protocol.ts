@@ -5,7 +5,7 @@
 import type { AnyProtocol, ProtocolId } from './protocols.ts';
 
 export const PROTOCOL_LOADERS: Readonly<Record<ProtocolId, () => Promise<AnyProtocol>>> = {
-  raft: async () => (await import('./raft/record.ts')).RAFT,
-  paxos: async () => (await import('./paxos/record.ts')).PAXOS,
-  'basic-paxos': async () => (await import('./basic-paxos/record.ts')).BASIC_PAXOS,
+  raft: async () => (await import('./raft/definition.ts')).RAFT,
+  paxos: async () => (await import('./paxos/definition.ts')).PAXOS,
+  'basic-paxos': async () => (await import('./basic-paxos/definition.ts')).BASIC_PAXOS,
 };

@@ -2,8 +2,8 @@
  * Timers and options shared by all leader-based protocols. They have the same names, meanings and defaults
  * everywhere, so one profile works for each protocol.
  */
-import type { NumberOptionSchema, OptionSchema, IntegerOptionSchema } from './option-form.ts';
-import type { Timers } from './protocol-record.ts';
+import type { NumberOptionSchema, OptionSchema, IntegerOptionSchema } from './option-schema.ts';
+import type { Timers } from './protocol-definition.ts';
 import type { Milliseconds } from './replica.ts';
 
 export interface LogOptions extends Timers {

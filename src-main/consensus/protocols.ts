@@ -2,16 +2,16 @@
  * The registry of protocols. `trace/model/protocols.ts` defines how their traces are interpreted. Checks,
  * crash points and disk audits stay in their own layers, each in a record keyed by {@link ProtocolId}.
  */
-import type { OptionUpdates, Protocol } from './protocol-record.ts';
+import type { OptionUpdates, Protocol } from './protocol-definition.ts';
 import type { BasicPaxosOptions } from './basic-paxos/options.ts';
 import type { BasicPaxosBug } from './basic-paxos/planted-bugs.ts';
-import { BASIC_PAXOS } from './basic-paxos/record.ts';
+import { BASIC_PAXOS } from './basic-paxos/definition.ts';
 import type { PaxosOptions } from './paxos/options.ts';
 import type { PaxosBug } from './paxos/planted-bugs.ts';
-import { PAXOS } from './paxos/record.ts';
+import { PAXOS } from './paxos/definition.ts';
 import type { RaftOptions } from './raft/options.ts';
 import type { RaftBug } from './raft/planted-bugs.ts';
-import { RAFT } from './raft/record.ts';
+import { RAFT } from './raft/definition.ts';
 
 /** Add a new protocol here first. The compiler then reports every record that lacks it. */
 export interface Protocols {

@@ -3,7 +3,7 @@ import type { LogIndex, NodeId } from '../consensus/replica.ts';
 import type { EventId, TraceEvent } from '../trace/model/events.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { NodeState } from '../trace/model/state.ts';
-import { realClock, type ControlClock } from './stage.ts';
+import { realClock, type ControlClock } from './control-clock.ts';
 
 /** A node's receipt of an operator command, with the reason if it rejected the command. */
 export interface CommandReceipt {

@@ -4,14 +4,18 @@
  * retries on the new leader.
  */
 import { isJoint, isMember, isVoter } from '../consensus/members.ts';
-import { RejectedError } from '../trace/model/refused.ts';
+import { RejectedError } from '../trace/model/rejected-error.ts';
 import { changeConfiguration, isChangeRejected } from '../consensus/configuration.ts';
 import { getProtocol, type OptionChanges } from '../consensus/protocols.ts';
 import type { Configuration, MembershipChange, NodeId, OperatorInput } from '../consensus/replica.ts';
 import type { EventId } from '../trace/model/events.ts';
 import type { NodeState } from '../trace/model/state.ts';
-import { CommandDeadline, CommandTimeoutError, type CommandContext } from './bound.ts';
-import { committedConfiguration, includesChanges, type MembershipTransition } from './committed.ts';
+import { CommandDeadline, CommandTimeoutError, type CommandContext } from './command-deadline.ts';
+import {
+  committedConfiguration,
+  includesChanges,
+  type MembershipTransition,
+} from './committed-configuration.ts';
 import {
   findCommitIndex,
   findLeader,

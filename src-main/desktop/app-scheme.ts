@@ -1,6 +1,6 @@
 /** Serves the built page at `app://lab/`, the origin of the window. Nothing else is served there. */
 import { protocol, type Session } from 'electron';
-import { readUiFile } from '../lab/page.ts';
+import { readUiFile } from '../lab/ui-files.ts';
 
 const SCHEME = 'app';
 const HOST = 'lab';

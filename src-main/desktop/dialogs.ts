@@ -1,7 +1,7 @@
 /** Native file and error dialogs. */
 import path from 'node:path';
 import { dialog, type BrowserWindow, type FileFilter } from 'electron';
-import { getErrorMessage } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
 import type { LastFolders } from './last-folders.ts';
 
 /** Asks for a trace or several server logs. Returns their paths, or an empty list if the user cancelled. */

@@ -4,7 +4,7 @@
  */
 import type { IpcMainEvent, IpcMainInvokeEvent, WebContents } from 'electron';
 import { CALL_BYTES_MAX, REPORT_BYTES_MAX } from '../api/limits.ts';
-import { getErrorMessage } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
 import { channels, type IpcReply, type SnapshotMessage } from './channels.ts';
 import { isAppUrl } from './app-scheme.ts';
 

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { writeFileAtomically } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/atomic-write.ts';
 
 const shape = z.object({ open: z.string().optional(), save: z.string().optional() });
 type Use = keyof z.infer<typeof shape>;

@@ -1,7 +1,7 @@
 /** Saves the window's position and size across restarts, in a file in the data folder. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { writeFileAtomically } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/atomic-write.ts';
 
 const shape = z.object({
   format: z.literal('quorum-lab-window'),

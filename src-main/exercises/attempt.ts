@@ -11,7 +11,7 @@ import {
   type ConditionSource,
   type ConditionBaseline,
 } from '../scenarios/performing/conditions.ts';
-import { EventFoldCache } from '../scenarios/performing/happenings.ts';
+import { EventFoldCache } from '../scenarios/performing/event-fold-cache.ts';
 import {
   eventId,
   type EventId,
@@ -21,7 +21,7 @@ import {
 } from '../trace/model/events.ts';
 import { initialState, reduce } from '../trace/model/reducer.ts';
 import type { ClusterState, NodeState } from '../trace/model/state.ts';
-import { findMatchingOffer } from './acts.ts';
+import { findMatchingOffer } from './recorded-actions.ts';
 import type { Exercise } from './exercise.ts';
 import { offerSteps } from './exercise-scenario.ts';
 import type { OfferAnswer } from './model/graded.ts';

@@ -3,7 +3,7 @@
  * as single files.
  */
 import { z } from 'zod';
-import { errorWithLimits } from '../trace/model/limit-words.ts';
+import { errorWithLimits } from '../trace/model/limit-errors.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';

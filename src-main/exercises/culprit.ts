@@ -4,7 +4,7 @@
  */
 import { eventId, type EventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
 import { releasedReasonFacts } from '../trace/model/released-reasons.ts';
-import type { EventPattern } from './culprit-form.ts';
+import type { EventPattern } from './culprit-schema.ts';
 import type { Exercise } from './exercise.ts';
 import { releasedSentence } from './released-sentences.ts';
 

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { errorWithLimits } from '../trace/model/limit-words.ts';
+import { errorWithLimits } from '../trace/model/limit-errors.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { stepSchema, stepTiming } from '../scenarios/language/step.ts';
 import { PLANTED_BUGS } from '../node/planted-bugs.ts';
@@ -14,7 +14,7 @@ import { scenarioSchema } from '../scenarios/scenario.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { resourceFolder } from '../runtime/resources.ts';
-import { culpritSchema } from './culprit-form.ts';
+import { culpritSchema } from './culprit-schema.ts';
 import { expandSteps, scenarioFields } from './exercise-scenario.ts';
 import { EXERCISE_ACTIONS, PANEL_ACTIONS, momentSchema, exerciseConditionSchema } from './moments.ts';
 

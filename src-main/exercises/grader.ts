@@ -6,7 +6,7 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { ConditionBaseline } from '../scenarios/performing/conditions.ts';
 import { eventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
 import { isStateChange } from '../trace/model/reducer.ts';
-import { actionOfEvent, type PerformedAction, type EventLocation } from './acts.ts';
+import { actionOfEvent, type PerformedAction, type EventLocation } from './recorded-actions.ts';
 import { AttemptState } from './attempt.ts';
 import { CulpritFinder } from './culprit.ts';
 import type { Exercise } from './exercise.ts';
@@ -20,7 +20,7 @@ import {
   describeNextMoment,
   describePanelAction,
 } from './reasons.ts';
-import { availableOffers } from './tools.ts';
+import { availableOffers } from './allowed-commands.ts';
 
 type Operator = Extract<TraceEvent, { kind: 'operator' }>;
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 /** The schema for moments: the ordered actions and conditions that make up an objective. */
 import { z } from 'zod';
-import { errorWithLimits } from '../trace/model/limit-words.ts';
+import { errorWithLimits } from '../trace/model/limit-errors.ts';
 import {
   conditionInput,
   CONDITION_EXAMPLES,

@@ -5,7 +5,7 @@
 import path from 'node:path';
 import { createScratchFolder } from '../runtime/scratch.ts';
 import { createRunHeader } from '../scenarios/header.ts';
-import type { Engine } from '../scenarios/judge.ts';
+import type { Engine } from '../scenarios/evaluate-scenario.ts';
 import { recordScenario } from '../scenarios/run-scenario.ts';
 import { recordSimulated } from '../scenarios/run-simulated.ts';
 import { openTrace } from '../trace/reader/open.ts';

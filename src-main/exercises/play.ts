@@ -1,10 +1,10 @@
 /** Runs scripted attempts at an exercise in virtual time and grades them. */
 import { invariant } from '../consensus/invariant.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
-import { assertRunsHere, resolveClusterSetup } from '../scenarios/beginning.ts';
+import { assertRunsHere, resolveClusterSetup } from '../scenarios/cluster-setup.ts';
 import { initialNodeIds } from '../scenarios/header.ts';
-import type { Engine } from '../scenarios/judge.ts';
-import { VirtualRun, type VirtualRunPlan } from '../scenarios/staged-run.ts';
+import type { Engine } from '../scenarios/evaluate-scenario.ts';
+import { VirtualRun, type VirtualRunPlan } from '../scenarios/virtual-run.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 import { compareEvents } from '../trace/recorder/spool-folder.ts';

@@ -1,7 +1,7 @@
 /** Builds the status text of an unmet objective: what comes next, and the current state of the cluster. */
 import type { NodeId } from '../consensus/replica.ts';
 import { describeCondition, describeTarget, describeWait } from '../scenarios/language/describe-condition.ts';
-import { countHeldMessages } from '../trace/model/held.ts';
+import { countHeldMessages } from '../trace/model/held-messages.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import type { ClusterState } from '../trace/model/state.ts';
 import type { Exercise } from './exercise.ts';

@@ -5,7 +5,7 @@
 import { closeSync, openSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { z } from 'zod';
 import type { RunId, RunSummary } from '../api/contract.ts';
-import { writeFileAtomically } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/atomic-write.ts';
 
 const RUNS_MAX = 2_000;
 const VERSION = 1;

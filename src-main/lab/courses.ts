@@ -5,7 +5,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { parseCourse, readCourse, shippedCourse, type Course } from '../exercises/course.ts';
 import type { Exercise } from '../exercises/exercise.ts';
-import { writeFileAtomically } from '../runtime/whole-file.ts';
+import { writeFileAtomically } from '../runtime/atomic-write.ts';
 
 export class CourseStore {
   readonly #file: string;

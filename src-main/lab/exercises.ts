@@ -1,7 +1,7 @@
 /** Runs exercises for the UI: lists them, restricts the commands in an attempt, and grades its progress. */
 import { setTimeout } from 'node:timers/promises';
 import type { RunId } from '../api/contract.ts';
-import type { CourseSummary, ExerciseAttempt, ExerciseNote, ExerciseSummary } from '../api/exercise-shown.ts';
+import type { CourseSummary, ExerciseAttempt, ExerciseNote, ExerciseSummary } from '../api/exercise-types.ts';
 import { triggeringEventId } from '../exercises/culprit.ts';
 import { withSelectedBug, type Exercise } from '../exercises/exercise.ts';
 import { buildOfferScenario } from '../exercises/exercise-scenario.ts';
@@ -12,12 +12,12 @@ import {
   commandRejectionReason,
   pendingQuestionMessage,
   type AttemptProgress,
-} from '../exercises/tools.ts';
+} from '../exercises/allowed-commands.ts';
 import { serializeResults } from '../exercises/results-file.ts';
 import type { Command } from '../trace/model/commands.ts';
 import type { CourseStore } from './courses.ts';
 import type { LiveRun } from './live-run.ts';
-import type { StudentResultsStore } from './own-results.ts';
+import type { StudentResultsStore } from './student-results.ts';
 import type { RunManager } from './runs.ts';
 
 /** Newer events are not graded yet, because a paused process may still write an older one. */

@@ -2,7 +2,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import type { ForkResponse, ForkRequest, RunId } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
-import { getErrorMessage } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
 import {
   describeCommitted,
   describeReplayed,

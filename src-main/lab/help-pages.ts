@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { HelpPageSummary } from '../api/contract.ts';
 import { resourceFolder } from '../runtime/resources.ts';
-import { rewriteCommandsForThisCopy } from '../runtime/started-as.ts';
+import { rewriteCommandsForThisCopy } from '../runtime/command-text.ts';
 import { CHROMIUM_LICENCES, electronLicence } from './electron-licences.ts';
 
 interface HelpPage extends HelpPageSummary {

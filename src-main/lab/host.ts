@@ -3,7 +3,7 @@ import { explainPauseUnsupported } from '../runtime/platform.ts';
 import { labVersion } from '../runtime/version.ts';
 import type { Capabilities } from '../api/contract.ts';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
-import { UPLOAD_BYTES_MAX } from './incoming-files.ts';
+import { UPLOAD_BYTES_MAX } from './file-opener.ts';
 
 const CLIENTS_MAX = 256;
 

@@ -6,7 +6,7 @@ import { Reaper } from '../cluster/reaper.ts';
 import { readResults } from '../exercises/results-file.ts';
 import type { QueryName, QueryParams } from '../trace/model/queries.ts';
 import type { BookmarkRow } from '../trace/model/rows.ts';
-import { SettingsFile } from './kept-settings.ts';
+import { SettingsFile } from './settings-file.ts';
 import { CourseStore } from './courses.ts';
 import { openDataRoot, type DataRoot } from './data-root.ts';
 import { ExerciseService } from './exercises.ts';
@@ -14,7 +14,7 @@ import { ExperimentService } from './experiments.ts';
 import { forkRun } from './forks.ts';
 import { helpPages } from './help-pages.ts';
 import { getHostCapabilities, type LabHost } from './host.ts';
-import { FileOpener } from './incoming-files.ts';
+import { FileOpener } from './file-opener.ts';
 import { scenarioFromRecording, scenarioFileName } from './recorded-scenario.ts';
 import {
   toTraceLimits,
@@ -24,12 +24,12 @@ import {
   planScenario,
   type RunPlan,
 } from './run-plans.ts';
-import { StudentResultsStore } from './own-results.ts';
-import { prepareRerun } from './run-again.ts';
+import { StudentResultsStore } from './student-results.ts';
+import { prepareRerun } from './prepare-rerun.ts';
 import { RunManager } from './runs.ts';
 import { SampleRun } from './sample.ts';
-import { profileSummaries, publishedCurves, scenarioSummaries } from './shipped.ts';
-import { Reruns } from './start-again.ts';
+import { profileSummaries, publishedCurves, scenarioSummaries } from './bundled-resources.ts';
+import { Reruns } from './reruns.ts';
 import { subscribe } from './subscriptions.ts';
 import { TraceChecks } from './trace-checks.ts';
 import { TransferManager } from './transfers.ts';

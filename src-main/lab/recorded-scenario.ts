@@ -2,7 +2,7 @@
 import { isProtocol, type ProtocolId } from '../consensus/protocols.ts';
 import { partitionOptions, withoutDefaults } from '../scenarios/options.ts';
 import { profileNames, readProfile } from '../scenarios/profile.ts';
-import { RECORDED_KINDS, generateScenarioFromRun } from '../scenarios/scenario-of-run.ts';
+import { RECORDED_KINDS, generateScenarioFromRun } from '../scenarios/generate-scenario.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 import { eventId } from '../trace/model/events.ts';
 import type { QueryResult, QueryName, QueryParams } from '../trace/model/queries.ts';

@@ -1,5 +1,5 @@
 /** Turns a request from the UI into a run plan with a profile, options, title and seed. */
-import { commandText } from '../runtime/started-as.ts';
+import { commandText } from '../runtime/command-text.ts';
 import type { NewRun, RecordingRequest } from '../api/contract.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { buildAttemptScenario, buildSetupScenario } from '../exercises/exercise-scenario.ts';
@@ -9,7 +9,7 @@ import {
   resolveClusterSetup,
   describeIgnoredOptions,
   type ClusterSetup,
-} from '../scenarios/beginning.ts';
+} from '../scenarios/cluster-setup.ts';
 import { randomSeed, createRunHeader } from '../scenarios/header.ts';
 import { readProfile, resolveOptions } from '../scenarios/profile.ts';
 import { readScenarioText, shippedScenario, type Scenario } from '../scenarios/scenario.ts';

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import type { ScenarioVerdict } from '../api/contract.ts';
 import { BUG_NOTES } from '../node/bug-notes.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
-import type { ScenarioResult } from '../scenarios/judge.ts';
+import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
 
 const noteSchema = z.object({
   ok: z.boolean(),

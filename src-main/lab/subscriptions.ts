@@ -3,7 +3,7 @@ import type { StreamName, StreamSnapshot } from '../api/contract.ts';
 import type { ParsedSubscription } from '../api/schemas.ts';
 import type { ExperimentService } from './experiments.ts';
 import type { RunManager } from './runs.ts';
-import { liveSnapshotIntervalMs } from './live-pace.ts';
+import { liveSnapshotIntervalMs } from './live-snapshot-interval.ts';
 import { SnapshotStream, type SnapshotInterval } from './stream.ts';
 import type { TraceChecks } from './trace-checks.ts';
 import type { TransferManager } from './transfers.ts';

@@ -5,7 +5,7 @@
 import type { CheckSnapshot, RunId } from '../api/contract.ts';
 import { parseValue } from '../checks/histories/values.ts';
 import type { TraceCheck } from '../checks/model/verdict.ts';
-import { checkTraceFile, type CheckTraceOptions } from '../cluster/checking.ts';
+import { checkTraceFile, type CheckTraceOptions } from '../cluster/check-trace-file.ts';
 import type { Reaper } from '../cluster/reaper.ts';
 import { fileFingerprint } from './catalogue.ts';
 

@@ -3,7 +3,7 @@
  * their recorded events before they exit.
  */
 import { connectToLab } from '../runtime/forked.ts';
-import { getErrorMessage } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
 
 export interface ChildShutdownHooks {
   /**

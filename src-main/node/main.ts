@@ -4,7 +4,7 @@
  */
 import { PROTOCOL_LOADERS } from '../consensus/load-protocol.ts';
 import { connectToParent } from './child.ts';
-import { enableEarlyOptimization, whenBusy } from './compiled-soon.ts';
+import { enableEarlyOptimization, whenBusy } from './early-optimization.ts';
 import { NodeProcess } from './node-process.ts';
 import type { MessageFromNode, MessageToNode } from './node-messages.ts';
 

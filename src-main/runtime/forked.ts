@@ -2,7 +2,7 @@
  * Support for processes that the lab forks. Such a process sends messages to the lab and never outlives it.
  */
 import module from 'node:module';
-import { getErrorMessage } from './reason.ts';
+import { getErrorMessage } from './error-message.ts';
 
 export interface LabChannel<Message> {
   /**

@@ -9,7 +9,7 @@ import type { ElectionRow, FaultRow, LeaderlessRow } from '../trace/model/rows.t
 import { formatMilliseconds } from '../trace/model/time-format.ts';
 import { parseWriteExpectation, type WriteExpectation } from './expected-writes.ts';
 import type { CountBounds, Expectation } from './language/expectation.ts';
-import type { ExpectationResult } from './performing/met.ts';
+import type { ExpectationResult } from './performing/expectation-result.ts';
 
 export interface RunOutcome {
   readonly elections: readonly ElectionRow[];

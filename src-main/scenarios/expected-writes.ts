@@ -3,7 +3,7 @@
  * and compare-and-set count as writes.
  */
 import type { Expectation } from './language/expectation.ts';
-import type { ExpectationResult } from './performing/met.ts';
+import type { ExpectationResult } from './performing/expectation-result.ts';
 
 /** The default grace period for operations that are still in flight when writes are expected to stop. */
 export const IN_FLIGHT_MS = 500;

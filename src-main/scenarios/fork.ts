@@ -10,14 +10,14 @@ import type { Reaper } from '../cluster/reaper.ts';
 import { restoreDisks, type ForkedStart } from '../cluster/restore-disks.ts';
 import { isProtocol, parseProtocolId, getProtocol, type ProtocolOptions } from '../consensus/protocols.ts';
 import { createScratchFolder } from '../runtime/scratch.ts';
-import { commandText } from '../runtime/started-as.ts';
+import { commandText } from '../runtime/command-text.ts';
 import { plantedBugsOf, type PlantedBug } from '../node/planted-bugs.ts';
 import { forkSchedule, type ForkContinuation } from '../simulation/fork/fork-schedule.ts';
 import type { SimulationForkResult } from '../simulation/fork/fork-request.ts';
 import { ReplayMismatchError } from '../simulation/fork/same-prefix.ts';
 import { readSchedule } from '../simulation/schedule/read.ts';
 import type { Schedule } from '../simulation/schedule/schedule.ts';
-import { capitalize } from '../trace/model/protocol-words.ts';
+import { capitalize } from '../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../trace/model/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries.ts';
 import { formatTimestamp } from '../trace/model/time-format.ts';
@@ -25,13 +25,13 @@ import type { WorkloadRequest } from '../trace/model/workload.ts';
 import { removeSideFiles } from '../trace/side-files.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 import type { ForkedScenario, ForkerReply, ForkerRequest } from './forking/fork-messages.ts';
-import type { SimulateRequest } from './forking/simulate-anew.ts';
+import type { SimulateRequest } from './forking/simulate-from-start.ts';
 import { createRunHeader } from './header.ts';
-import type { ScenarioResult } from './judge.ts';
+import type { ScenarioResult } from './evaluate-scenario.ts';
 import { findOptionsProblem, withOverrides } from './options.ts';
 import type { OptionOverrides } from './options-schema.ts';
 import { readStoredScenario, type Scenario } from './scenario.ts';
-import type { VirtualFork } from './staged-run.ts';
+import type { VirtualFork } from './virtual-run.ts';
 
 /** The point in a recorded run at which a fork starts. */
 export interface ForkPoint {

@@ -1,6 +1,6 @@
 /** The schema for protocol options in files, generated from each protocol's option definitions. */
 import { z } from 'zod';
-import type { NumberOptionSchema, OptionSchema, IntegerOptionSchema } from '../consensus/option-form.ts';
+import type { NumberOptionSchema, OptionSchema, IntegerOptionSchema } from '../consensus/option-schema.ts';
 import { PROTOCOLS, type AllProtocolOptions } from '../consensus/protocols.ts';
 
 type Given<Value> = Value extends { readonly min: number } | { readonly prepare: number }

@@ -1,5 +1,5 @@
 /** Merges and validates protocol options from profiles, scenarios and the command line. */
-import { mergeOptionChanges } from '../consensus/protocol-record.ts';
+import { mergeOptionChanges } from '../consensus/protocol-definition.ts';
 import {
   getProtocol,
   type OptionChanges,

@@ -11,12 +11,12 @@ import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { RunHeader, TraceLimits, RetentionPolicy } from '../trace/trace-messages.ts';
 import { needsAckTimes } from './expectations.ts';
-import { evaluateScenario, type ScenarioResult } from './judge.ts';
+import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
 import { LiveState } from '../control/live-state.ts';
-import { runSteps, ScenarioFailedError, type StepsOutcome } from './performing/perform.ts';
+import { runSteps, ScenarioFailedError, type StepsOutcome } from './performing/run-steps.ts';
 import type { Scenario } from './scenario.ts';
 
-export type { ScenarioResult } from './judge.ts';
+export type { ScenarioResult } from './evaluate-scenario.ts';
 
 export interface ScenarioRun {
   scenario: Scenario;

@@ -6,15 +6,15 @@ import path from 'node:path';
 import type { CheckProgress } from '../checks/model/verdict.ts';
 import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../node/audit/audit.ts';
-import { readRunActivity } from '../node/audit/course.ts';
+import { readRunActivity } from '../node/audit/run-activity.ts';
 import { SimulatedSpools } from '../simulation/spools.ts';
-import type { TraceBuildProgress } from '../trace/recorder/making.ts';
+import type { TraceBuildProgress } from '../trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
-import { evaluateScenario, type ScenarioResult } from './judge.ts';
-import type { StepsOutcome } from './performing/perform.ts';
+import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
+import type { StepsOutcome } from './performing/run-steps.ts';
 import type { ScenarioRun } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
-import { VirtualRun, type VirtualFork } from './staged-run.ts';
+import { VirtualRun, type VirtualFork } from './virtual-run.ts';
 
 /** Progress of the work that follows the last step: writing the trace and checking it. */
 export interface FinishingProgress {

@@ -1,9 +1,9 @@
 /** Parses a YAML file and validates it against a schema. Errors include the line and column. */
 import { isAlias, isMap, isScalar, LineCounter, parseDocument, visit, type Node } from 'yaml';
 import type { z } from 'zod';
-import { describeLimit } from '../trace/model/limit-words.ts';
+import { describeLimit } from '../trace/model/limit-errors.ts';
 import { FileError, readText } from './text-file.ts';
-import { preserveSourceText } from './typed.ts';
+import { preserveSourceText } from './preserve-source-text.ts';
 
 const BYTES_MAX = 1024 * 1024;
 

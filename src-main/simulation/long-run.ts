@@ -3,13 +3,13 @@
  * injected every second or two.
  */
 import { PROTOCOLS } from '../consensus/protocols.ts';
-import { listCrashPoints } from '../node/faults/death-places.ts';
-import { getErrorMessage } from '../runtime/reason.ts';
+import { listCrashPoints } from '../node/faults/crash-points.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
 import { toJournalListener } from './engine/journal.ts';
 import { Simulation } from './engine/simulation.ts';
 import { RandomStreams } from './engine/streams.ts';
-import { RandomChoices } from './schedule/dice.ts';
+import { RandomChoices } from './schedule/random-choices.ts';
 import {
   generateKill,
   generateLinkFaults,
@@ -17,7 +17,7 @@ import {
   generatePause,
   generateSlowDisk,
   type FaultGenerationContext,
-} from './schedule/draw-faults.ts';
+} from './schedule/generate-faults.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule/schedule.ts';
 import type { ScheduleAction, ClientPlan, PlannedCall, Schedule } from './schedule/schedule.ts';
 

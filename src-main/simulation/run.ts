@@ -1,6 +1,6 @@
 /** Runs one schedule to completion and returns the result. */
 import { createChecks } from '../checks/model/checks.ts';
-import { getErrorMessage } from '../runtime/reason.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
 import type { EventHead, EventPayload, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import type { RunFinding } from './engine/finding.ts';
 import { LivenessChecker, PROBE_CLIENT } from './engine/stable-liveness.ts';

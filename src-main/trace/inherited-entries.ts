@@ -3,7 +3,7 @@ import { KeyValueStore } from '../consensus/kv/store.ts';
 import type { Entry } from '../consensus/replica.ts';
 import { logEndingAt, expandEntryBatch, EntryTree } from './entry-tree.ts';
 import type { EventPayload, TraceEvent } from './model/events.ts';
-import { parseRecordedCommand, type CommittedPrefix } from './model/told-command.ts';
+import { parseRecordedCommand, type CommittedPrefix } from './model/parse-recorded-command.ts';
 
 export interface InheritedState {
   /** The key-value state after applying the committed entries. */

@@ -1,5 +1,5 @@
 import type { LabBridge, RunId, StreamSnapshot, WindowFile, WindowReport } from '../../src-main/api/index.ts';
-import { parseLabResponse } from './answer.ts';
+import { parseLabResponse } from './parse-response.ts';
 import type { WindowBridge } from './connection.ts';
 
 /** The API that the preload script exposes: a `LabBridge` whose responses and snapshots are JSON strings. */

@@ -1,7 +1,7 @@
 import type { WindowFile } from '../../src-main/api/index.ts';
 import type { WindowBridge } from './connection.ts';
 import { createDesktopBridge } from './desktop.ts';
-import { downloadFile } from './hand-out.ts';
+import { downloadFile } from './download.ts';
 import { SocketBridge } from './socket.ts';
 import type { Socket } from './socket.ts';
 

@@ -8,7 +8,7 @@ import type {
   WindowFile,
   WindowReport,
 } from '../../src-main/api/index.ts';
-import { parseLabResponse } from './answer.ts';
+import { parseLabResponse } from './parse-response.ts';
 import type { ConnectionState, WindowBridge } from './connection.ts';
 
 /** The subset of the WebSocket API that `SocketBridge` uses. */

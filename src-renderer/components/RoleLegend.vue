@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { isLeaderlessProtocol, type NodeState } from '../../src-main/api/index.ts';
 import { useRunStore } from '../stores/run.ts';
-import { ROLE_SYMBOLS } from '../wording/forms.ts';
+import { ROLE_SYMBOLS } from '../wording/legend-symbols.ts';
 import RoleGlyph from './RoleGlyph.vue';
 
 const run = useRunStore();

@@ -13,7 +13,7 @@ import {
 import { ref, watch } from 'vue';
 import { keyLabel } from '../commands/keys.ts';
 import { useHelpStore } from '../features/help/help-store.ts';
-import { usePaletteItems } from '../features/search/found-things.ts';
+import { usePaletteItems } from '../features/search/palette-items.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useViewStore } from '../stores/view.ts';
 

@@ -9,13 +9,13 @@ import {
 } from 'reka-ui';
 import { computed } from 'vue';
 import { formatDuration } from '../../src-main/api/index.ts';
-import { useEffectiveWindowWidth } from '../components/window-room.ts';
+import { useEffectiveWindowWidth } from '../components/window-width.ts';
 import { useControlStore } from '../stores/control.ts';
 import { useDisplayedStateStore } from '../stores/displayed.ts';
 import { useSelectionStore } from '../stores/selection.ts';
 import type { ActiveProblem } from '../wording/faults.ts';
 import { listActiveProblems } from '../wording/faults.ts';
-import { pluralize } from '../wording/figures.ts';
+import { pluralize } from '../wording/format.ts';
 
 /**
  * Shows the faults that are active at the cursor as chips, with their remaining time if known. While

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { runCommand } from '../commands/registry.ts';
-import { useLocationStore } from '../features/places/place-store.ts';
+import { useLocationStore } from '../features/places/location-store.ts';
 import { useConnectionStore } from '../stores/bridge.ts';
 import { useControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';

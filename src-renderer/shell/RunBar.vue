@@ -6,7 +6,7 @@ import { computed, ref, useTemplateRef, watch } from 'vue';
 import { commandState, runCommand } from '../commands/registry.ts';
 import CommandButton from '../components/CommandButton.vue';
 import PastBanner from '../features/playback/PastBanner.vue';
-import TransportControls from '../features/playback/TransportControls.vue';
+import PlaybackControls from '../features/playback/PlaybackControls.vue';
 import RunMenu from '../features/runs/RunMenu.vue';
 import { useAppearanceStore } from '../stores/appearance.ts';
 import { useControlStore } from '../stores/control.ts';
@@ -17,7 +17,7 @@ import FaultChips from './FaultChips.vue';
 import FittingRow from './FittingRow.vue';
 import RunBadge from './RunBadge.vue';
 import RunTitle from './RunTitle.vue';
-import VerificationMark from './VerificationMark.vue';
+import VerificationBadge from './VerificationBadge.vue';
 
 /**
  * The bar at the top of the window: the run's title and status, the playback controls, the active faults and
@@ -86,9 +86,9 @@ const MORE = [
         </template>
       </RunMenu>
       <RunBadge />
-      <TransportControls />
+      <PlaybackControls />
       <PastBanner />
-      <VerificationMark />
+      <VerificationBadge />
       <span class="min-w-0 flex-1"></span>
       <FaultChips />
       <FittingRow>

@@ -2,15 +2,15 @@
 import { useClipboard, useTimeoutFn } from '@vueuse/core';
 import { computed, watch } from 'vue';
 import { formatMilliseconds, protocolName } from '../../src-main/api/index.ts';
-import { useRunOutcomeStore } from '../features/ending/ending-store.ts';
+import { useRunOutcomeStore } from '../features/ending/run-outcome-store.ts';
 import VerdictNote from '../features/ending/VerdictNote.vue';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
 import { useAnnouncer } from '../stores/announcer.ts';
 import { useDisplayedStateStore } from '../stores/displayed.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
-import { bytes, formatCount, pluralize } from '../wording/figures.ts';
-import ChecksMark from './ChecksMark.vue';
+import { bytes, formatCount, pluralize } from '../wording/format.ts';
+import ChecksBadge from './ChecksBadge.vue';
 
 const run = useRunStore();
 const displayed = useDisplayedStateStore();
@@ -89,7 +89,7 @@ const shortId = computed(() => (run.runId ? `${run.runId.slice(0, 4)}…${run.ru
       <span class="mono">{{ formatCount(events) }} events</span>
       <span>{{ recording }}</span>
       <span v-if="gaps > 0" class="text-fault">{{ pluralize(gaps, 'gap') }}</span>
-      <ChecksMark />
+      <ChecksBadge />
     </template>
     <span
       class="min-w-0 flex-1 truncate text-t1"

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import { formatDuration, whyUnsupported } from '../../src-main/api/index.ts';
 import type { Command, CommandResult } from '../../src-main/api/index.ts';
-import { getErrorMessage } from '../wording/figures.ts';
+import { getErrorMessage } from '../wording/format.ts';
 import { useAnnouncer } from './announcer.ts';
 import { useBridge, useConnectionStore } from './bridge.ts';
 import { useCursorStore } from './cursor.ts';

@@ -9,7 +9,7 @@ import { replayBallot, replayElection, replayRange } from './replays.ts';
 import { useRunStore } from './run.ts';
 import { useSelectionStore } from './selection.ts';
 import { useViewStore } from './view.ts';
-import { createViewportController } from './viewpoint.ts';
+import { createViewportController } from './viewport-controller.ts';
 
 /** The viewport and display options of the Timeline. They are kept while other views are shown. */
 export const useTimelineStore = defineStore('timeline', () => {

@@ -8,9 +8,9 @@ import { useChecksStore } from '../features/checks/checks-store.ts';
 import FindingsList from '../features/checks/FindingsList.vue';
 import RulesTable from '../features/checks/RulesTable.vue';
 import VerdictCounts from '../features/checks/VerdictCounts.vue';
-import MomentInspector from '../features/inspector/MomentInspector.vue';
+import CursorInspector from '../features/inspector/CursorInspector.vue';
 import { useRunStore } from '../stores/run.ts';
-import { pluralize } from '../wording/figures.ts';
+import { pluralize } from '../wording/format.ts';
 
 /** The Checks view: which rules of the protocol held in this run, which were violated, and the evidence. */
 const run = useRunStore();
@@ -126,7 +126,7 @@ onUnmounted(dispose);
     </div>
 
     <template #inspector>
-      <MomentInspector hint="Click an event under a finding to see its details, causes and effects." />
+      <CursorInspector hint="Click an event under a finding to see its details, causes and effects." />
     </template>
   </WorkPane>
 </template>

@@ -4,12 +4,12 @@ import { computed, ref, watch } from 'vue';
 import CommandButton from '../components/CommandButton.vue';
 import InspectorSection from '../components/InspectorSection.vue';
 import RoleLegend from '../components/RoleLegend.vue';
-import { useLegendFits } from '../components/window-room.ts';
+import { useLegendFits } from '../components/window-width.ts';
 import WorkPane from '../components/WorkPane.vue';
-import ContestChip from '../features/cluster/ContestChip.vue';
+import CompetingProposersChip from '../features/cluster/CompetingProposersChip.vue';
 import ElectionChip from '../features/cluster/ElectionChip.vue';
 import KeyValueConsole from '../features/cluster/KeyValueConsole.vue';
-import LensNote from '../features/cluster/LensNote.vue';
+import PlaybackNote from '../features/cluster/PlaybackNote.vue';
 import NodesTable from '../features/cluster/NodesTable.vue';
 import NotableEvents from '../features/cluster/NotableEvents.vue';
 import OperationsStrip from '../features/cluster/OperationsStrip.vue';
@@ -91,8 +91,8 @@ const hasLegend = useLegendFits();
       </p>
       <div class="flex min-h-11 shrink-0 flex-wrap items-center gap-2 px-3 pt-2">
         <FrozenNote />
-        <LensNote />
-        <ContestChip v-if="!run.words.isLed" />
+        <PlaybackNote />
+        <CompetingProposersChip v-if="!run.words.isLed" />
         <ElectionChip v-else-if="!faults.frozen" />
       </div>
       <div class="relative flex-1" :class="hasLogs ? 'min-h-52' : 'min-h-0'">

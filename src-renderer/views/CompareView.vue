@@ -6,12 +6,12 @@ import { defineCommands } from '../commands/registry.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
 import RoleLegend from '../components/RoleLegend.vue';
-import { useLegendFits } from '../components/window-room.ts';
+import { useLegendFits } from '../components/window-width.ts';
 import WorkPane from '../components/WorkPane.vue';
 import { compareViewCommands } from '../features/compare/compare-commands.ts';
 import { useCompareStore } from '../features/compare/compare-store.ts';
 import { useComparedRuns } from '../features/compare/compared-runs.ts';
-import CompareFigures from '../features/compare/CompareFigures.vue';
+import CompareMetrics from '../features/compare/CompareMetrics.vue';
 import CompareSide from '../features/compare/CompareSide.vue';
 import DivergenceBar from '../features/compare/DivergenceBar.vue';
 import type { ComparisonSide } from '../features/compare/linked-sides.ts';
@@ -192,7 +192,7 @@ const partings = computed({
         />
       </div>
       <div v-show="compare.panel === 'selected'" ref="inspector"></div>
-      <CompareFigures
+      <CompareMetrics
         v-if="both && compare.panel === 'figures'"
         :a="both.a"
         :b="both.b"

@@ -10,7 +10,7 @@ import OpenTrace from '../features/runs/OpenTrace.vue';
 import RunsTable from '../features/runs/RunsTable.vue';
 import ScenarioList from '../features/runs/ScenarioList.vue';
 import { useRunsStore } from '../stores/runs.ts';
-import { getErrorMessage } from '../wording/figures.ts';
+import { getErrorMessage } from '../wording/format.ts';
 
 /** The Home view: the recorded runs, and the forms for starting a cluster or a scenario. */
 const runs = useRunsStore();

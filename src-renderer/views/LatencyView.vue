@@ -12,7 +12,7 @@ import {
 import { defineCommands } from '../commands/registry.ts';
 import type { ChartTable } from '../components/charts/chart-table.ts';
 import ChartFrame from '../components/charts/ChartFrame.vue';
-import FiguresTable from '../components/charts/FiguresTable.vue';
+import ChartDataTable from '../components/charts/ChartDataTable.vue';
 import { buildOperationSeries } from '../components/charts/operation-series.ts';
 import PhasesChart from '../components/charts/PhasesChart.vue';
 import TimeChart from '../components/charts/TimeChart.vue';
@@ -20,10 +20,10 @@ import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
 import WorkPane from '../components/WorkPane.vue';
 import { electionTitle } from '../drawing/spans.ts';
-import MomentInspector from '../features/inspector/MomentInspector.vue';
+import CursorInspector from '../features/inspector/CursorInspector.vue';
 import { useLatencyData } from '../features/latency/latency-data.ts';
 import LatencyDistribution from '../features/latency/LatencyDistribution.vue';
-import LatencyFigures from '../features/latency/LatencyFigures.vue';
+import LatencyMetrics from '../features/latency/LatencyMetrics.vue';
 import { useOverlayStore } from '../features/latency/overlay-store.ts';
 import OverlayDialog from '../features/latency/OverlayDialog.vue';
 import { ELECTIONS_SQL, operationsSql } from '../features/latency/trace-sql.ts';
@@ -32,7 +32,7 @@ import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
 import { formatElectionBreakdown } from '../wording/election-times.ts';
-import { formatCount } from '../wording/figures.ts';
+import { formatCount } from '../wording/format.ts';
 
 /**
  * The Latency view: how long the elections and operations of this run took, optionally compared with other
@@ -223,7 +223,7 @@ onUnmounted(dispose);
         The file that this run was imported from has no timestamps. Its lines are placed 1 ms apart, so the
         charts show only their order, not real durations.
       </p>
-      <LatencyFigures :data="data" />
+      <LatencyMetrics :data="data" />
       <p
         v-if="measureCertainty('detection', run.coverage) === 'at-least'"
         class="border-b border-line px-3.5 py-2 text-t2"
@@ -247,7 +247,7 @@ onUnmounted(dispose);
           aria-labelledby="ballots"
         >
           <h2 id="ballots" class="mb-2 font-semibold">Ballots</h2>
-          <FiguresTable label="Ballots" :table="ballotsTable" />
+          <ChartDataTable label="Ballots" :table="ballotsTable" />
           <p class="mt-2 text-t2">
             Each command takes one ballot, plus one more for each ballot that is preempted. The Timeline shows
             which ballot preempted which.
@@ -331,7 +331,7 @@ onUnmounted(dispose);
     <OverlayDialog />
 
     <template #inspector>
-      <MomentInspector
+      <CursorInspector
         :hint="
           run.words.isLed
             ? `Select an election to see its phases, its ${run.words.votes} and what caused it.`

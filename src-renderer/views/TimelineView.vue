@@ -5,8 +5,8 @@ import { defineCommands } from '../commands/registry.ts';
 import SplitHandle from '../components/SplitHandle.vue';
 import WorkPane from '../components/WorkPane.vue';
 import { useChecksStore } from '../features/checks/checks-store.ts';
-import MomentInspector from '../features/inspector/MomentInspector.vue';
-import { describeOmittedMessages } from '../features/timeline/left-out.ts';
+import CursorInspector from '../features/inspector/CursorInspector.vue';
+import { describeOmittedMessages } from '../features/timeline/omitted-messages.ts';
 import LogsMatrix from '../features/timeline/LogsMatrix.vue';
 import { useTimelineScope } from '../features/timeline/scope.ts';
 import { timelineCommands } from '../features/timeline/timeline-commands.ts';
@@ -19,7 +19,7 @@ import { useRunStore } from '../stores/run.ts';
 import { useSettingsStore } from '../stores/settings.ts';
 import { useTimelineFilterStore } from '../stores/timeline-filter.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
-import { formatCount } from '../wording/figures.ts';
+import { formatCount } from '../wording/format.ts';
 
 /**
  * The Timeline view: one lane per node with the messages between them, elections, faults, client operations,
@@ -120,7 +120,7 @@ onUnmounted(dispose);
     </div>
 
     <template #inspector>
-      <MomentInspector
+      <CursorInspector
         :hint="`To see what happened and why, click a message, a bar, ${run.words.isLed ? 'an election' : 'a ballot'} or a fault, or step with the arrow keys.`"
       />
     </template>

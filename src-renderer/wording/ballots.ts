@@ -1,7 +1,7 @@
 /** Describes basic Paxos ballots: which ballot preempted which, what was chosen, and why. Pure. */
 import type { BallotRow, NodeBallot, NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { formatDuration, formatMilliseconds } from '../../src-main/api/index.ts';
-import { pluralize } from './figures.ts';
+import { pluralize } from './format.ts';
 
 /** Returns a short label for a ballot's outcome or progress: `preempted by 2.n1`, `put lamp on is chosen`. */
 export function describeBallotOutcome({ end, by, value }: BallotRow, { number }: ProtocolVocabulary): string {

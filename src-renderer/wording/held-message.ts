@@ -1,7 +1,7 @@
 /** Predicts what a held message would do to its receiver if it were delivered now. Pure. */
 import { hasBallots, getVocabulary } from '../../src-main/api/index.ts';
 import type { MessageDetail, NodeState, Term } from '../../src-main/api/index.ts';
-import { formatCount } from './figures.ts';
+import { formatCount } from './format.ts';
 import { readBooleanField, readNumberField } from './message-fields.ts';
 import { getCarriedEntries, type EntryRun } from './messages.ts';
 

@@ -5,7 +5,7 @@ import type {
   MembershipStatus,
 } from '../../src-main/api/index.ts';
 import { RAFT_VOCABULARY, getMembershipStatus } from '../../src-main/api/index.ts';
-import { formatCount } from './figures.ts';
+import { formatCount } from './format.ts';
 
 /**
  * Returns the cluster's active configuration, as far as it can be determined. This is the configuration of

@@ -4,7 +4,7 @@
  */
 import { describeMembers } from '../../src-main/api/index.ts';
 import type { Configuration, EventDetail, MessageDetail } from '../../src-main/api/index.ts';
-import { bytes as size, formatCount } from './figures.ts';
+import { bytes as size, formatCount } from './format.ts';
 import { readBooleanField, readNumberField, formatLogPosition, readStringField } from './message-fields.ts';
 import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
 

@@ -7,7 +7,7 @@ import {
 } from '../../src-main/api/index.ts';
 import type { NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { describeBallotStage } from './ballots.ts';
-import { formatCount } from './figures.ts';
+import { formatCount } from './format.ts';
 
 /** Lists a node's process, vote, log and disk state at a point in time, as pairs of label and value. */
 export function nodeFacts(

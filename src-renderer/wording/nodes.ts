@@ -1,7 +1,7 @@
 import { formatDuration, RAFT_VOCABULARY } from '../../src-main/api/index.ts';
 import type { NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { describeOwnBallot } from './ballots.ts';
-import { formatCount, pluralize } from './figures.ts';
+import { formatCount, pluralize } from './format.ts';
 
 const DOWN = new Set(['killed', 'stopped', 'failed']);
 

@@ -1,6 +1,6 @@
 /** Explains a Paxos message and its effect, citing the relevant section of Paxos Made Simple. Pure. */
 import type { EventDetail, MessageDetail, ProtocolVocabulary } from '../../src-main/api/index.ts';
-import { bytes as size, formatCount } from './figures.ts';
+import { bytes as size, formatCount } from './format.ts';
 import { readBooleanField, readNumberField, readStringField } from './message-fields.ts';
 import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
 

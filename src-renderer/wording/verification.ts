@@ -1,6 +1,6 @@
 /** Describes the progress and result of verifying an external trace. */
 import type { Verification } from '../../src-main/api/index.ts';
-import { bytes } from './figures.ts';
+import { bytes } from './format.ts';
 
 export interface VerificationNotice {
   text: string;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'vitest';
 import { isMap, parseDocument } from 'yaml';
-import type { ScenarioResult } from '../../src-main/scenarios/judge.ts';
+import type { ScenarioResult } from '../../src-main/scenarios/evaluate-scenario.ts';
 import { shippedScenario } from '../../src-main/scenarios/scenario.ts';
 import { labFor } from './the-lab.ts';
 

@@ -1,6 +1,6 @@
 /** How to bring a node of a real cluster to each point at which it can be made to die. */
 import type { NodeId, OperatorInput } from '../../src-main/consensus/replica.ts';
-import type { FailpointName } from '../../src-main/trace/model/faults/death-points.ts';
+import type { FailpointName } from '../../src-main/trace/model/faults/failpoint-names.ts';
 import type { TestCluster } from './a-cluster.ts';
 
 /** The cluster before a death: three voters that are up, one of them leads. */

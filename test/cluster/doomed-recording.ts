@@ -3,7 +3,7 @@
  * names, as `lab run --trace` does. Prints pids and folder as JSON once operations are acknowledged.
  */
 import { openDataRoot } from '../../src-main/lab/data-root.ts';
-import { RecordingRegistry } from '../../src-main/lab/recordings.ts';
+import { RecordingRegistry } from '../../src-main/lab/recording-registry.ts';
 import { startCluster } from './a-cluster.ts';
 
 const { cluster, leader, acknowledged, folder, traceFile } = await startCluster(3);

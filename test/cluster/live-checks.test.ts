@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { ScenarioResult } from '../../src-main/scenarios/judge.ts';
+import type { ScenarioResult } from '../../src-main/scenarios/evaluate-scenario.ts';
 import type { LiveRule } from '../../src-main/trace/model/live-snapshot.ts';
 import type { NewFinding } from '../../src-main/trace/model/rows.ts';
 import { startCluster, type TestCluster } from './a-cluster.ts';

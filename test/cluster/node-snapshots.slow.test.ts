@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { RaftOptions } from '../../src-main/consensus/raft/options.ts';
 import { ProcessClock } from '../../src-main/node/client/process-clock.ts';
 import { ClientSession } from '../../src-main/node/client/session.ts';
-import { createTcpConnectionFactory } from '../../src-main/node/client/tcp-line.ts';
+import { createTcpConnectionFactory } from '../../src-main/node/client/tcp-connection.ts';
 import type { OperationCompletion } from '../../src-main/node/client/operation.ts';
 import type { ClientCall } from '../../src-main/node/node-messages.ts';
 import { JournalRecorder } from '../unit/node/fake-ports.ts';

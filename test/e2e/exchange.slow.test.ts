@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { generateSchedule } from '../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import { writeBookmark } from '../../src-main/trace/writer/write-bookmark.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { resolveClusterSetup } from '../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup } from '../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../src-main/scenarios/header.ts';
 import { runSimulated } from '../../src-main/scenarios/run-simulated.ts';
 import { readScenarioText } from '../../src-main/scenarios/scenario.ts';

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { TestProject } from 'vitest/node';
 import { ensureBuilt } from '../../src-main/desktop/launcher/build.ts';
-import { checkDisplay, thisMachine } from '../../src-main/desktop/launcher/can-start.ts';
+import { checkDisplay, thisMachine } from '../../src-main/desktop/launcher/startup-checks.ts';
 import { FILES_AT_ONCE } from '../runner/files-at-once.ts';
 import { startDisplay } from './harness/display.ts';
 import './harness/provided.ts';

@@ -1,7 +1,7 @@
 /** The Electron of the tests as the archive that a packager wants, where the official one cannot be had. */
 import { cp, mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { LocalElectronArchive } from '../../src-main/desktop/packaging/given-electron.ts';
+import type { LocalElectronArchive } from '../../src-main/desktop/packaging/local-electron.ts';
 import { cached } from '../e2e/runtime/cache.ts';
 import { runCommand } from '../e2e/runtime/command.ts';
 import { PACKAGED_ELECTRON_VERSION } from '../e2e/runtime/packaged-electron.ts';

@@ -1,7 +1,7 @@
 /** Archives in the form of Electron's for Windows and macOS, with programs that only say how they were started. */
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { LocalElectronArchive } from '../../src-main/desktop/packaging/given-electron.ts';
+import type { LocalElectronArchive } from '../../src-main/desktop/packaging/local-electron.ts';
 import { runTool } from '../../src-main/desktop/packaging/tool.ts';
 
 const VERSION = '33.2.1';

@@ -2,7 +2,7 @@
 import type { Explanation } from '../model/linearizability/explain.ts';
 import { splitByRegister } from '../model/linearizability/models/rw-register.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';
-import { formatOperationWithClient } from '../model/linearizability/story.ts';
+import { formatOperationWithClient } from '../model/linearizability/describe-contradiction.ts';
 import { formatValue } from '../model/linearizability/value-text.ts';
 import { UnsupportedCallError, type HistoryCall } from './history-call.ts';
 import { interpretHistory, type ModelOptions } from './interpret.ts';

@@ -1,12 +1,12 @@
 /** Converts the calls of a history into operations on a model. */
-import { commandText } from '../../runtime/started-as.ts';
+import { commandText } from '../../runtime/command-text.ts';
 import { canonicalEdn } from '../../trace/exchange/edn.ts';
 import { isPair, hasKeyInValue, ednToPlainText, extractKey } from '../../trace/exchange/history-line.ts';
 import type { Model } from '../model/linearizability/model.ts';
 import { findModel } from '../model/linearizability/models/index.ts';
 import type { Operation, Value } from '../model/linearizability/operation.ts';
 import { formatValue } from '../model/linearizability/value-text.ts';
-import { inferModel, inferTransactionalModel } from './fitting-model.ts';
+import { inferModel, inferTransactionalModel } from './infer-model.ts';
 import {
   canonicalCallName,
   MalformedCallError,

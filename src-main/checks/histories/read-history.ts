@@ -3,8 +3,12 @@ import { isCasMismatch } from '../../trace/exchange/history-line.ts';
 import type { HistoryOp } from '../../trace/exchange/history-line.ts';
 import { resolveHistoryFiles, readHistoryOps } from '../../trace/exchange/history-source.ts';
 import { ExchangeError } from '../../trace/exchange/output-file.ts';
-import { isClientOp, InvocationMatcher, type OpenInvocation } from '../../trace/exchange/process-order.ts';
-import { detectHistoryFormat } from '../../trace/exchange/recognition.ts';
+import {
+  isClientOp,
+  InvocationMatcher,
+  type OpenInvocation,
+} from '../../trace/exchange/invocation-matcher.ts';
+import { detectHistoryFormat } from '../../trace/exchange/detect-format.ts';
 import type { HistoryFormat as ReadFormat } from '../../trace/model/exchange-formats.ts';
 import type { HistoryCall } from './history-call.ts';
 

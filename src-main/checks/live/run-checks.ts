@@ -12,7 +12,7 @@ import { LINEARIZABILITY } from '../model/rule-book.ts';
 import { explainCoverageGap } from '../model/rule-needs.ts';
 import type { ProtocolFacts } from '../model/rule.ts';
 import { WindowedHistory, type HistoryFinding } from '../model/linearizability/windowed-history.ts';
-import { InheritedState } from './found-before.ts';
+import { InheritedState } from './inherited-state.ts';
 import type { WantedEvents } from './spooled-events.ts';
 
 /** The current status of a rule. `rule` is an id from {@link RULE_BOOK}, or `linearizability`. */

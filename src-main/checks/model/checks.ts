@@ -10,7 +10,7 @@ import type {
   Nanoseconds,
   TraceEvent,
 } from '../../trace/model/events.ts';
-import type { ProtocolVocabulary } from '../../trace/model/protocol-words.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocol-vocabulary.ts';
 import { getVocabulary } from '../../trace/model/protocols.ts';
 import { KnownNodes } from './known-nodes.ts';
 import { CommittedSequence } from './committed-sequence.ts';

@@ -15,7 +15,7 @@ import { VoteDurability } from './raft/vote-durability.ts';
 import { Acceptors } from './paxos/acceptors.ts';
 import { ChosenOnce } from './paxos/chosen-once.ts';
 import { LearnedWasChosen } from './paxos/learned-was-chosen.ts';
-import { OneValuePerBallot } from './paxos/one-value-a-ballot.ts';
+import { OneValuePerBallot } from './paxos/one-value-per-ballot.ts';
 import { PromisesKept, slotOfPromise } from './paxos/promises-kept.ts';
 import { SafeValue } from './paxos/safe-value.ts';
 import type { ReplayedValues } from './replayed-values.ts';

@@ -10,7 +10,7 @@ import type {
   Provenance,
   TraceEvent,
 } from '../../trace/model/events.ts';
-import type { ProtocolVocabulary } from '../../trace/model/protocol-words.ts';
+import type { ProtocolVocabulary } from '../../trace/model/protocol-vocabulary.ts';
 import type { KnownNodes, NodeFacts } from './known-nodes.ts';
 import type { CommittedSequence } from './committed-sequence.ts';
 import type { CreatedEntries } from './created-entries.ts';

@@ -22,14 +22,14 @@ import type { Coverage } from '../../trace/model/coverage.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { EventDetail } from '../../trace/model/rows.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
-import { discardedUntilNs } from '../../trace/reader/forgotten.ts';
+import { discardedUntilNs } from '../../trace/reader/discarded-range.ts';
 import { toEventDetail, findEvent } from '../../trace/reader/queries/event-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { EVENT_COLUMNS, parseEventRow, readEventsOfKinds, type EventRow } from '../../trace/reader/rows.ts';
 import { MissingCallsError, readHistoryCalls } from './history-calls.ts';
 import { readOperations, type TraceOperations } from './operations.ts';
 import { readProtocolFacts } from './run-options.ts';
-import { readRecordedVerdicts } from './told-live.ts';
+import { readRecordedVerdicts } from './recorded-verdicts.ts';
 
 export type { TraceCheck } from '../model/verdict.ts';
 

@@ -2,9 +2,9 @@
  * The entry point of the checker process. It either checks a trace and replies once, or follows a live run.
  */
 import { connectToLab } from '../../runtime/forked.ts';
-import { getErrorMessage } from '../../runtime/reason.ts';
-import { LiveChecker } from '../live/follower.ts';
-import type { FromLiveChecker, ToLiveChecker } from '../live/follow-messages.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import { LiveChecker } from '../live/live-checker.ts';
+import type { FromLiveChecker, ToLiveChecker } from '../live/live-check-messages.ts';
 import type { CheckProgress } from '../model/verdict.ts';
 import { checkTrace } from './check-trace.ts';
 import type { CheckRequest, FromChecker } from './check-messages.ts';

@@ -2,7 +2,7 @@
 import { PAXOS_UNSUPPORTED_COMMANDS } from '../paxos/operator-commands.ts';
 import { recordRejection } from '../paxos/learner-state.ts';
 import { snapshotOnRequest } from '../paxos/snapshot.ts';
-import { mergeOptionChanges } from '../protocol-record.ts';
+import { mergeOptionChanges } from '../protocol-definition.ts';
 import type { OperatorInput } from '../replica.ts';
 import { validateBasicPaxosChanges, type BasicPaxosOptionChanges } from './options.ts';
 import type { BasicPaxosState } from './state.ts';

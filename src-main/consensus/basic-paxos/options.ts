@@ -11,9 +11,9 @@ import {
   withoutUndefined,
   type LogOptions,
 } from '../log-options.ts';
-import type { OptionSchema } from '../option-form.ts';
+import type { OptionSchema } from '../option-schema.ts';
 import { validateQuorumChange, validateQuorums, QUORUMS_SCHEMA, type Quorums } from '../paxos/options.ts';
-import { mergeOptionChanges, type OptionUpdates, type Timers } from '../protocol-record.ts';
+import { mergeOptionChanges, type OptionUpdates, type Timers } from '../protocol-definition.ts';
 import type { Milliseconds } from '../replica.ts';
 
 const SHARED = [

@@ -4,7 +4,7 @@
  * command waits for the next slot.
  */
 import type { Reason } from '../reasons.ts';
-import { estimateEntrySize } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-size.ts';
 import { invariant } from '../invariant.ts';
 import { nextBallot, formatBallot, proposerOf } from '../paxos/ballots.ts';
 import { extendChosenPrefix, markChosen } from '../paxos/learner.ts';

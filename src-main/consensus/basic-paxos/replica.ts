@@ -9,7 +9,7 @@ import {
   onApplied,
   readMessage,
   getReplicaStatus,
-} from '../paxos/hosting.ts';
+} from '../paxos/host-interface.ts';
 import { createLearnerState } from '../paxos/initial-learner.ts';
 import { extendChosenPrefix, handleChosen, handleLearn, requestCatchUp } from '../paxos/learner.ts';
 import { mayVote, otherMembers, recordRejection } from '../paxos/learner-state.ts';
@@ -19,7 +19,7 @@ import { handleInstallSnapshotReply } from '../paxos/snapshot-sending.ts';
 import { handleInstallSnapshot } from '../paxos/snapshot.ts';
 import type { SlotLog } from '../paxos/slots.ts';
 import { invariant } from '../invariant.ts';
-import type { ReplicaConfig } from '../protocol-record.ts';
+import type { ReplicaConfig } from '../protocol-definition.ts';
 import type { Effects, Input, Message, Milliseconds, ReadRequest } from '../replica.ts';
 import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAccept, handlePrepare } from './acceptor.ts';

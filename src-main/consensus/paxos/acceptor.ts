@@ -3,9 +3,9 @@
  * replies only after its state is on disk.
  */
 import type { Entry, LogIndex, Message, Term } from '../replica.ts';
-import { estimateEntrySize } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-size.ts';
 import { formatBallot } from './ballots.ts';
-import { markChosenIfQuorum, applyChosenAnnouncement } from './counting.ts';
+import { markChosenIfQuorum, applyChosenAnnouncement } from './count-acceptances.ts';
 import { extendChosenPrefix, mayStoreSlot } from './learner.ts';
 import {
   mayVote,

@@ -2,8 +2,8 @@
  * Builds the initial state that both Paxos variants share, from the persisted rows and fresh volatile state.
  */
 import { validateConfiguration } from '../configuration.ts';
-import { createEffectBuffer } from '../decisions.ts';
-import type { ReplicaConfig } from '../protocol-record.ts';
+import { createEffectBuffer } from '../effect-buffer.ts';
+import type { ReplicaConfig } from '../protocol-definition.ts';
 import type { LogIndex } from '../replica.ts';
 import { parseNodeNumber } from './ballots.ts';
 import type { LearnerState } from './learner-state.ts';

@@ -1,6 +1,6 @@
 /** Builds the initial state of a Multi-Paxos replica, which starts as a follower. */
-import type { ReplicaConfig } from '../protocol-record.ts';
-import { pruneTallies } from './counting.ts';
+import type { ReplicaConfig } from '../protocol-definition.ts';
+import { pruneTallies } from './count-acceptances.ts';
 import { createLearnerState } from './initial-learner.ts';
 import { onPrefixAdvanced } from './leader.ts';
 import { extendChosenPrefix } from './learner.ts';

@@ -2,11 +2,11 @@
  * The leader's side of phase 2 (Paxos Made Simple §3). It proposes one value per slot, with many slots in
  * flight. An Accept that is not acknowledged within a heartbeat interval is sent again.
  */
-import { estimateEntrySize } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-size.ts';
 import { invariant } from '../invariant.ts';
 import type { Entry, LogIndex } from '../replica.ts';
 import { accept } from './acceptor.ts';
-import { countAccepted } from './counting.ts';
+import { countAccepted } from './count-acceptances.ts';
 import { extendChosenPrefix, requestCatchUp } from './learner.ts';
 import { otherMembers } from './learner-state.ts';
 import { toSlotRanges, type Accepted, type HeartbeatReply } from './messages.ts';

@@ -2,7 +2,7 @@
  * The state that both Paxos variants share: the slot log, learning and catch-up. It does not define which
  * nodes may propose or which slots a promise covers.
  */
-import type { EffectBuffer } from '../decisions.ts';
+import type { EffectBuffer } from '../effect-buffer.ts';
 import type { LogOptions } from '../log-options.ts';
 import { isVoter } from '../members.ts';
 import type {

@@ -2,7 +2,7 @@
  * Learning chosen values (Paxos Made Simple §2.3) and catch-up. Any node can serve chosen values to a lagging
  * node.
  */
-import { estimateEntrySize } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-size.ts';
 import { invariant } from '../invariant.ts';
 import type { LogIndex, NodeId } from '../replica.ts';
 import { formatBallot } from './ballots.ts';

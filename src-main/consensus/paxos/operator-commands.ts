@@ -1,6 +1,6 @@
 /** Operator commands for Multi-Paxos, including those that it does not support. */
 import type { OperatorInput } from '../replica.ts';
-import { mergeOptionChanges } from '../protocol-record.ts';
+import { mergeOptionChanges } from '../protocol-definition.ts';
 import { campaignOnRequest, checkLeaderLease } from './candidate.ts';
 import { recordRejection } from './learner-state.ts';
 import { validatePaxosChanges, type PaxosOptionChanges } from './options.ts';

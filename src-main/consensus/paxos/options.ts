@@ -10,8 +10,8 @@ import {
   type LogOptions,
 } from '../log-options.ts';
 import { majoritySize } from '../members.ts';
-import type { OptionSchema } from '../option-form.ts';
-import { mergeOptionChanges, type OptionUpdates, type Timers } from '../protocol-record.ts';
+import type { OptionSchema } from '../option-schema.ts';
+import { mergeOptionChanges, type OptionUpdates, type Timers } from '../protocol-definition.ts';
 
 /**
  * The number of voters that must promise before a leader may propose, and that must accept before a value is

@@ -8,7 +8,7 @@
  *   loss. It is written only together with log rows.
  * - `snapshot/0`: the metadata of the latest snapshot, with the start of the log in `start`.
  */
-import { takeRows } from '../decisions.ts';
+import { takeRows } from '../effect-buffer.ts';
 import { invariant } from '../invariant.ts';
 import type { Entry, LogIndex, PersistRequest, PersistId, Term } from '../replica.ts';
 import { proposerOf } from './ballots.ts';

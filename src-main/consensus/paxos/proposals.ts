@@ -1,5 +1,5 @@
 /** Assigns client commands to slots, up to the window size, or rejects them with a reason. */
-import { estimateEntrySize } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-size.ts';
 import type { Entry, LogIndex, Proposal } from '../replica.ts';
 import { propose, sendNewSlots } from './leader.ts';
 import { recordRejection } from './learner-state.ts';

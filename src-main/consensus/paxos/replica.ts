@@ -8,14 +8,14 @@ import type { Effects, Input, StateMachineResponse, Message, Milliseconds } from
 import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAccept, handleHeartbeat, handlePrepare } from './acceptor.ts';
 import { countOwnPromise, tryBecomeLeader, handlePromise, handleReject, startBallot } from './candidate.ts';
-import { countAccepted, pruneTallies } from './counting.ts';
+import { countAccepted, pruneTallies } from './count-acceptances.ts';
 import {
   collectEffects,
   handleMachineResponse,
   onApplied,
   readMessage,
   getReplicaStatus,
-} from './hosting.ts';
+} from './host-interface.ts';
 import { createPaxosState, type PaxosConfig } from './initial-state.ts';
 import { handleAccepted, handleHeartbeatReply, onHeartbeatTimeout, onSnapshotInstalled } from './leader.ts';
 import { extendChosenPrefix, handleChosen, handleLearn } from './learner.ts';

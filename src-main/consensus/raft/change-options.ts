@@ -1,7 +1,7 @@
 /** Changes the timers and options of a running Raft replica. */
 import { resetElectionTimer, recordRejection, type RaftState } from './state.ts';
 import { validateLogOptionChanges } from '../log-options.ts';
-import { mergeOptionChanges, type OptionUpdates } from '../protocol-record.ts';
+import { mergeOptionChanges, type OptionUpdates } from '../protocol-definition.ts';
 import { validateRaftOptions, type RaftOptions } from './options.ts';
 
 /** New option values for a running Raft replica. */

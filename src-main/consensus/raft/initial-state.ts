@@ -3,8 +3,8 @@
  */
 import type { LogIndex, SnapshotMetadata } from '../replica.ts';
 import { validateConfiguration, readConfiguration } from '../configuration.ts';
-import { createEffectBuffer } from '../decisions.ts';
-import type { ReplicaConfig } from '../protocol-record.ts';
+import { createEffectBuffer } from '../effect-buffer.ts';
+import type { ReplicaConfig } from '../protocol-definition.ts';
 import type { ConfigurationEntry } from '../status.ts';
 import { RaftLog } from './log.ts';
 import { resolveRaftOptions, type RaftOptionsInput } from './options.ts';

@@ -15,7 +15,7 @@ import type {
   SnapshotMetadata,
 } from '../replica.ts';
 import { invariant } from '../invariant.ts';
-import { takeRows } from '../decisions.ts';
+import { takeRows } from '../effect-buffer.ts';
 import { rollBackConfigurations } from './membership.ts';
 import type { RaftState } from './state.ts';
 

@@ -1,5 +1,5 @@
 /** Appends client commands to the log (§5.3), or rejects them with a reason. */
-import { estimateEntrySize } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-size.ts';
 import type { LogIndex, Proposal } from '../replica.ts';
 import { appendEntry, recordAppended } from './persistence.ts';
 import { sendPending } from './replication.ts';

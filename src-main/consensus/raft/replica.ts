@@ -6,7 +6,7 @@
 import { isVoter } from '../members.ts';
 import type { Effects, Input, LogIndex, StateMachineResponse, Message, Milliseconds } from '../replica.ts';
 import { invariant } from '../invariant.ts';
-import { takeEffects } from '../decisions.ts';
+import { takeEffects } from '../effect-buffer.ts';
 import type { ReplicaStatus, InspectableReplica } from '../status.ts';
 import { handleAppendEntries } from './append.ts';
 import { advanceLeaderCommit, takeCommitted } from './commit.ts';

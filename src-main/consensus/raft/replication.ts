@@ -6,7 +6,7 @@
  * messages, because it refers to the last entry sent, which the follower then lacks. A follower that needs
  * compacted entries receives a snapshot.
  */
-import { estimateEntrySize } from '../entry-weight.ts';
+import { estimateEntrySize } from '../entry-size.ts';
 import { isQuorum, membersOf } from '../members.ts';
 import type { Entry, LogIndex } from '../replica.ts';
 import { invariant } from '../invariant.ts';

@@ -18,7 +18,7 @@ import type {
   Term,
 } from '../replica.ts';
 import type { IncomingSnapshot } from '../snapshot-chunks.ts';
-import type { EffectBuffer } from '../decisions.ts';
+import type { EffectBuffer } from '../effect-buffer.ts';
 import type { ConfigurationEntry } from '../status.ts';
 import type { RaftLog } from './log.ts';
 import type { RaftMessage } from './messages.ts';

@@ -4,12 +4,12 @@
  */
 import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { RecordedCommand } from '../../trace/model/commands.ts';
-import { RejectedError } from '../../trace/model/refused.ts';
-import type { HealResult } from '../../cluster/fault-book.ts';
-import type { Workload } from '../../cluster/load.ts';
+import { RejectedError } from '../../trace/model/rejected-error.ts';
+import type { HealResult } from '../../cluster/fault-manager.ts';
+import type { Workload } from '../../cluster/load-supervisor.ts';
 import type { OptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
-import { validateCrashPoint } from '../../node/faults/missed-points.ts';
+import { validateCrashPoint } from '../../node/faults/validate-crash-point.ts';
 import { createAuditedDisk, type AuditedDisk, type LogContents } from '../../node/audit/disk.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type { CallResult, ClientCall, ReleaseAction, HeldMessageSelector } from '../../node/node-messages.ts';
@@ -31,14 +31,14 @@ import type {
   TraceEvent,
 } from '../../trace/model/events.ts';
 import type { InjectedFault, Fault } from '../../trace/model/faults/fault.ts';
-import { unknownNodeMessage } from '../../trace/model/faults/refusals.ts';
+import { unknownNodeMessage } from '../../trace/model/faults/preconditions.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
 import { compareNodeIds } from '../../trace/model/reducer.ts';
 import type { ControlledNode } from '../../cluster/member.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
-import type { ControlClock } from '../stage.ts';
+import type { ControlClock } from '../control-clock.ts';
 import { SimulatedLoad } from './simulated-load.ts';
-import { SimulatedStepMode } from './simulated-stepping.ts';
+import { SimulatedStepMode } from './simulated-step-mode.ts';
 
 export interface SimulatedClusterConfig {
   readonly nodes: readonly NodeId[];

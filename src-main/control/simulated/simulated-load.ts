@@ -1,5 +1,5 @@
 /** The clients of a simulated run. They use the same code as the load process, in virtual time. */
-import type { Workload as Shape } from '../../cluster/load.ts';
+import type { Workload as Shape } from '../../cluster/load-supervisor.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { ClientConsole } from '../../node/client/console.ts';
 import type { ClientSession } from '../../node/client/session.ts';

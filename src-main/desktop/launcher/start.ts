@@ -15,7 +15,7 @@ import {
   checkSandbox,
   thisMachine,
   type StartupProblem,
-} from './can-start.ts';
+} from './startup-checks.ts';
 import { downloadElectron, findElectron } from './electron-binary.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');

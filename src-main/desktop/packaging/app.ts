@@ -14,8 +14,8 @@ import { gzipSync } from 'node:zlib';
 import { flipFuses } from '@electron/fuses';
 import { packager, type Options } from '@electron/packager';
 import { fuses } from '../fuses.ts';
-import { getErrorMessage } from '../../runtime/reason.ts';
-import { LOCAL_ELECTRON_SYNTAX, type LocalElectronArchive } from './given-electron.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import { LOCAL_ELECTRON_SYNTAX, type LocalElectronArchive } from './local-electron.ts';
 
 /** The platform-specific packaging settings. */
 export interface PlatformPackaging {

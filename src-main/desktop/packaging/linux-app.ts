@@ -2,7 +2,7 @@
 import { chmodSync, copyFileSync } from 'node:fs';
 import path from 'node:path';
 import { packApp } from './app.ts';
-import type { LocalElectronArchive } from './given-electron.ts';
+import type { LocalElectronArchive } from './local-electron.ts';
 
 const EXECUTABLE = 'quorum-lab-window';
 

@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, cpSync, mkdirSync, rmSync, symlinkSync } from 
 import path from 'node:path';
 import type { Options } from '@electron/packager';
 import { packApp } from './app.ts';
-import type { LocalElectronArchive } from './given-electron.ts';
+import type { LocalElectronArchive } from './local-electron.ts';
 import { runTool } from './tool.ts';
 
 const BUNDLE = 'Quorum Lab.app';

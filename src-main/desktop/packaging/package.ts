@@ -1,10 +1,10 @@
 /** `npm run package -- FORMAT…`: builds installable packages in `dist/`. */
 import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import { build } from '../launcher/build.ts';
 import { packDeb } from './deb.ts';
-import { LOCAL_ELECTRON_SYNTAX, parseLocalElectron, type LocalElectronArchive } from './given-electron.ts';
+import { LOCAL_ELECTRON_SYNTAX, parseLocalElectron, type LocalElectronArchive } from './local-electron.ts';
 import { packLinuxApp } from './linux-app.ts';
 import { packDmg, packMacApp, packMacZip } from './mac.ts';
 import { packNpm } from './npm.ts';

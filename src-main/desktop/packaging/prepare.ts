@@ -5,7 +5,7 @@
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import { ensureBuilt } from '../launcher/build.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');

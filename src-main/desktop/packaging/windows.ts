@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { packApp } from './app.ts';
-import type { LocalElectronArchive } from './given-electron.ts';
+import type { LocalElectronArchive } from './local-electron.ts';
 import { runTool } from './tool.ts';
 
 const EXECUTABLE = 'Quorum Lab.exe';

@@ -1,9 +1,9 @@
 /** Reads and writes claim reports, which are stored next to the results they were computed from. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Engine } from '../../scenarios/judge.ts';
+import type { Engine } from '../../scenarios/evaluate-scenario.ts';
 import type { ClaimReport, ListedClaim } from '../model/claim.ts';
-import { commandText } from '../../runtime/started-as.ts';
+import { commandText } from '../../runtime/command-text.ts';
 import { parseTrialTracePath } from '../trials/trial.ts';
 import { readBuiltInClaims, needsProcesses, type ClaimFile } from './claim-file.ts';
 

@@ -3,17 +3,17 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
-import type { Engine } from '../../scenarios/judge.ts';
+import type { Engine } from '../../scenarios/evaluate-scenario.ts';
 import type { ClaimReport } from '../model/claim.ts';
 import { withEngine } from '../trials/experiment.ts';
-import { resultsFileIn, timestampFolderName } from '../trials/place.ts';
+import { resultsFileIn, timestampFolderName } from '../trials/results-location.ts';
 import { experimentFingerprint } from '../trials/fingerprint.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
 import type { ClaimFile, ClaimExperiment } from './claim-file.ts';
-import { evaluateClaim } from './judge-claim.ts';
+import { evaluateClaim } from './evaluate-claim.ts';
 import { claimCommand, readReport, writeReport } from './reports.ts';
-import type { ClaimExperimentTrials } from './take-figures.ts';
+import type { ClaimExperimentTrials } from './claim-metrics.ts';
 
 export interface ClaimsRun {
   readonly claims: readonly ClaimFile[];

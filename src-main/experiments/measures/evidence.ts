@@ -5,7 +5,7 @@
 import { certaintyFromNeeds, MEASURE_NEEDS, type MeasureRequirements } from '../../trace/model/certainty.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
 import type { MeasureReading } from './gauge.ts';
-import type { MeasureId } from './meanings.ts';
+import type { MeasureId } from './definitions.ts';
 
 const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, latency } = MEASURE_NEEDS;
 const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_NEEDS;

@@ -1,5 +1,5 @@
-/** The registry of all measures. Their definitions are in `meanings.ts` and their queries in `sql.ts`. */
-import { parseRecordedCommand } from '../../trace/model/told-command.ts';
+/** The registry of all measures. Their definitions are in `definitions.ts` and their queries in `sql.ts`. */
+import { parseRecordedCommand } from '../../trace/model/parse-recorded-command.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import { readQuorums, type Quorums } from '../../trace/model/quorums.ts';
@@ -17,9 +17,9 @@ import {
   needsSnapshots,
   needsStaleReads,
   needsWrites,
-} from './needs.ts';
+} from './requirements.ts';
 import { readMeasuresFromTrace } from './from-trace.ts';
-import type { MeasureId } from './meanings.ts';
+import type { MeasureId } from './definitions.ts';
 
 export interface Measure {
   readonly id: MeasureId;

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { ResultsId } from '../model/results.ts';
-import { resultsFileIn } from '../trials/place.ts';
+import { resultsFileIn } from '../trials/results-location.ts';
 
 const PART = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 /**

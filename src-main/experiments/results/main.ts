@@ -1,8 +1,8 @@
 /** Entry point of the child process that reads experiment results or runs an experiment. */
 import { constants, setPriority } from 'node:os';
 import { connectToLab } from '../../runtime/forked.ts';
-import { getErrorMessage } from '../../runtime/reason.ts';
-import { queryHandlers } from './answers.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import { queryHandlers } from './query-handlers.ts';
 import type { FromExperimentProcess, ExperimentRequest, ToExperimentProcess } from './result-messages.ts';
 import { runExperimentRequest } from './run.ts';
 

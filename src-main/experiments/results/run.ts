@@ -13,11 +13,11 @@ import {
   withEngine,
   type Experiment,
 } from '../trials/experiment.ts';
-import { chooseResultsFolder, resultsFileIn } from '../trials/place.ts';
+import { chooseResultsFolder, resultsFileIn } from '../trials/results-location.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
 import { folderOfResults, idOfFolder } from './folders.ts';
-import { loadExperimentByName } from './own-experiments.ts';
+import { loadExperimentByName } from './user-experiments.ts';
 import type { ExperimentRequest } from './result-messages.ts';
 import { SavedResults } from './saved-results.ts';
 import { loadStoredExperiment } from './stored-experiment.ts';

@@ -1,7 +1,7 @@
 /** Counts split votes in simulated first elections and compares the rate with the closed-form model. */
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { threadEntry } from '../../simulation/campaign/children.ts';
+import { threadEntry } from '../../simulation/campaign/thread-entries.ts';
 import { binomialInterval } from '../statistics/binomial.ts';
 import { splitVoteProbability, expectedTerms, type FirstElection } from './closed-form.ts';
 import type { SplitBatchResult, SplitBatch } from './split-messages.ts';

@@ -1,6 +1,6 @@
 /** Computes the split-vote rate that the closed-form model predicts for a grid point. */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-errors.ts';
 import { splitVoteProbability } from '../split-votes/closed-form.ts';
 import { PlaceholderResolver, SOLE_PLACEHOLDER } from './parameters.ts';
 

@@ -1,10 +1,10 @@
 /** The schema of an experiment file, before its grid is expanded into scenarios. */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-words.ts';
-import { ENGINES } from '../../scenarios/judge.ts';
+import { errorWithLimits } from '../../trace/model/limit-errors.ts';
+import { ENGINES } from '../../scenarios/evaluate-scenario.ts';
 import { MEASURES } from '../measures/measures.ts';
 import { TRIALS_MAX } from '../model/results.ts';
-import { ScalarWithSource } from '../../scenarios/typed.ts';
+import { ScalarWithSource } from '../../scenarios/preserve-source-text.ts';
 import { closedFormSchema } from './expected-splits.ts';
 
 export const measureName = z.enum([...MEASURES.keys()], {

@@ -5,8 +5,8 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
-import { assertRunsHere } from '../../scenarios/beginning.ts';
-import type { Engine } from '../../scenarios/judge.ts';
+import { assertRunsHere } from '../../scenarios/cluster-setup.ts';
+import type { Engine } from '../../scenarios/evaluate-scenario.ts';
 import { resourceFolder } from '../../runtime/resources.ts';
 import { minSampleSize } from '../statistics/quantiles.ts';
 import { FileError } from '../../scenarios/text-file.ts';

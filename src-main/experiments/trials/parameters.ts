@@ -4,7 +4,7 @@
  */
 
 import { isCallStringField } from '../../scenarios/language/calls.ts';
-import { ScalarWithSource } from '../../scenarios/typed.ts';
+import { ScalarWithSource } from '../../scenarios/preserve-source-text.ts';
 
 export type ParameterLabel = string | number | boolean;
 

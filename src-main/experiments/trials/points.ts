@@ -5,7 +5,7 @@ import type { z } from 'zod';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import { isLeaderlessProtocol, protocolName } from '../../trace/model/protocols.ts';
 import { MEASURES } from '../measures/measures.ts';
-import { resolveClusterSetup } from '../../scenarios/beginning.ts';
+import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { readScenario, scenarioSchema, shippedScenario, type Scenario } from '../../scenarios/scenario.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { predictSplitRate } from './expected-splits.ts';

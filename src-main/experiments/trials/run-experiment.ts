@@ -1,12 +1,12 @@
 /** Runs an experiment's missing trials, applies its stopping rule, and keeps the interesting traces. */
 import path from 'node:path';
 import type { ResultsFile } from './results-file.ts';
-import { runTrialPool } from './crew.ts';
+import { runTrialPool } from './worker-pool.ts';
 import { trialsMax, trialsMin, type Experiment } from './experiment.ts';
 import { tracesToKeep } from './outliers.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { runProcessTrial } from './process-trial.ts';
-import type { TrialBatch } from './crew-messages.ts';
+import type { TrialBatch } from './worker-messages.ts';
 import { isMedianPrecise } from './stop-rule.ts';
 import { trialTracePath, type TrialKey, type TrialResult } from './trial.ts';
 

@@ -10,7 +10,7 @@ import type { TraceEvent } from '../../trace/model/events.ts';
 import { TraceRecording } from '../../trace/recorder/recording.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { requiresTrace, MeasureCollector } from '../measures/measures.ts';
-import { VirtualRun } from '../../scenarios/staged-run.ts';
+import { VirtualRun } from '../../scenarios/virtual-run.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentPoint } from './points.ts';
 import { createTrialHeader, getTrialPoint, trialSeed, type TrialKey, type TrialResult } from './trial.ts';

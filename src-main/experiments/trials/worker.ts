@@ -1,7 +1,7 @@
 /** Entry point of the worker thread that runs simulated trials. */
 import path from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
-import type { TrialWorkerData, TrialBatchResult, TrialBatch } from './crew-messages.ts';
+import type { TrialWorkerData, TrialBatchResult, TrialBatch } from './worker-messages.ts';
 import { recordSimulatedTrial, runSimulatedTrial } from './simulated-trial.ts';
 import { trialTracePath, type TrialResult } from './trial.ts';
 

@@ -7,7 +7,7 @@
 import { createVoterConfiguration } from '../../consensus/configuration.ts';
 import { KeyValueStore } from '../../consensus/kv/store.ts';
 import type { Configuration, LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
-import { discardedUntilNs } from '../../trace/reader/forgotten.ts';
+import { discardedUntilNs } from '../../trace/reader/discarded-range.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';

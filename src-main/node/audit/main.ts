@@ -2,7 +2,7 @@
 import { handleSingleRequest } from '../../runtime/forked.ts';
 import { auditDiskFolders } from './audit.ts';
 import type { AuditRequest, AuditResponse } from './audit-messages.ts';
-import { readRunActivity } from './course.ts';
+import { readRunActivity } from './run-activity.ts';
 
 handleSingleRequest<AuditRequest, AuditResponse>(
   ({ traceFile, disks, times }) => ({

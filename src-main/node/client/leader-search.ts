@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
-import type { NodeConnection } from './node-line.ts';
+import type { NodeConnection } from './node-connection.ts';
 import type { NodeRing } from './node-ring.ts';
 import type { ClientOperation } from './operation.ts';
 import type { ClientClock } from './ports.ts';

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../consensus/replica.ts';
-import { openSpool } from '../../trace/spool/unrecorded.ts';
-import type { Spool } from '../../trace/spool/unrecorded.ts';
+import { openSpool } from '../../trace/spool/open-spool.ts';
+import type { Spool } from '../../trace/spool/open-spool.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import { LOAD_PROCESS_NAME } from '../node-messages.ts';
 import type {
@@ -15,8 +15,8 @@ import { ClientConsole } from './console.ts';
 import { LatencyMeter } from './meter.ts';
 import { ProcessClock } from './process-clock.ts';
 import { ClientSession } from './session.ts';
-import { FreezableClock } from './standing-clock.ts';
-import { createTcpConnectionFactory } from './tcp-line.ts';
+import { FreezableClock } from './freezable-clock.ts';
+import { createTcpConnectionFactory } from './tcp-connection.ts';
 import { Workload } from './workload.ts';
 import type { WorkloadSettings } from './workload.ts';
 

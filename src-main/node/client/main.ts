@@ -3,7 +3,7 @@
  * and `MessageFromLoad` messages over IPC.
  */
 import { connectToParent } from '../child.ts';
-import { enableEarlyOptimization, whenBusy } from '../compiled-soon.ts';
+import { enableEarlyOptimization, whenBusy } from '../early-optimization.ts';
 import type { MessageFromLoad, MessageToLoad } from '../node-messages.ts';
 import { LoadProcess } from './load-process.ts';
 

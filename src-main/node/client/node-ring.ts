@@ -1,6 +1,6 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { PeerAddress } from '../node-messages.ts';
-import type { NodeConnection } from './node-line.ts';
+import type { NodeConnection } from './node-connection.ts';
 
 /** The connections to all known nodes. They are tried in round-robin order while the leader is unknown. */
 export class NodeRing {

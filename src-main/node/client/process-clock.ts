@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import { TaskScheduler } from '../faults/due-times.ts';
+import { TaskScheduler } from '../faults/task-scheduler.ts';
 import type { ClientClock } from './ports.ts';
 
 const nowNs = (): Nanoseconds => Math.round(performance.now() * 1e6);

@@ -3,9 +3,9 @@ import { eventId } from '../../trace/model/events.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { ClientReply, Recorder } from '../host/ports.ts';
 import type { ClientCall, PeerAddress } from '../node-messages.ts';
-import { HighChurnMap } from '../passing.ts';
+import { HighChurnMap } from '../high-churn-map.ts';
 import { LeaderSearch } from './leader-search.ts';
-import { NodeConnection, type NodeConnectionEvents } from './node-line.ts';
+import { NodeConnection, type NodeConnectionEvents } from './node-connection.ts';
 import { NodeRing } from './node-ring.ts';
 import {
   clientOf,
@@ -16,7 +16,7 @@ import {
   resolveReadMode,
 } from './operation.ts';
 import type { OperationCompletion, ClientOperation } from './operation.ts';
-import { RetryTimeout, retryTimeoutBoundsFor, type RetryTimeoutBounds } from './patience.ts';
+import { RetryTimeout, retryTimeoutBoundsFor, type RetryTimeoutBounds } from './retry-timeout.ts';
 import type { ClientClock, ConnectionFactory } from './ports.ts';
 
 export interface SessionOptions {

@@ -1,7 +1,7 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ClientCall } from '../node-messages.ts';
-import { OpenLoopScheduler } from './due-calls.ts';
+import { OpenLoopScheduler } from './open-loop-scheduler.ts';
 import type { LatencyMeter } from './meter.ts';
 import type { OperationCompletion, ClientOperation } from './operation.ts';
 import type { ClientClock } from './ports.ts';

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { DamagedDiskError } from './damage.ts';
+import { DamagedDiskError } from './disk-errors.ts';
 import type { SyncedClaim } from './synced-mark.ts';
 import { scanWal } from './wal-scan.ts';
 import type { WalScan } from './wal-scan.ts';

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { killOwnProcess } from '../faults/armed-points.ts';
-import { createWriteError } from './damage.ts';
+import { createWriteError } from './disk-errors.ts';
 import { NO_DISK_FAULTS } from './disk-faults.ts';
 import type { DiskFaults } from './disk-faults.ts';
 import { DiskWitness } from './disk-witness.ts';
-import { clearSyncedState, saveSyncedState, readSyncedState } from './platter.ts';
-import type { SyncedDiskState } from './platter.ts';
+import { clearSyncedState, saveSyncedState, readSyncedState } from './power-loss.ts';
+import type { SyncedDiskState } from './power-loss.ts';
 import { SyncedMark } from './synced-mark.ts';
 import type { SyncedClaim } from './synced-mark.ts';
 import { WalFile } from './wal-file.ts';

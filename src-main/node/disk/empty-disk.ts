@@ -1,5 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
-import { WrongDiskError } from './damage.ts';
+import { WrongDiskError } from './disk-errors.ts';
 
 /** True if both the database file and its write-ahead log are missing or empty. */
 export function isEmptyDisk(databaseFile: string): boolean {

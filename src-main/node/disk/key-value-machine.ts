@@ -6,7 +6,7 @@ import type { Entry, LogIndex } from '../../consensus/replica.ts';
 import { NO_FAILPOINTS } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
 import type { StateMachine, StateMachineResult } from '../host/ports.ts';
-import { DirtySet } from './changed-names.ts';
+import { DirtySet } from './dirty-set.ts';
 import { SnapshotFolder } from './snapshot-folder.ts';
 import { StateFile } from './state-file.ts';
 

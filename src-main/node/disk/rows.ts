@@ -5,7 +5,7 @@
 import { crc32 } from 'node:zlib';
 import type { Row } from '../../consensus/replica.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import { DamagedDiskError } from './damage.ts';
+import { DamagedDiskError } from './disk-errors.ts';
 
 const spaceName = /^[a-z]{1,30}$/;
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LogIndex } from '../../consensus/replica.ts';
-import { DamagedDiskError, createWriteError } from './damage.ts';
+import { DamagedDiskError, createWriteError } from './disk-errors.ts';
 import {
   readSnapshotFile,
   readSnapshotSlice,

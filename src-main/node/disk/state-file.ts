@@ -2,12 +2,12 @@ import { join } from 'node:path';
 import type { StoreImage } from '../../consensus/kv/image.ts';
 import type { SessionRecord } from '../../consensus/kv/sessions.ts';
 import type { LogIndex } from '../../consensus/replica.ts';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import { NO_FAILPOINTS } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
-import { DamagedDiskError, createWriteError } from './damage.ts';
+import { DamagedDiskError, createWriteError } from './disk-errors.ts';
 import { rowChecksum } from './rows.ts';
 
 const rebuildRemedy =

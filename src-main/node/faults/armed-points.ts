@@ -1,8 +1,8 @@
 import type { NodeId } from '../../consensus/replica.ts';
-import type { FailpointName } from '../../trace/model/faults/death-points.ts';
+import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
 import type { InjectedFault } from '../../trace/model/faults/fault.ts';
 import type { Failpoints, FailpointSite } from '../host/failpoints.ts';
-import { matchesCrashPoint, type CrashPointMatchers } from './death-places.ts';
+import { matchesCrashPoint, type CrashPointMatchers } from './crash-points.ts';
 
 interface ArmedPoint {
   readonly id: string;

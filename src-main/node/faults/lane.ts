@@ -1,7 +1,7 @@
 /** Lanes are FIFO stages on a link. Each delays the messages that pass through it without reordering them. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultOf } from '../../trace/model/faults/fault.ts';
-import { SmoothRandomDelay } from './delay-course.ts';
+import { SmoothRandomDelay } from './smooth-random-delay.ts';
 
 export interface LinkLane {
   /** The message types that use this lane, or undefined for all types. */

@@ -2,7 +2,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { isTransportFault, type InjectedFault, type TransportFault } from '../../trace/model/faults/fault.ts';
 import { parseLinkName } from '../../trace/model/faults/links.ts';
 import type { ConnectionFaultEffects } from '../transport/disturbance.ts';
-import type { LinkFilterEnvironment } from './door-world.ts';
+import type { LinkFilterEnvironment } from './link-filter-environment.ts';
 
 /** Controls a node's inbound connections. */
 export interface InboundConnections {

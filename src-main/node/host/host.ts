@@ -32,8 +32,8 @@ import type {
 } from './ports.ts';
 import { WaitingClients } from './waiting-clients.ts';
 import { WaitingReads } from './waiting-reads.ts';
-import { WriteQueue } from './writes.ts';
-import type { WriteBatch } from './writes.ts';
+import { WriteQueue } from './write-queue.ts';
+import type { WriteBatch } from './write-queue.ts';
 
 export interface HostOptions<P extends PackedMessage> {
   readonly replica: Replica;

@@ -1,6 +1,6 @@
 import type { Entry, OperationId, Reply } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
-import { HighChurnMap } from '../passing.ts';
+import { HighChurnMap } from '../high-churn-map.ts';
 import type { Outbox } from './outbox.ts';
 import type { ClientReply, ClientLink, StateMachineResult, PackedMessage, Request } from './ports.ts';
 

@@ -4,7 +4,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds } from '../../trace/model/events.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
-import type { DiskReconstruction } from './node-at-moment.ts';
+import type { DiskReconstruction } from './reconstructed-node.ts';
 import { BASIC_PAXOS_DISK_KINDS, PAXOS_DISK_KINDS, PaxosDisks } from './paxos-disks.ts';
 import { reconstructRaftDisks } from './raft-disks.ts';
 import type { RestoredNode } from './restore-messages.ts';

@@ -3,7 +3,7 @@
  */
 import type { Entry } from '../../consensus/replica.ts';
 import type { HashedEntry } from '../../trace/entry-tree.ts';
-import type { ReconstructedNode } from './node-at-moment.ts';
+import type { ReconstructedNode } from './reconstructed-node.ts';
 import type { InheritedEntriesEvent } from './restore-messages.ts';
 
 /** The size limits of one event. */

@@ -9,7 +9,7 @@ import { toSlotRanges } from '../../consensus/paxos/messages.ts';
 import type { Configuration, Entry, LogIndex, NodeId, Row, Term } from '../../consensus/replica.ts';
 import { expandEntryBatch, type HashedEntry } from '../../trace/entry-tree.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
-import { PAXOS_VOCABULARY } from '../../trace/model/protocol-words.ts';
+import { PAXOS_VOCABULARY } from '../../trace/model/protocol-vocabulary.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import { AcceptorDisk, type SnapshotBallots } from './acceptor-disk.ts';
 import {
@@ -18,7 +18,7 @@ import {
   RESTORED_STATUSES,
   type DiskReconstruction,
   type ReconstructedNode,
-} from './node-at-moment.ts';
+} from './reconstructed-node.ts';
 import { logPositionAt } from './raft-disks.ts';
 import type { RestoredNode } from './restore-messages.ts';
 

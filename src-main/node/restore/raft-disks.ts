@@ -15,7 +15,7 @@ import {
   RESTORED_STATUSES,
   type DiskReconstruction,
   type ReconstructedNode,
-} from './node-at-moment.ts';
+} from './reconstructed-node.ts';
 import type { RestoredNode } from './restore-messages.ts';
 
 export function reconstructRaftDisks(trace: SqliteDatabase): DiskReconstruction {

@@ -9,12 +9,12 @@ import { formatTimestamp } from '../../trace/model/time-format.ts';
 import { workloadRequestSchema, type WorkloadRequest } from '../../trace/model/workload.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { stateAt } from '../../trace/reader/queries/state-at.ts';
-import { discardedUntilNs } from '../../trace/reader/forgotten.ts';
+import { discardedUntilNs } from '../../trace/reader/discarded-range.ts';
 import { usedClientSessions, readProtocol } from '../../checks/trace/run-options.ts';
 import { DISK_READERS } from './disks.ts';
 import { inheritedEntries } from './inherited.ts';
-import { describeUnrestoredState } from './losses.ts';
-import { NotRestorableError, type ReconstructedNode } from './node-at-moment.ts';
+import { describeUnrestoredState } from './unrestored-state.ts';
+import { NotRestorableError, type ReconstructedNode } from './reconstructed-node.ts';
 import type { InheritedEntriesEvent, Restoration, RestoredNode, RestoreRequest } from './restore-messages.ts';
 import { writeDisks } from './write-disks.ts';
 

@@ -6,7 +6,7 @@ import type { LogIndex } from '../../consensus/replica.ts';
 import { LogStore } from '../disk/log-store.ts';
 import { SnapshotFolder } from '../disk/snapshot-folder.ts';
 import { StateFile } from '../disk/state-file.ts';
-import type { ReconstructedNode } from './node-at-moment.ts';
+import type { ReconstructedNode } from './reconstructed-node.ts';
 
 const ROWS_AT_ONCE = 10_000;
 

@@ -4,9 +4,9 @@
  */
 import type { SimulationForkResult, SimulationForkRequest } from '../../simulation/fork/fork-request.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
-import type { ScenarioResult } from '../judge.ts';
-import type { VirtualFork } from '../staged-run.ts';
-import type { SimulateRequest } from './simulate-anew.ts';
+import type { ScenarioResult } from '../evaluate-scenario.ts';
+import type { VirtualFork } from '../virtual-run.ts';
+import type { SimulateRequest } from './simulate-from-start.ts';
 
 /**
  * A request to replay the header's scenario, apply the fork, and verify that the new trace matches the

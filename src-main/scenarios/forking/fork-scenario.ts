@@ -11,7 +11,7 @@ import { TraceConnection } from '../../trace/reader/connection.ts';
 import { optionsSchema } from '../options-schema.ts';
 import { evaluateSimulatedRun, recordSimulated } from '../run-simulated.ts';
 import { readStoredScenario } from '../scenario.ts';
-import { EndedBeforeForkError, type VirtualFork } from '../staged-run.ts';
+import { EndedBeforeForkError, type VirtualFork } from '../virtual-run.ts';
 import { withBug } from '../with-bug.ts';
 import type { ForkedScenario, ForkScenarioRequest } from './fork-messages.ts';
 

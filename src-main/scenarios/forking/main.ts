@@ -4,7 +4,7 @@ import { forkTrace } from '../../simulation/fork/fork-trace.ts';
 import { ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
 import type { ForkerReply, ForkerRequest } from './fork-messages.ts';
 import { forkScenario } from './fork-scenario.ts';
-import { simulateFromStart } from './simulate-anew.ts';
+import { simulateFromStart } from './simulate-from-start.ts';
 
 handleSingleRequest<ForkerRequest, ForkerReply>(
   async (request) => {

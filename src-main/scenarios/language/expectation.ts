@@ -1,6 +1,6 @@
 /** The schema for expectations, which apply either at a step or to the whole run. */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-errors.ts';
 import { LINEARIZABILITY, RULE_IDS } from '../../checks/model/rule-book.ts';
 import { PROTOCOL_IDS } from '../../trace/model/protocols.ts';
 import { durationSchema } from './durations.ts';

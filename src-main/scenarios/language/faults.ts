@@ -4,9 +4,9 @@
  * scenarios generated from interactive runs.
  */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-errors.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
-import { FAILPOINT_NAMES } from '../../trace/model/faults/death-points.ts';
+import { FAILPOINT_NAMES } from '../../trace/model/faults/failpoint-names.ts';
 import type { Fault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
 import { faultSchema } from '../../trace/model/faults/fault-schema.ts';
 import type { Region } from '../../trace/model/faults/regions.ts';

@@ -3,7 +3,7 @@
  * in.
  */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-errors.ts';
 import { durationSchema } from './durations.ts';
 import { durationRangeSchema } from './amounts.ts';
 

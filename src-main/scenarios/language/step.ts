@@ -1,6 +1,6 @@
 /** The schema for a scenario step: its timing, its action and its duration. */
 import { z } from 'zod';
-import { errorWithLimits } from '../../trace/model/limit-words.ts';
+import { errorWithLimits } from '../../trace/model/limit-errors.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols.ts';
 import { workloadRequestSchema } from '../../trace/model/workload.ts';
 import { durationSchema } from './durations.ts';

@@ -1,11 +1,11 @@
 /** Evaluates conditions against the recorded state of a run. */
-import { RejectedError } from '../../trace/model/refused.ts';
+import { RejectedError } from '../../trace/model/rejected-error.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { EventId, SourceId, TraceEvent } from '../../trace/model/events.ts';
-import { countHeldMessages } from '../../trace/model/held.ts';
+import { countHeldMessages } from '../../trace/model/held-messages.ts';
 import type { NodeState } from '../../trace/model/state.ts';
 import type { Condition } from '../language/condition.ts';
-import type { TargetResolver } from './cast.ts';
+import type { TargetResolver } from './target-resolver.ts';
 import { isConnected } from './connected.ts';
 import {
   findCommitIndex,
@@ -14,7 +14,7 @@ import {
   type ObservedSnapshot,
 } from '../../control/live-state.ts';
 import type { FaultNames } from './fault-names.ts';
-import { EventFoldCache } from './happenings.ts';
+import { EventFoldCache } from './event-fold-cache.ts';
 
 /** The baseline from which event conditions are counted. */
 export interface ConditionBaseline {

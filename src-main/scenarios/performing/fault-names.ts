@@ -1,5 +1,5 @@
 /** Maps the names that steps give to faults (`as: cut`) to fault ids. */
-import { RejectedError } from '../../trace/model/refused.ts';
+import { RejectedError } from '../../trace/model/rejected-error.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 

@@ -3,22 +3,22 @@
  * checked.
  */
 import { isQuorum, votersOf } from '../../consensus/members.ts';
-import { RejectedError } from '../../trace/model/refused.ts';
+import { RejectedError } from '../../trace/model/rejected-error.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { FaultId } from '../../trace/model/events.ts';
-import { faultsOnNode } from '../../trace/model/faults/acting.ts';
+import { faultsOnNode } from '../../trace/model/faults/active-faults.ts';
 import { findFaultConflict, isAlreadyBlocked } from '../../trace/model/faults/conflicts.ts';
 import { takesNodeDown, isLinkFault, type Fault } from '../../trace/model/faults/fault.ts';
 import { linksBetween } from '../../trace/model/faults/links.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
-import { committedConfiguration } from '../../control/committed.ts';
+import { committedConfiguration } from '../../control/committed-configuration.ts';
 import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
-import { NemesisActionGenerator, type NemesisAction, type NemesisView } from './nemesis-draw.ts';
-import { MembershipChurn, MEMBERSHIP_SETTLE_MS_MAX } from './nemesis-members.ts';
-import type { ExecuteCommand } from '../../control/performer.ts';
+import { NemesisActionGenerator, type NemesisAction, type NemesisView } from './nemesis-action-generator.ts';
+import { MembershipChurn, MEMBERSHIP_SETTLE_MS_MAX } from './membership-churn.ts';
+import type { ExecuteCommand } from '../../control/command-executor.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
-import { pause } from '../../control/stage.ts';
+import { pause } from '../../control/control-clock.ts';
 
 interface InjectedFault {
   readonly id: FaultId;

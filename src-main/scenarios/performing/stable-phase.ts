@@ -1,9 +1,9 @@
 /** Records a stable phase, which the `liveness` rule uses to check the run. */
 import type { StablePhaseSpec } from '../language/step.ts';
-import type { TargetResolver } from './cast.ts';
+import type { TargetResolver } from './target-resolver.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
-import { pause } from '../../control/stage.ts';
+import { pause } from '../../control/control-clock.ts';
 
 /**
  * Resolves when the phase's guarantees have been observed or are overdue. Injects no faults: any unhealthy

@@ -1,8 +1,8 @@
 /** Runs many schedules on worker threads. The result does not depend on the number of workers. */
 import { createHash } from 'node:crypto';
 import { Worker } from 'node:worker_threads';
-import type { ScheduleRequest } from '../schedule/draw.ts';
-import { workerEntry } from './children.ts';
+import type { ScheduleRequest } from '../schedule/generate.ts';
+import { workerEntry } from './thread-entries.ts';
 import type { SeedBatchResult, SeedBatch, SeedResult, WorkerStart } from './seed-messages.ts';
 
 export interface CampaignPlan {

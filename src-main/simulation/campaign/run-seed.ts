@@ -1,5 +1,5 @@
 import { runSchedule } from '../run.ts';
-import { generateSchedule, type ScheduleRequest } from '../schedule/draw.ts';
+import { generateSchedule, type ScheduleRequest } from '../schedule/generate.ts';
 import type { SeedResult } from './seed-messages.ts';
 
 export function runSeed(seed: number, request: ScheduleRequest): SeedResult {

@@ -1,6 +1,6 @@
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { RunFinding } from '../engine/finding.ts';
-import type { ScheduleRequest } from '../schedule/draw.ts';
+import type { ScheduleRequest } from '../schedule/generate.ts';
 
 /** The result of one schedule. */
 export interface SeedResult {

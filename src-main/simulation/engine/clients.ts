@@ -6,7 +6,7 @@ import type { SourceJournal } from './journal.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { RandomStream } from './streams.ts';
 import type { VirtualTimeline } from './timeline.ts';
-import { VirtualClientConnection, type ConnectionTarget } from './virtual-line.ts';
+import { VirtualClientConnection, type ConnectionTarget } from './virtual-client-connection.ts';
 
 export interface ClientEnvironment {
   readonly timeline: VirtualTimeline;

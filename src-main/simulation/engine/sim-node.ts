@@ -7,15 +7,15 @@ import {
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
 import type { ConfigurationEntry, ReplicaStatus, InspectableReplica } from '../../consensus/status.ts';
-import { CRASH_POINT_MATCHERS } from '../../node/faults/death-places.ts';
-import { InboundFilters } from '../../node/faults/doors.ts';
+import { CRASH_POINT_MATCHERS } from '../../node/faults/crash-points.ts';
+import { InboundFilters } from '../../node/faults/inbound-filters.ts';
 import { FaultyTime } from '../../node/faults/faulty-time.ts';
 import { InjectedDiskFaults } from '../../node/disk/disk-faults.ts';
 import { Host } from '../../node/host/host.ts';
 import { createNodeStartedEvent } from '../../node/node-started.ts';
 import type { Envelope, Request } from '../../node/host/ports.ts';
 import type { ReleaseAction, HeldMessageSelector } from '../../node/node-messages.ts';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { EventId, EventPayload, ExitReason, Nanoseconds } from '../../trace/model/events.ts';
 import type { InjectedFault } from '../../trace/model/faults/fault.ts';
 import type { SimulatedEnvironment } from '../schedule/schedule.ts';
@@ -26,10 +26,10 @@ import { ProcessLifetime } from './lifetime.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { RandomStreams } from './streams.ts';
 import type { VirtualTimeline } from './timeline.ts';
-import type { ConnectionTarget, ProcessObserver } from './virtual-line.ts';
+import type { ConnectionTarget, ProcessObserver } from './virtual-client-connection.ts';
 import { MachineClock, VirtualClock } from './virtual-clock.ts';
 import { VirtualDisk } from './virtual-disk.ts';
-import { StoredState, VirtualStateMachine } from './virtual-machine.ts';
+import { StoredState, VirtualStateMachine } from './virtual-state-machine.ts';
 import { VirtualNetwork, type Receive } from './virtual-network.ts';
 import { VirtualDiskWriter, type SimulatedPowerLoss, type WriteTime } from './virtual-writer.ts';
 

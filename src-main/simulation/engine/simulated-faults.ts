@@ -5,7 +5,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ReleaseAction, HeldMessageSelector } from '../../node/node-messages.ts';
 import type { EventId, EventPayload, FaultId, Nanoseconds } from '../../trace/model/events.ts';
-import { faultsOnNode, getAffectedNodes, faultStartedEvent } from '../../trace/model/faults/acting.ts';
+import { faultsOnNode, getAffectedNodes, faultStartedEvent } from '../../trace/model/faults/active-faults.ts';
 import { findFaultConflict } from '../../trace/model/faults/conflicts.ts';
 import {
   takesNodeDown,
@@ -22,8 +22,8 @@ import {
   unknownFaultMessage,
   unknownNodeMessage,
   checkFaultPrecondition,
-} from '../../trace/model/faults/refusals.ts';
-import { RejectedError } from '../../trace/model/refused.ts';
+} from '../../trace/model/faults/preconditions.ts';
+import { RejectedError } from '../../trace/model/rejected-error.ts';
 import { applyNodeFault, toFilterFault, explainUnsupportedFault, type UndoFault } from './fault-effects.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { SimNode } from './sim-node.ts';

@@ -1,7 +1,7 @@
 import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../consensus/configuration.ts';
-import { findProtocolBug, mergeOptionChanges } from '../../consensus/protocol-record.ts';
+import { findProtocolBug, mergeOptionChanges } from '../../consensus/protocol-definition.ts';
 import {
   getProtocol,
   type AnyProtocol,
@@ -30,7 +30,7 @@ import { SimClient } from './sim-client.ts';
 import { SimNode, type SimNodeEnvironment } from './sim-node.ts';
 import { RandomStreams } from './streams.ts';
 import { VirtualTimeline } from './timeline.ts';
-import { ActionScheduler } from './timetable.ts';
+import { ActionScheduler } from './action-scheduler.ts';
 
 /** The simulation of one schedule: a cluster and its clients in virtual time. */
 export class Simulation {

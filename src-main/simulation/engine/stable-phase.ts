@@ -8,7 +8,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { LinkName } from '../../trace/model/faults/fault.ts';
 import { linksBetween } from '../../trace/model/faults/links.ts';
-import { RandomChoices } from '../schedule/dice.ts';
+import { RandomChoices } from '../schedule/random-choices.ts';
 import type { MinorityNodeFate, StablePhase } from '../schedule/schedule.ts';
 import { findActiveConfigurations, hasQuorumInAll } from './majorities.ts';
 import type { SimNode } from './sim-node.ts';

@@ -2,7 +2,7 @@
  * Builds a schedule that matches another up to a fork point and then diverges. Later actions cannot affect
  * earlier events, so the two runs are identical up to that point.
  */
-import { mergeOptionChanges } from '../../consensus/protocol-record.ts';
+import { mergeOptionChanges } from '../../consensus/protocol-definition.ts';
 import { getProtocol, type OptionChanges, type ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { formatTimestamp } from '../../trace/model/time-format.ts';

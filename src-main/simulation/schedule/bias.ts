@@ -5,7 +5,7 @@
 import type { ProtocolId, ProtocolOptions, Protocols } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS, plantedBugsOf, type PlantedBug } from '../../node/planted-bugs.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
-import type { FaultKind, FaultGenerationContext } from './draw-faults.ts';
+import type { FaultKind, FaultGenerationContext } from './generate-faults.ts';
 import {
   competingChangesPattern,
   crashWhileProposingPattern,

@@ -8,7 +8,7 @@ import {
   toRoundedMs,
   uniformDistribution,
   type FaultGenerationContext,
-} from './draw-faults.ts';
+} from './generate-faults.ts';
 import type { ScheduleAction, PlannedCommand, NodeRef } from './schedule.ts';
 
 type Group = readonly NodeRef[];

@@ -1,8 +1,8 @@
 /** Parses and validates schedule files. */
 import { z } from 'zod';
 import { PROTOCOLS, getProtocol, type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
-import { getErrorMessage } from '../../runtime/reason.ts';
-import { legacyFaultSchemas } from '../version-1/forms.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import { legacyFaultSchemas } from '../version-1/schemas.ts';
 import { SIMULATED_BUGS } from './bias.ts';
 import { plannedFaultSchema } from './planned-fault.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION, type ScheduleAction, type Schedule } from './schedule.ts';

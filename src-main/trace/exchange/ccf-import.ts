@@ -6,7 +6,7 @@ import { readCcfLine } from './ccf-line.ts';
 import { CcfNode } from './ccf-node.ts';
 import { EtcdImport } from './etcd-import.ts';
 import type { TraceProducer } from './etcd-import.ts';
-import type { ImportedRun, ImportJob } from './importing.ts';
+import type { ImportedRun, ImportJob } from './import-job.ts';
 import { parseJsonLine, createLineError } from './json-line.ts';
 import { readLines } from './lines.ts';
 

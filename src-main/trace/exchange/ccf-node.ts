@@ -1,7 +1,7 @@
 /** Translates the lines of one node in a CCF consensus trace to the trace format of etcd-io/raft. */
 import type { CcfConfiguration, CcfLine, CcfPacket } from './ccf-line.ts';
-import { ETCD_NONE } from './etcd-words.ts';
-import type { EtcdLine, EtcdMessage } from './etcd-words.ts';
+import { ETCD_NONE } from './etcd-mapping.ts';
+import type { EtcdLine, EtcdMessage } from './etcd-mapping.ts';
 
 /** Maps CCF function names to etcd event names. Other functions only report the node's state. */
 const NAMES: Readonly<Record<string, string>> = {

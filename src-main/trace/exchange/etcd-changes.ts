@@ -1,8 +1,8 @@
 /** Expresses a leader's membership changes as etcd-io/raft configuration changes. */
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
-import { validateFields } from './form.ts';
-import { EVENT_FIELD_SCHEMAS } from './event-forms.ts';
-import { toEtcdId } from './etcd-words.ts';
+import { validateFields } from './field-schema.ts';
+import { EVENT_FIELD_SCHEMAS } from './event-field-schemas.ts';
+import { toEtcdId } from './etcd-mapping.ts';
 
 export interface EtcdChange {
   readonly nid: string;

@@ -1,6 +1,6 @@
 /** Exports a trace in the trace format of etcd-io/raft, one event per line, as its logger writes them. */
-import { EtcdLineGenerator } from './etcd-lines.ts';
-import type { TraceSource } from './exporting.ts';
+import { EtcdLineGenerator } from './etcd-line-generator.ts';
+import type { TraceSource } from './trace-source.ts';
 import type { ExportOutput } from './output-file.ts';
 
 export function writeEtcdFormat(from: TraceSource, output: ExportOutput): void {

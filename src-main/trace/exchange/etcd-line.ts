@@ -1,7 +1,7 @@
 /** Parses and validates one line of an etcd-io/raft trace. */
 import { z } from 'zod';
-import { ETCD_EVENTS } from './etcd-words.ts';
-import type { EtcdLine } from './etcd-words.ts';
+import { ETCD_EVENTS } from './etcd-mapping.ts';
+import type { EtcdLine } from './etcd-mapping.ts';
 import { createLineError } from './json-line.ts';
 import type { JsonFields } from './json-line.ts';
 

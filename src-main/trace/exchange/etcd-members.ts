@@ -2,8 +2,8 @@
 import type { Configuration, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { EventPayload } from '../model/events.ts';
 import { compareNodeIds } from '../model/reducer.ts';
-import { fromEtcdId } from './etcd-words.ts';
-import type { EtcdConf, EtcdLine } from './etcd-words.ts';
+import { fromEtcdId } from './etcd-mapping.ts';
+import type { EtcdConf, EtcdLine } from './etcd-mapping.ts';
 
 /** A configuration with a string key for comparisons. */
 interface Known {

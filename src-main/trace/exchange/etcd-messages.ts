@@ -4,8 +4,8 @@
  */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { TraceEvent } from '../model/events.ts';
-import { ETCD_NONE, toEtcdId } from './etcd-words.ts';
-import type { EtcdMessage } from './etcd-words.ts';
+import { ETCD_NONE, toEtcdId } from './etcd-mapping.ts';
+import type { EtcdMessage } from './etcd-mapping.ts';
 
 type Send = Extract<TraceEvent, { kind: 'send' }>;
 

@@ -6,8 +6,8 @@ import type { EventPayload } from '../model/events.ts';
 import type { LogRun } from '../model/state.ts';
 import { EtcdLog, UNKNOWN_TERM } from './etcd-log.ts';
 import { EtcdMembers } from './etcd-members.ts';
-import { ETCD_NONE, ROLES_FROM_ETCD, toEtcdId, fromEtcdId, etcdEventName } from './etcd-words.ts';
-import type { EtcdLine, EtcdMessage } from './etcd-words.ts';
+import { ETCD_NONE, ROLES_FROM_ETCD, toEtcdId, fromEtcdId, etcdEventName } from './etcd-mapping.ts';
+import type { EtcdLine, EtcdMessage } from './etcd-mapping.ts';
 
 /** Entries or a snapshot that the node received from a leader and may have stored since. */
 interface Offer {

@@ -1,16 +1,16 @@
 /** Exports a trace to another format. It streams row by row, so traces of any length can be exported. */
 import { CSV_BOM } from '../model/csv.ts';
 import { protocolName } from '../model/protocols.ts';
-import { TraceOpenError } from '../reader/trace-refused.ts';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { TraceOpenError } from '../reader/trace-open-error.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import { TraceConnection } from '../reader/connection.ts';
-import { discardedUntilNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/discarded-range.ts';
 import { queryInfo } from '../reader/queries/overview.ts';
 import { readInitialNodes } from '../reader/queries/state-at.ts';
 import { createCsvWriter, needsByteOrderMark } from './csv-format.ts';
 import { writeEtcdFormat } from './etcd-format.ts';
-import { createTraceSource } from './exporting.ts';
-import type { ExportWriter } from './exporting.ts';
+import { createTraceSource } from './trace-source.ts';
+import type { ExportWriter } from './trace-source.ts';
 import { formatSupportsProtocol } from '../model/exchange-formats.ts';
 import type { TextFormat } from '../model/exchange-formats.ts';
 import { writeHistory, writeHistoryLog } from './history-format.ts';
@@ -22,7 +22,7 @@ import {
   writeStandardOutput,
 } from './output-file.ts';
 import type { ExportOutput } from './output-file.ts';
-import { writeNativeFormat } from './own-format.ts';
+import { writeNativeFormat } from './native-format.ts';
 import { writePerfetto } from './perfetto-format.ts';
 import type { ExportOptions, ExportOutcome, ExchangeProgress } from './exchange-messages.ts';
 import { Redaction } from './redaction.ts';

@@ -9,8 +9,8 @@ import type { TraceEvent } from '../model/events.ts';
 import { InheritedEntries } from '../inherited-entries.ts';
 import { EdnKeyword, readEdn, writeEdn } from './edn.ts';
 import type { Edn } from './edn.ts';
-import type { TraceSource } from './exporting.ts';
-import { NemesisTranslator } from './fault-words.ts';
+import type { TraceSource } from './trace-source.ts';
+import { NemesisTranslator } from './nemesis-translator.ts';
 import { COMPARED_UNEQUAL } from './history-line.ts';
 import { ExchangeError, type ExportOutput } from './output-file.ts';
 

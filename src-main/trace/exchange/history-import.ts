@@ -2,7 +2,7 @@
  * Imports a Jepsen or Maelstrom history: the clients' requests and results, and the actions of the nemesis. A
  * history has no information about the cluster itself.
  */
-import { commandText } from '../../runtime/started-as.ts';
+import { commandText } from '../../runtime/command-text.ts';
 import type { EventId, EventPayload } from '../model/events.ts';
 import type { HistoryFormat } from '../model/exchange-formats.ts';
 import { canonicalEdn, EdnKeyword } from './edn.ts';
@@ -21,11 +21,11 @@ import {
 import type { HistoryOp } from './history-line.ts';
 import { readHistoryOps } from './history-source.ts';
 import { createImportedHeader } from './imported-header.ts';
-import type { ImportedRun, ImportJob } from './importing.ts';
+import type { ImportedRun, ImportJob } from './import-job.ts';
 import { createLineError } from './json-line.ts';
 import type { NumberedLine } from './lines.ts';
 import { ExchangeError } from './output-file.ts';
-import { isClientOp, InvocationMatcher } from './process-order.ts';
+import { isClientOp, InvocationMatcher } from './invocation-matcher.ts';
 import { SourceClock } from './source-clock.ts';
 
 const TEXT_LENGTH_MAX = 65_536;

@@ -7,7 +7,7 @@ import type { HistoryOp } from './history-line.ts';
 import { readLogOps } from './history-log.ts';
 import { readLines } from './lines.ts';
 import type { NumberedLine, ReadLinesOptions } from './lines.ts';
-import { findHistory, isFolder } from './store-folder.ts';
+import { findHistory, isFolder } from './find-history.ts';
 
 export interface HistoryFiles {
   /** The history files. There are several only if each client wrote its own. */

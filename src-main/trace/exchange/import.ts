@@ -6,16 +6,16 @@ import type { ImportFormat } from '../model/exchange-formats.ts';
 import { importCcf } from './ccf-import.ts';
 import { importHistory } from './history-import.ts';
 import { resolveHistoryFiles, type HistoryFiles } from './history-source.ts';
-import { recordImportedTrace } from './importing.ts';
-import type { ImportedRun, ImportJob } from './importing.ts';
+import { recordImportedTrace } from './import-job.ts';
+import type { ImportedRun, ImportJob } from './import-job.ts';
 import { ExchangeError, UnrelatedFilesError, rejectExistingFile } from './output-file.ts';
-import { importNativeFormat } from './own-import.ts';
+import { importNativeFormat } from './native-import.ts';
 import type { ImportOptions, ImportOutcome, ExchangeProgress } from './exchange-messages.ts';
-import { detectImportFormat } from './recognition.ts';
+import { detectImportFormat } from './detect-format.ts';
 import { SpoolReplayError } from './replayed-spools.ts';
 import { importServerLogs } from './server-logs/server-logs-import.ts';
-import { removePartialOutput, unpackedFolderOf } from './unfinished.ts';
-import { decompressInputs, type UnpackedFile } from './unpacked.ts';
+import { removePartialOutput, unpackedFolderOf } from './partial-output.ts';
+import { decompressInputs, type UnpackedFile } from './decompress.ts';
 
 const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
   ndjson: importNativeFormat,

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import { formatCoverage, type ExternalFormat } from '../model/format-coverage.ts';
 import type { RunHeader } from '../trace-messages.ts';
-import type { ImportJob } from './importing.ts';
+import type { ImportJob } from './import-job.ts';
 
 export interface ImportOrigin {
   readonly format: ExternalFormat;

@@ -1,7 +1,7 @@
 /** Reads an untrusted text file line by line, with size limits. */
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
-import { decodeText, detectEncoding, TextDecodingError, type TextEncoding } from '../model/text.ts';
+import { decodeText, detectEncoding, TextDecodingError, type TextEncoding } from '../model/text-decoding.ts';
 import { ExchangeError } from './output-file.ts';
 
 export interface NumberedLine {

@@ -1,5 +1,5 @@
 /** The entry point of the import/export process. It can be killed safely at any time. */
-import { TraceOpenError } from '../reader/trace-refused.ts';
+import { TraceOpenError } from '../reader/trace-open-error.ts';
 import { handleSingleRequest, type LabChannel } from '../../runtime/forked.ts';
 import { exportTrace } from './export.ts';
 import { importTrace } from './import.ts';

@@ -1,6 +1,6 @@
 /** Writes export files atomically, so that a partial file never appears under the final name. */
 import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 
 /** An import or export request that cannot be fulfilled. The message tells the user what to do. */
 export class ExchangeError extends Error {}

@@ -8,8 +8,8 @@ import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, EventPayload, TraceEvent } from '../model/events.ts';
 import type { RunHeader } from '../trace-messages.ts';
-import { EVENT_FIELD_SCHEMAS } from './event-forms.ts';
-import { validateFields, isEventId, redactFields } from './form.ts';
+import { EVENT_FIELD_SCHEMAS } from './event-field-schemas.ts';
+import { validateFields, isEventId, redactFields } from './field-schema.ts';
 
 const HASH_DIGITS = 16;
 const SENTENCE_LENGTH_MAX = 1_000;

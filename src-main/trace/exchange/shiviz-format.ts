@@ -8,7 +8,7 @@ import type { EventKind } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
 import { getVocabulary } from '../model/protocols.ts';
 import { formatCarriedEntries } from './carried-entries.ts';
-import type { TraceSource } from './exporting.ts';
+import type { TraceSource } from './trace-source.ts';
 import type { ExportOutput } from './output-file.ts';
 import { VectorClocks } from './vector-clocks.ts';
 

@@ -3,12 +3,12 @@
  * and bookmarks.
  */
 import { mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import { labVersion } from '../../runtime/version.ts';
 import { TraceConnection } from '../reader/connection.ts';
-import { discardedUntilNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/discarded-range.ts';
 import { queryInfo } from '../reader/queries/overview.ts';
-import { TraceOpenError } from '../reader/trace-refused.ts';
+import { TraceOpenError } from '../reader/trace-open-error.ts';
 import { syncFile } from '../recorder/trace-file.ts';
 import { recoverFromSpools } from '../repair.ts';
 import { openDatabase } from '../sqlite.ts';
@@ -16,7 +16,7 @@ import type { ExportOptions, ExportOutcome, ExchangeProgress } from './exchange-
 import { exportTrace } from './export.ts';
 import { importTrace } from './import.ts';
 import { ExchangeError, rejectExistingFile, rejectSourceAsOutput } from './output-file.ts';
-import { redactedEventsPath, removePartialOutput, spoolFolderOf } from './unfinished.ts';
+import { redactedEventsPath, removePartialOutput, spoolFolderOf } from './partial-output.ts';
 
 const STILL_RECORDED = 'exported while it was still being recorded';
 

@@ -1,7 +1,7 @@
 /** Defines whether a leader can commit. The trace, the experiments and the UI all share this definition. */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { linkName } from './faults/links.ts';
-import { blocksLink, type RecordedEffect } from './faults/stopping.ts';
+import { blocksLink, type RecordedEffect } from './faults/blocking.ts';
 import { formsQuorum } from './quorums.ts';
 
 export interface CommitConditions {

@@ -3,7 +3,7 @@
  * unknown. Pure.
  */
 import type { CoverageAspect, Coverage } from './coverage.ts';
-import type { RunCosts } from './figures.ts';
+import type { RunCosts } from './run-metrics.ts';
 import type { ElectionRow } from './rows.ts';
 
 export type Certainty = 'exact' | 'at-least' | 'unknown';

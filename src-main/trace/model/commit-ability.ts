@@ -3,7 +3,7 @@ import type { Configuration, LogIndex, NodeId, Term } from '../../consensus/repl
 import { canCommit } from './can-commit.ts';
 import type { EventKind, FaultId, TraceEvent } from './events.ts';
 import { parseLinkName } from './faults/links.ts';
-import { blocksMessages, type RecordedEffect } from './faults/stopping.ts';
+import { blocksMessages, type RecordedEffect } from './faults/blocking.ts';
 
 /** The kinds of events that can change which leader can commit. All of them are infrequent. */
 export const COMMIT_ABILITY_KINDS = [

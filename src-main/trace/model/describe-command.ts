@@ -1,10 +1,10 @@
 /** Describes operator commands and annotations as sentences. Pure. */
 import type { TraceEvent } from './events.ts';
 import { describeRecordedFault } from './faults/describe-fault.ts';
-import { capitalize, type ProtocolVocabulary } from './protocol-words.ts';
+import { capitalize, type ProtocolVocabulary } from './protocol-vocabulary.ts';
 import { formatTimestamp } from './time-format.ts';
-import { parseRecordedCommand } from './told-command.ts';
-import { formatFieldValue } from './value-words.ts';
+import { parseRecordedCommand } from './parse-recorded-command.ts';
+import { formatFieldValue } from './format-field-value.ts';
 
 /** The fields of a recorded command. They may come from an untrusted trace, so each one is checked before use. */
 type Fields = Readonly<Record<string, unknown>>;

@@ -2,7 +2,7 @@
 import { isJoint } from '../../consensus/members.ts';
 import type { TraceEvent } from './events.ts';
 import { describeMembers } from './members.ts';
-import type { ProtocolVocabulary } from './protocol-words.ts';
+import type { ProtocolVocabulary } from './protocol-vocabulary.ts';
 
 type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 

@@ -1,6 +1,6 @@
 /** Describes the Paxos events for which Raft's terminology would be misleading. Pure. */
 import type { TraceEvent } from './events.ts';
-import type { ProtocolVocabulary } from './protocol-words.ts';
+import type { ProtocolVocabulary } from './protocol-vocabulary.ts';
 import { formatMilliseconds } from './time-format.ts';
 
 type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;

@@ -1,11 +1,11 @@
 /** Turns events into one-sentence descriptions for users. Pure. */
 import { describeOperatorEvent } from './describe-command.ts';
-import { describeServerWarning } from './describe-complaint.ts';
+import { describeServerWarning } from './describe-server-warning.ts';
 import { describeMembership, grouped } from './describe-membership.ts';
 import { describePaxos } from './describe-paxos.ts';
 import { splitEventId, type TraceEvent } from './events.ts';
 import { describeMembers, NO_MEMBERS } from './members.ts';
-import type { ProtocolVocabulary } from './protocol-words.ts';
+import type { ProtocolVocabulary } from './protocol-vocabulary.ts';
 import { hasBallots, getVocabulary } from './protocols.ts';
 import { formatEntryTerm } from './state.ts';
 import { describeRecordedFault } from './faults/describe-fault.ts';

@@ -4,7 +4,7 @@
  * order. The search compares digests of long ranges and bisects where they differ, so it needs only a few
  * queries per trace and transfers very little data. Pure.
  */
-import type { OutlineScope, OutlineStep } from './course.ts';
+import type { OutlineScope, OutlineStep } from './run-outline.ts';
 import type { EventId, Nanoseconds, SourceId } from './events.ts';
 import type { QueryResult, QueryParams } from './queries.ts';
 

@@ -7,7 +7,7 @@ import { Acknowledgements } from './acknowledgements.ts';
 import { eventId } from './events.ts';
 import type { EventHead, EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
 import { LEADERLESS_KINDS, LeaderlessTracker } from './leaderless.ts';
-import { LeaderlessPeriods } from './leaderless-stretches.ts';
+import { LeaderlessPeriods } from './leaderless-periods.ts';
 import { MAJORITY_QUORUMS, resolveQuorumSize, formsQuorum, type Quorums } from './quorums.ts';
 import type { ElectionRow, LeaderlessRow } from './rows.ts';
 

@@ -1,6 +1,6 @@
 /** Classifies the Paxos message types. Their fields are defined in `consensus/paxos/messages.ts`. */
 import type { PaxosMessage } from '../../consensus/paxos/messages.ts';
-import type { MessageTypeInfo } from './message-form.ts';
+import type { MessageTypeInfo } from './message-type-info.ts';
 
 interface Body {
   readonly installed?: unknown;

@@ -4,7 +4,7 @@
  */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { Command } from './commands.ts';
-import type { MessageTypeInfo } from './message-form.ts';
+import type { MessageTypeInfo } from './message-type-info.ts';
 import {
   BASIC_PAXOS_MESSAGE_GROUPS,
   BASIC_PAXOS_MESSAGES,
@@ -16,7 +16,7 @@ import {
   PAXOS_VOCABULARY,
   RAFT_VOCABULARY,
   type ProtocolVocabulary,
-} from './protocol-words.ts';
+} from './protocol-vocabulary.ts';
 import { RAFT_MESSAGE_GROUPS, RAFT_MESSAGES } from './raft-messages.ts';
 
 export interface ProtocolInfo {

@@ -4,10 +4,10 @@
  * half-open: [fromNs, toNs).
  */
 import type { LogIndex, NodeId, OperationId, Term } from '../../consensus/replica.ts';
-import type { BallotProgress } from './ballot-answers.ts';
+import type { BallotProgress } from './ballot-progress.ts';
 import type { BallotCount, BallotBucket, BallotRow } from './ballots.ts';
 import type { Columns } from './columns.ts';
-import type { OutlineScope, OutlineStep } from './course.ts';
+import type { OutlineScope, OutlineStep } from './run-outline.ts';
 import type { Coverage } from './coverage.ts';
 import type {
   EventId,
@@ -18,7 +18,7 @@ import type {
   SourceId,
   TraceEvent,
 } from './events.ts';
-import type { RunCosts, RunMetrics } from './figures.ts';
+import type { RunCosts, RunMetrics } from './run-metrics.ts';
 import type { LogWindow } from './log-window.ts';
 import type {
   BookmarkRow,
@@ -34,7 +34,7 @@ import type {
 } from './rows.ts';
 import type { ClusterState } from './state.ts';
 import type { EntryStory, OperationStory } from './stories.ts';
-import type { TimeInterval } from './stretches.ts';
+import type { TimeInterval } from './time-intervals.ts';
 import type {
   LaneSegment,
   LeasePeriod,
@@ -354,7 +354,7 @@ export interface TraceQueries {
   /** Returns the bookmarks in time order. */
   bookmarks: { params: object; answer: { bookmarks: BookmarkRow[] } };
   /**
-   * Returns a digest of up to `limit` steps of a source's outline (see `course.ts`), starting after the event
+   * Returns a digest of up to `limit` steps of a source's outline (see `run-outline.ts`), starting after the event
    * `after` and no earlier than `fromNs`. If `steps` is true, it also returns the steps. `last` is the cursor
    * for the next range, or null if there were no steps.
    */

@@ -1,6 +1,6 @@
 /** Classifies the Raft message types. Their fields are defined in `consensus/raft/messages.ts`. */
 import type { RaftMessage } from '../../consensus/raft/messages.ts';
-import { countCarriedEntries, type MessageTypeInfo } from './message-form.ts';
+import { countCarriedEntries, type MessageTypeInfo } from './message-type-info.ts';
 
 interface Body {
   readonly granted?: unknown;

@@ -2,12 +2,12 @@
  * Reduces events to the cluster state. The live view, replay, CLI and grader all use this reducer, so they
  * cannot disagree. Pass the events ordered by (atNs, source, incarnation, seq). Pure.
  */
-import { parseRecordedCommand } from './told-command.ts';
+import { parseRecordedCommand } from './parse-recorded-command.ts';
 import { isVoter } from '../../consensus/members.ts';
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import { isNode } from './events.ts';
 import type { EventKind, TraceEvent } from './events.ts';
-import { reduceHold, reduceRelease } from './held.ts';
+import { reduceHold, reduceRelease } from './held-messages.ts';
 import { reduceBallot } from './reduce-ballot.ts';
 import { reduceLog } from './reduce-log.ts';
 import { reduceConfiguration, reduceLease, reduceSnapshot, reduceTransfer } from './reduce-membership.ts';

@@ -1,6 +1,6 @@
 /** The schema of the client workload, shared by scenarios, the UI and traces. */
 import { z } from 'zod';
-import { errorWithLimits } from './limit-words.ts';
+import { errorWithLimits } from './limit-errors.ts';
 
 // This must run before any schema is created. Zod's probe for `eval` would violate the content security
 // policy of the UI, which also imports this module.

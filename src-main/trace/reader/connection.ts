@@ -13,9 +13,9 @@ import type { Coverage } from '../model/coverage.ts';
 import { readRunProtocol } from '../run-row.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { checkExternalTrace } from './foreign.ts';
-import { checkTraceHeader, olderRecorderError, toTraceOpenError } from './refusal.ts';
-import { checkTraceSchema } from './tables.ts';
+import { checkExternalTrace } from './check-external-trace.ts';
+import { checkTraceHeader, olderRecorderError, toTraceOpenError } from './check-trace-file.ts';
+import { checkTraceSchema } from './check-schema.ts';
 
 export interface ConnectionOptions {
   /**

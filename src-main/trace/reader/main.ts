@@ -1,6 +1,6 @@
 /** The entry point of the reader process, which runs queries on one trace. It may be killed at any time. */
 import { connectToLab } from '../../runtime/forked.ts';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { QueryName, QueryParams } from '../model/queries.ts';
 import type { FromReader, ToReader } from '../trace-messages.ts';
 import { openTrace } from './open.ts';

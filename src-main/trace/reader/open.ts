@@ -1,10 +1,10 @@
 /** Opens a trace and runs the queries in `TraceQueries`. Both the reader process and the CLI use it. */
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { QueryResult, QueryName, QueryParams } from '../model/queries.ts';
 import { TraceConnection } from './connection.ts';
 import { queryHandlers } from './queries/index.ts';
-import { validateQueryResult } from './answer-form.ts';
-import { damagedTraceError, toTraceOpenError } from './refusal.ts';
+import { validateQueryResult } from './validate-result.ts';
+import { damagedTraceError, toTraceOpenError } from './check-trace-file.ts';
 import { readTraceStatus } from './status.ts';
 
 /** How long an idle connection to a truncated trace stays open. */

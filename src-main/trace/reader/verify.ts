@@ -1,9 +1,9 @@
 /** Verifies a whole trace: its SQLite pages and the shape of its rows. */
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { VerifiedPart } from '../trace-messages.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { TraceConnection } from './connection.ts';
-import { tooLongCondition, findOversizedValue, listTables } from './foreign.ts';
+import { tooLongCondition, findOversizedValue, listTables } from './check-external-trace.ts';
 
 const PROBLEMS_MAX = 8;
 /** Each large table's share of the progress bar. The other tables take almost no time. */

@@ -9,7 +9,7 @@ import { readRunProtocol } from '../run-row.ts';
 import { COARSE_SLOTS_NS, DENSITY_SLOTS_NS } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { MarkTableWriter } from './marks.ts';
-import { TimeSlotAggregator } from './slots.ts';
+import { TimeSlotAggregator } from './time-slot-aggregator.ts';
 
 interface Counts {
   events: number;

@@ -6,11 +6,11 @@ import { STEADY_STATE_KINDS } from '../model/leaderless.ts';
 import type { StoredElectionRows } from '../model/elections.ts';
 import type { Quorums } from '../model/quorums.ts';
 import type { ElectionRow, LeaderlessRow } from '../model/rows.ts';
-import { discardedUntilNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/discarded-range.ts';
 import { readElections, readEventsOfKinds, readLeaderless } from '../reader/rows.ts';
 import { readRunQuorums } from '../run-row.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { ThrottledTask } from './paced-work.ts';
+import { ThrottledTask } from './throttled-task.ts';
 import { compareEvents } from './spool-folder.ts';
 
 const COLUMNS =

@@ -1,14 +1,14 @@
 /**
  * The worker thread that writes the events of a long run while the main thread builds the other tables (see
- * `making.ts`). It exits when it is done.
+ * `trace-builder.ts`). It exits when it is done.
  */
 import { workerData } from 'node:worker_threads';
 import { createDeferredIndexes, createTables, dropDeferredIndexes } from '../schema.ts';
 import { EventTableWriter } from './event-rows.ts';
 import { GapTracker, gapJson } from './gaps.ts';
 import type { GapEvent } from './gaps.ts';
-import { openForBuild } from './making.ts';
-import type { EventWriterTask } from './making.ts';
+import { openForBuild } from './trace-builder.ts';
+import type { EventWriterTask } from './trace-builder.ts';
 import { columnsFromJson, columnsFromEvent } from './payload-facts.ts';
 import { SpoolFolder } from './spool-folder.ts';
 

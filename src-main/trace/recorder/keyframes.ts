@@ -6,10 +6,10 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { STATE_KINDS, initialState, reduce } from '../model/reducer.ts';
 import type { ClusterState } from '../model/state.ts';
-import { discardedUntilNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/discarded-range.ts';
 import { readKeyframe, readStateEvents } from '../reader/rows.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { ThrottledTask } from './paced-work.ts';
+import { ThrottledTask } from './throttled-task.ts';
 import { compareEvents } from './spool-folder.ts';
 
 /**

@@ -7,7 +7,7 @@ import type { ClusterState, NodeState } from '../model/state.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
 import { readRunProtocol } from '../run-row.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
-import { ThrottledTask } from './paced-work.ts';
+import { ThrottledTask } from './throttled-task.ts';
 import { compareEvents } from './spool-folder.ts';
 
 /** The kinds of events that can change a node's status, role, term or lease. */

@@ -2,7 +2,7 @@
  * Tracks what the live UI shows in addition to the cluster state: message rates, votes, notable events and
  * operations.
  */
-import { parseRecordedCommand } from '../model/told-command.ts';
+import { parseRecordedCommand } from '../model/parse-recorded-command.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { eventId } from '../model/events.ts';
 import { describeEvent } from '../model/describe.ts';

@@ -2,7 +2,7 @@
 import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { LogRun } from '../model/state.ts';
-import { discardedUntilNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/discarded-range.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 

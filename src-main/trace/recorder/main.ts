@@ -4,7 +4,7 @@
  */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { connectToLab } from '../../runtime/forked.ts';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { Nanoseconds } from '../model/events.ts';
 import type { RecordedSnapshot } from '../model/live-snapshot.ts';
 import type { BookmarkChange, NewFinding } from '../model/rows.ts';
@@ -12,7 +12,7 @@ import type { FromRecorder, RecorderRecover, RecorderStart, ToRecorder } from '.
 import { recoverFromSpools } from '../repair.ts';
 import { TraceLimitChecker, traceBytes } from './limits.ts';
 import { LiveView } from './live-view.ts';
-import { nextPollDelayMs, UNWATCHED_POLLING, WATCHED_POLLING } from './pace.ts';
+import { nextPollDelayMs, UNWATCHED_POLLING, WATCHED_POLLING } from './polling.ts';
 import { TraceRecording } from './recording.ts';
 import { StarvationDetector } from './starvation.ts';
 

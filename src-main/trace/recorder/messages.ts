@@ -2,12 +2,12 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../model/events.ts';
 import type { MessageFate } from '../model/rows.ts';
-import { discardedUntilNs } from '../reader/forgotten.ts';
+import { discardedUntilNs } from '../reader/discarded-range.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import type { DensityWriter } from './density.ts';
 import { messageCopyFromRow, createMessageCopy, getMessageEndNs, getMessageFate } from './message-copy.ts';
 import type { MessageCopy, StoredMessageCopy } from './message-copy.ts';
-import { countCarriedEntries } from '../model/message-form.ts';
+import { countCarriedEntries } from '../model/message-type-info.ts';
 import { grantedColumn, messageRank, flightTimeClass } from './message-facts.ts';
 
 type SendEvent = Extract<TraceEvent, { kind: 'send' }>;

@@ -3,7 +3,7 @@
  */
 import { closeSync, ftruncateSync, openSync, renameSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { getErrorMessage } from '../../runtime/reason.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import type { EventHead, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
 import {

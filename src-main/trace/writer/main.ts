@@ -5,7 +5,7 @@
 import { handleSingleRequest } from '../../runtime/forked.ts';
 import { writeFindings } from '../findings.ts';
 import type { FromWriter, ToWriter } from '../trace-messages.ts';
-import { migrateExternalTrace } from './migrate-foreign.ts';
+import { migrateExternalTrace } from './migrate-external.ts';
 import { writeBookmark } from './write-bookmark.ts';
 import { updateSavedTrace } from './write-trace.ts';
 

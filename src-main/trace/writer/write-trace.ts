@@ -4,8 +4,8 @@
  */
 import { needsMigration } from '../migrate/migrate-file.ts';
 import type { TraceStatus } from '../model/queries.ts';
-import { checkTraceHeader, toTraceOpenError } from '../reader/refusal.ts';
-import { checkTraceSchema } from '../reader/tables.ts';
+import { checkTraceHeader, toTraceOpenError } from '../reader/check-trace-file.ts';
+import { checkTraceSchema } from '../reader/check-schema.ts';
 import { isRecorderAlive } from '../../runtime/liveness.ts';
 import { openDatabase, enableFullSync } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';

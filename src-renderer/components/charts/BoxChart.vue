@@ -2,9 +2,9 @@
 import type { Chart, ChartConfiguration, Plugin, Scale } from 'chart.js';
 import { ref } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
-import type { BoxPlotStats } from './boxes.ts';
-import { tooltipStyle, useChartStyle } from './chart-look.ts';
-import type { ChartStyle } from './chart-look.ts';
+import type { BoxPlotStats } from './box-plot.ts';
+import { tooltipStyle, useChartStyle } from './chart-style.ts';
+import type { ChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 import { logAxisRange } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';

@@ -9,17 +9,17 @@ import {
 } from 'reka-ui';
 import { computed, ref } from 'vue';
 import { addBomIfNeeded } from '../../../src-main/api/index.ts';
-import { toFileStem, downloadFile } from '../../bridge/hand-out.ts';
+import { toFileStem, downloadFile } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
-import type { LegendEntry } from './chart-picture.ts';
-import { createTextMeasurer, renderChartPng, renderChartSvg } from './chart-picture.ts';
+import { getErrorMessage } from '../../wording/format.ts';
+import type { LegendEntry } from './chart-export.ts';
+import { createTextMeasurer, renderChartPng, renderChartSvg } from './chart-export.ts';
 import type { ChartTable } from './chart-table.ts';
 import { tableToCsv } from './chart-table.ts';
 import type { RenderedChart } from './chart.ts';
 import ChartSql from './ChartSql.vue';
-import FiguresTable from './FiguresTable.vue';
+import ChartDataTable from './ChartDataTable.vue';
 
 /**
  * Wraps a chart with its title, legend and export menu. With `asTable`, it shows the data table instead of
@@ -137,7 +137,7 @@ async function savePicture(form: 'png' | 'svg'): Promise<void> {
         </DropdownMenuPortal>
       </DropdownMenuRoot>
     </div>
-    <FiguresTable v-if="asTable" class="min-h-0 flex-1" :label="title" :table="table" />
+    <ChartDataTable v-if="asTable" class="min-h-0 flex-1" :label="title" :table="table" />
     <div v-else class="min-h-0 flex-1"><slot /></div>
     <ChartSql :open="sqlOpen" :title="title" :sql="sql" :of="sqlOf" @close="sqlOpen = false" />
   </section>

@@ -2,7 +2,7 @@
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { ref } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
-import { tooltipStyle, useChartStyle } from './chart-look.ts';
+import { tooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 import { curveLabelsPlugin } from './curve-labels.ts';
 import type { HistogramBin, Curve } from './curves.ts';

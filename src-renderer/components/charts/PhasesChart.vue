@@ -3,7 +3,7 @@ import type { Chart, ChartConfiguration } from 'chart.js';
 import { computed, ref } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { tooltipStyle, useChartStyle } from './chart-look.ts';
+import { tooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 
 /**

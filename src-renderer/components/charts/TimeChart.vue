@@ -4,14 +4,14 @@ import { computed, ref, shallowRef } from 'vue';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { chooseTicks } from '../../drawing/ticks.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
-import { tooltipStyle, useChartStyle } from './chart-look.ts';
+import { tooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 import { curveLabelsPlugin } from './curve-labels.ts';
 import type { ChartMarks } from './marks.ts';
 import { marksPlugin } from './marks.ts';
 import { isIsolatedPoint } from './operation-series.ts';
 import type { TimePoint } from './operation-series.ts';
-import { decadeRange } from './series.ts';
+import { decadeRange } from './statistics.ts';
 
 /**
  * A time-series chart of a run, with faults and elections in the background and the shared cursor on top.

@@ -4,7 +4,7 @@ import { computed, ref, shallowRef } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import type { Brush, PlotBounds } from './brush.ts';
 import { brushToRect, brushFromCorners, isInBrush } from './brush.ts';
-import { tooltipStyle, useChartStyle } from './chart-look.ts';
+import { tooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 import { logAxisRange } from './curves.ts';
 import { logarithmicTicks } from './logarithmic.ts';

@@ -3,7 +3,7 @@
  * colours.
  */
 import type { Chart, Plugin } from 'chart.js';
-import type { ChartStyle } from './chart-look.ts';
+import type { ChartStyle } from './chart-style.ts';
 
 interface Box {
   readonly left: number;

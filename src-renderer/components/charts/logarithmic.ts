@@ -1,5 +1,5 @@
 import type { Scale } from 'chart.js';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 
 const ROUND = new Set([1, 2, 5]);
 /** An axis that spans more decades than this has grid lines only at powers of ten. */

@@ -5,7 +5,7 @@ import type { Chart, Plugin } from 'chart.js';
 import type { ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { isInstantFault } from '../../drawing/spans.ts';
 import { faultTitle } from '../../wording/faults.ts';
-import type { ChartStyle } from './chart-look.ts';
+import type { ChartStyle } from './chart-style.ts';
 
 export interface ChartMarks {
   readonly faults: readonly FaultRow[];

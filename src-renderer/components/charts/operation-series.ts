@@ -4,7 +4,7 @@
  */
 import type { OperationBucket } from '../../../src-main/api/index.ts';
 import { TICK_INTERVALS_NS } from '../../drawing/ticks.ts';
-import { median } from './series.ts';
+import { median } from './statistics.ts';
 
 export interface TimePoint {
   /** Seconds since the start of the run. */

@@ -8,8 +8,8 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { useAttempt } from '../../stores/tried.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { useAttempt } from '../../stores/attempt.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 
 /** A new or edited bookmark that has not been saved to the trace yet. */
 export interface BookmarkDraft {

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { formatCount, pluralize } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/format.ts';
 import { useChecksStore } from './checks-store.ts';
 
 /** Shows the progress of a check, a summary of the last one, or why it failed. */

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import type { EventId, Evidence } from '../../../src-main/api/index.ts';
 import { formatEventTimestamp } from '../../../src-main/api/index.ts';
-import { useTraceQuery } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 

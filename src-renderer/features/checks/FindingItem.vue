@@ -4,10 +4,10 @@ import { formatTimestamp, LINEARIZABILITY } from '../../../src-main/api/index.ts
 import type { Explanation } from '../../../src-main/api/index.ts';
 import { ruleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from './checks-store.ts';
-import ContradictionFound from './ContradictionFound.vue';
+import ContradictionDetail from './ContradictionDetail.vue';
 import EvidenceRows from './EvidenceRows.vue';
 import { useFindingOnTimeline } from './finding-on-timeline.ts';
-import type { ListedFinding } from './known-checks.ts';
+import type { ListedFinding } from './check-rows.ts';
 
 /** One finding with its evidence. */
 const props = defineProps<{
@@ -56,7 +56,7 @@ const isExplained = computed(
       >
         Check again with initial value {{ explanation.missingInitial }}
       </button>
-      <ContradictionFound :explanation="explanation" :as-table="asTable" />
+      <ContradictionDetail :explanation="explanation" :as-table="asTable" />
     </template>
     <p v-else class="max-w-[90ch] wrap-anywhere">{{ finding.text }}</p>
     <EvidenceRows

@@ -4,7 +4,7 @@ import { describeRepeats, groupFindings, RELATED_FINDINGS } from '../../../src-m
 import type { Explanation, RuleFindings } from '../../../src-main/api/index.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import FindingItem from './FindingItem.vue';
-import type { ListedFinding } from './known-checks.ts';
+import type { ListedFinding } from './check-rows.ts';
 
 /** Lists the findings in time order, grouped by their probable cause. Repeats of a rule start collapsed. */
 const props = defineProps<{

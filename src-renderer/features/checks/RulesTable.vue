@@ -3,9 +3,9 @@ import { computed } from 'vue';
 import { getRuleOutcome } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 import { ruleIdsForProtocol, ruleHelpAnchor, ruleText } from '../../wording/verdicts.ts';
-import type { RuleRow } from './known-checks.ts';
+import type { RuleRow } from './check-rows.ts';
 import VerdictMark from './VerdictMark.vue';
 
 /**

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { CheckProgress, FindingRow, TraceCheck } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { mergeFindings, buildRuleRows } from './known-checks.ts';
+import { mergeFindings, buildRuleRows } from './check-rows.ts';
 
 /**
  * The check results for the open run: findings stored in its trace, findings of the live checker, and the

@@ -2,8 +2,8 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
-import type { ListedFinding } from './known-checks.ts';
-import { selectionForFinding } from './known-checks.ts';
+import type { ListedFinding } from './check-rows.ts';
+import { selectionForFinding } from './check-rows.ts';
 
 /** The widest time range to show for a finding. In a wider one its events would shrink to dots. */
 const FINDING_NS_MAX = 20e9;

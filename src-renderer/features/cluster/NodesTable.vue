@@ -8,7 +8,7 @@ import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { describeOwnBallot } from '../../wording/ballots.ts';
-import { capitalize, formatCount } from '../../wording/figures.ts';
+import { capitalize, formatCount } from '../../wording/format.ts';
 import { getClusterConfiguration, membershipLabel } from '../../wording/membership.ts';
 import { formatAppliedIndex, formatLogIndex } from '../../wording/node-facts.ts';
 import { CANNOT_COMMIT, roleOrStatusLabel } from '../../wording/nodes.ts';

@@ -7,7 +7,7 @@ import { buildOperationSeries } from '../../components/charts/operation-series.t
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useRunHistoryStore } from '../../stores/history.ts';
 import { faultTitle } from '../../wording/faults.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 import { useOperationWindow } from './operation-window.ts';
 import { drawOperationsStrip } from './topology/strip.ts';
 import type { FaultBand } from './topology/strip.ts';

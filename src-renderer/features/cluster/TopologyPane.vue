@@ -15,7 +15,7 @@ import { useFaultsStore } from '../faults/faults-store.ts';
 import { formatGroups } from '../faults/partitions.ts';
 import { usePartitionSidesStore } from '../faults/sides-store.ts';
 import { useLinkRates } from './link-rates.ts';
-import { useMessagesInFlight } from './message-window.ts';
+import { useMessagesInFlight } from './messages-in-flight.ts';
 import { useNodeDrag } from './node-drag.ts';
 import NodeBox from './NodeBox.vue';
 import { drawTopology } from './topology/draw.ts';

@@ -4,7 +4,7 @@ import { runCommand } from '../../commands/registry.ts';
 import ChoiceRow from '../../components/ChoiceRow.vue';
 import { useControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
-import { pluralize } from '../../wording/figures.ts';
+import { pluralize } from '../../wording/format.ts';
 import { WORKLOAD_PRESETS } from './workloads.ts';
 
 /**

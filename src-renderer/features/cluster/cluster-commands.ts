@@ -6,7 +6,7 @@ import { useControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
-import { selectedNodeCommand } from './on-selected-node.ts';
+import { selectedNodeCommand } from './selected-node-command.ts';
 import { WORKLOAD_PRESETS } from './workloads.ts';
 
 const ALIVE = new Set(['starting', 'running', 'paused']);

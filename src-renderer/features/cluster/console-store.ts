@@ -5,7 +5,7 @@ import { formatMilliseconds } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatCount, getErrorMessage } from '../../wording/figures.ts';
+import { formatCount, getErrorMessage } from '../../wording/format.ts';
 import { parseConsoleLine, CONSOLE_USAGE } from './console-line.ts';
 import type { ConsoleCommand } from './console-line.ts';
 

@@ -5,7 +5,7 @@ import { useClusterState } from '../../stores/cluster-state.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { getClusterConfiguration, isNonMember } from '../../wording/membership.ts';
-import { selectedNodeCommand } from './on-selected-node.ts';
+import { selectedNodeCommand } from './selected-node-command.ts';
 
 const NAMES: readonly NodeId[] = Array.from({ length: 9 }, (_, at) => `n${at + 1}`);
 

@@ -15,7 +15,7 @@ import { formatDuration, protocolName } from '../../../src-main/api/index.ts';
 import { rankMatches } from '../../commands/match.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { pluralize, formatDateTime } from '../../wording/figures.ts';
+import { pluralize, formatDateTime } from '../../wording/format.ts';
 import { useCompareStore } from './compare-store.ts';
 
 /** The dialog for choosing a run to compare with the open run. */

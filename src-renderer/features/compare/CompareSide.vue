@@ -7,8 +7,8 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { formatDateTime } from '../../wording/figures.ts';
-import MomentInspector from '../inspector/MomentInspector.vue';
+import { formatDateTime } from '../../wording/format.ts';
+import CursorInspector from '../inspector/CursorInspector.vue';
 import { playbackCommands } from '../playback/playback-commands.ts';
 import type { ScopedTimeline, TimelineScope } from '../timeline/scope.ts';
 import { provideTimelineScope, useTimelineScope } from '../timeline/scope.ts';
@@ -171,7 +171,7 @@ function activate(): void {
       />
     </div>
     <Teleport v-if="inspector && isActive && compare.panel === 'selected'" :to="inspector">
-      <MomentInspector
+      <CursorInspector
         hint="To see what happened and why, click a message, bar, election or fault in either timeline, or step with the arrow keys."
       />
     </Teleport>

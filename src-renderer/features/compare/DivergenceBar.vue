@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { Divergence } from '../../../src-main/api/index.ts';
 import { describeSourceDifference } from '../../../src-main/api/index.ts';
 import CommandButton from '../../components/CommandButton.vue';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 
 /** Describes the first difference between the two runs. */
 const props = defineProps<{

@@ -20,7 +20,7 @@ import {
   queryTrace,
 } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 import { alignmentChoices } from './alignment.ts';
 import type { useCompareStore } from './compare-store.ts';
 import type { ComparisonSide } from './linked-sides.ts';

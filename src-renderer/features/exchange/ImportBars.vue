@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { describeTransferProgress } from '../../wording/exchange.ts';
+import { describeTransferProgress } from '../../wording/export-options.ts';
 import { useExchangeStore } from './exchange-store.ts';
 
 /** Shows a progress bar for each file that is being imported. */

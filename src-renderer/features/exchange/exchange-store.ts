@@ -10,9 +10,9 @@ import type {
 import { formatSupportsProtocol } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { EXPORT_FORMAT_DESCRIPTIONS } from '../../wording/exchange.ts';
-import type { ExportMethod } from '../../wording/exchange.ts';
-import { bytes, formatCount, getErrorMessage } from '../../wording/figures.ts';
+import { EXPORT_FORMAT_DESCRIPTIONS } from '../../wording/export-options.ts';
+import type { ExportMethod } from '../../wording/export-options.ts';
+import { bytes, formatCount, getErrorMessage } from '../../wording/format.ts';
 
 const SHOWN_AFTER_MS = 300;
 

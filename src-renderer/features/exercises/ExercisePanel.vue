@@ -7,7 +7,7 @@ import ExerciseOffers from './ExerciseOffers.vue';
 import ExercisePreparing from './ExercisePreparing.vue';
 import ExerciseSolved from './ExerciseSolved.vue';
 import ExerciseSteps from './ExerciseSteps.vue';
-import PointOut from './PointOut.vue';
+import SubmitEvent from './SubmitEvent.vue';
 import { useCourseStore } from './course-store.ts';
 import { useExercisesStore } from './exercises-store.ts';
 
@@ -201,7 +201,7 @@ watch([isExpanded, () => run.runId], () => (highestPx.value = 0));
     <template v-else-if="!exercises.isPreparing">
       <p v-if="present && !isExpanded" class="mt-1">{{ present.text }}</p>
       <ExerciseSteps v-if="isExpanded && graded" :objectives="objectives" :tells-all="showsBonus" />
-      <PointOut v-if="isOpen && exercises.attempt.asksForEvent && present === graded?.objectives[0]" />
+      <SubmitEvent v-if="isOpen && exercises.attempt.asksForEvent && present === graded?.objectives[0]" />
       <ExerciseOffers v-if="isOpen && (showsBonus || !graded?.solved)" />
       <ul v-if="isExpanded && exercises.hints > 0 && !graded?.solved" class="mt-1.5" aria-label="Hints">
         <li v-for="hint in exercises.attempt.hints.slice(0, exercises.hints)" :key="hint" class="text-t2">

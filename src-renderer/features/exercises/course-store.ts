@@ -2,10 +2,10 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
 import { resultRows, resultsCsv, resultWarnings, addBomIfNeeded } from '../../../src-main/api/index.ts';
 import type { CourseSummary, Student } from '../../../src-main/api/index.ts';
-import { downloadFile } from '../../bridge/hand-out.ts';
+import { downloadFile } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { useAttempt } from '../../stores/tried.ts';
+import { useAttempt } from '../../stores/attempt.ts';
 
 /** Holds the current course, this machine's results, and the results that a group has submitted. */
 export const useCourseStore = defineStore('course', () => {

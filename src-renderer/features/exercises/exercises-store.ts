@@ -6,7 +6,7 @@ import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { useAttempt } from '../../stores/tried.ts';
+import { useAttempt } from '../../stores/attempt.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
 

@@ -8,9 +8,9 @@ import {
   explainClaimVerdict,
   describeClaimVerdict,
 } from '../../wording/claims.ts';
-import { formatDateTime } from '../../wording/figures.ts';
+import { formatDateTime } from '../../wording/format.ts';
 import { parseClaimResultsId } from './claim-results.ts';
-import ClaimFigures from './ClaimFigures.vue';
+import ClaimMetrics from './ClaimMetrics.vue';
 import ClaimRun from './ClaimRun.vue';
 import { useClaimsStore } from './claims-store.ts';
 import { useExperimentsStore } from './experiments-store.ts';
@@ -54,7 +54,7 @@ function showResults(id: string): void {
       <p v-if="claim.comment" class="mt-1">{{ claim.comment }}</p>
       <ClaimRun class="mt-2" :claim="claim.id" />
     </InspectorSection>
-    <ClaimFigures v-if="claim.measured.length > 0" :figures="claim.measured" />
+    <ClaimMetrics v-if="claim.measured.length > 0" :figures="claim.measured" />
     <InspectorSection v-if="results.length > 0" title="Results by trial">
       <ul class="flex flex-wrap gap-1.5">
         <li v-for="one in results" :key="one.id">

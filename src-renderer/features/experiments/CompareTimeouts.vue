@@ -3,7 +3,7 @@ import { computed, reactive } from 'vue';
 import { TIMEOUT_MS } from '../../../src-main/api/index.ts';
 import type { TimeoutRange } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
 /** A form that compares the leaderless time of two election timeout ranges. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatCount, pluralize } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/format.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName } from './points.ts';
 

@@ -2,21 +2,21 @@
 import { computed, useTemplateRef } from 'vue';
 import { formatMillisecondsValue, EXPECTED_SPLIT_RATE } from '../../../src-main/api/index.ts';
 import BoxChart from '../../components/charts/BoxChart.vue';
-import { computeBoxPlot } from '../../components/charts/boxes.ts';
-import type { LegendEntry } from '../../components/charts/chart-picture.ts';
+import { computeBoxPlot } from '../../components/charts/box-plot.ts';
+import type { LegendEntry } from '../../components/charts/chart-export.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import { cdfFromValues, findNearestIndex } from '../../components/charts/curves.ts';
 import DistributionChart from '../../components/charts/DistributionChart.vue';
-import FigureStrip from '../../components/FigureStrip.vue';
+import MetricStrip from '../../components/MetricStrip.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 import FailureNote from './FailureNote.vue';
 import { useOutcomeStore } from './outcome-store.ts';
 import { usePointColours } from './point-colours.ts';
 import { describeComparison } from './conclusion.ts';
-import { buildTrialsTable } from './every-trial.ts';
+import { buildTrialsTable } from './trials-table.ts';
 import { pointName, pointTitle, formatMeasureValue, formatPValue, idToHeading } from './points.ts';
 import type { TrialRow } from './points.ts';
 import { boxesSql, distributionsSql } from './results-sql.ts';
@@ -271,7 +271,7 @@ function chooseBox(at: number, outlier: number | null): void {
       <p v-if="conclusion" class="border-b border-line px-4 py-2" data-testid="conclusion">
         {{ conclusion }}
       </p>
-      <FigureStrip :figures="figures" />
+      <MetricStrip :figures="figures" />
       <ChartFrame
         class="min-h-72 flex-[5] border-b border-line"
         :title="title"

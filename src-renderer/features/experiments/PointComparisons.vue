@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { formatEffectSize } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { pluralize } from '../../wording/figures.ts';
+import { pluralize } from '../../wording/format.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName, formatPValue } from './points.ts';
 

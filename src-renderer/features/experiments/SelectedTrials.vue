@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { formatCount, pluralize } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/format.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName } from './points.ts';
 

@@ -6,7 +6,7 @@ import ChartFrame from '../../components/charts/ChartFrame.vue';
 import PhasesChart from '../../components/charts/PhasesChart.vue';
 import TrialsChart from '../../components/charts/TrialsChart.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { usePointColours } from './point-colours.ts';
 import { pointName, pointTitle, formatMeasureValue, idToHeading } from './points.ts';

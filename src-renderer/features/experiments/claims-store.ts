@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import type { ListedClaim } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 import { parseClaimResultsId } from './claim-results.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import { useTrialTrace } from './trial-trace.ts';

@@ -4,7 +4,7 @@
  */
 import { formatEffectSize } from '../../../src-main/api/index.ts';
 import type { PointOutcome } from '../../../src-main/api/index.ts';
-import { formatCount, pluralize } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/format.ts';
 import { pointTitle, formatMeasureValue, formatPValue } from './points.ts';
 
 const SIGNIFICANCE_LEVEL = 0.05;

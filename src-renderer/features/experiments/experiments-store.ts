@@ -14,9 +14,9 @@ import { readTextFile } from '../../bridge/text-file.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { windowScoped } from '../../stores/scope.ts';
-import { useAttempt } from '../../stores/tried.ts';
+import { useAttempt } from '../../stores/attempt.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 
 /**
  * A UTF-8 file has at least as many bytes as characters, so this byte limit also enforces the character

@@ -5,7 +5,7 @@ import type { PointOutcome, PointTrials, ResultsOutcome } from '../../../src-mai
 import type { Brush } from '../../components/charts/brush.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import { selectedTrials, VISIBLE_CURVES_MAX, togglePoint, trialRows } from './points.ts';
 import { useTrialTrace } from './trial-trace.ts';

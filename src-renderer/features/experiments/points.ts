@@ -3,7 +3,7 @@ import type { PointOutcome, PointTrials } from '../../../src-main/api/index.ts';
 import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import { isInBrush } from '../../components/charts/brush.ts';
 import type { Brush } from '../../components/charts/brush.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 
 /** Returns a point's parameter values as a name, such as `150-300`. */
 export function pointName({ labels }: Pick<PointOutcome, 'labels'>): string {

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue';
 import type { FaultType } from '../../../src-main/api/index.ts';
 import { useControlStore } from '../../stores/control.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 import AboutFault from './AboutFault.vue';
 import { findFaultEntry, acceptsDuration } from './catalogue.ts';
 import type { FaultDraft, FaultParameters } from './draft.ts';

@@ -2,7 +2,7 @@
 import { Snowflake } from '@lucide/vue';
 import { computed } from 'vue';
 import CommandButton from '../../components/CommandButton.vue';
-import { pluralize } from '../../wording/figures.ts';
+import { pluralize } from '../../wording/format.ts';
 import { ruleName } from '../../wording/verdicts.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useFaultsStore } from './faults-store.ts';

@@ -8,7 +8,7 @@ import { useControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatCount, pluralize } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/format.ts';
 import { predictDeliveryEffect } from '../../wording/held-message.ts';
 import { PLACEHOLDER_MS, mergeRowsInPlace, type HeldLink, type HeldRow } from './held-rows.ts';
 import type { ReleaseHow } from './held-store.ts';

@@ -4,7 +4,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 import { formatFaultTargets } from '../../wording/targets.ts';
 import AboutFault from './AboutFault.vue';
 import { useFaultsStore } from './faults-store.ts';

@@ -5,10 +5,10 @@ import { keyLabel } from '../../commands/keys.ts';
 import { commandKey, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { capitalize, formatCount } from '../../wording/figures.ts';
-import EntryFates from './EntryFates.vue';
+import { capitalize, formatCount } from '../../wording/format.ts';
+import EntryOutcomes from './EntryOutcomes.vue';
 import type { StepTone } from './followed-story.ts';
-import { formatMissingSteps } from './missing-lines.ts';
+import { formatMissingSteps } from './missing-steps.ts';
 import { useFollowingStore } from './following-store.ts';
 
 /** Shows the followed item step by step, with the time between steps and the steps that never happened. */
@@ -76,7 +76,7 @@ watch(
       <p v-if="followed.outcome" class="mb-1.5 font-semibold" data-testid="outcome">
         {{ followed.outcome.sentence }}
       </p>
-      <EntryFates v-if="followed.fates.length > 0" :fates="followed.fates" />
+      <EntryOutcomes v-if="followed.fates.length > 0" :fates="followed.fates" />
       <div v-if="followed.operation || followed.others.length > 0" class="mb-2 flex flex-wrap gap-2">
         <button
           v-if="followed.operation"

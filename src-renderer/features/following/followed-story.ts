@@ -21,10 +21,10 @@ import type {
   StoryStage,
   Term,
 } from '../../../src-main/api/index.ts';
-import { capitalize, formatCount } from '../../wording/figures.ts';
+import { capitalize, formatCount } from '../../wording/format.ts';
 import { stripPadding } from '../../wording/values.ts';
-import type { EntryOutcome } from './entry-fate.ts';
-import { summarizeEntryOutcome, summarizeOperationOutcome } from './entry-fate.ts';
+import type { EntryOutcome } from './entry-outcome.ts';
+import { summarizeEntryOutcome, summarizeOperationOutcome } from './entry-outcome.ts';
 import type { FollowTarget } from './follow-target.ts';
 
 export type StepTone = 'begun' | 'plain' | 'ok' | 'fault';

@@ -8,7 +8,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { capitalize, getErrorMessage } from '../../wording/figures.ts';
+import { capitalize, getErrorMessage } from '../../wording/format.ts';
 import type { FollowTarget } from './follow-target.ts';
 import { formatFollowTarget } from './follow-target.ts';
 import type { FollowedItem, FollowedStep } from './followed-story.ts';

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { ForkedFrom } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { useLocationStore } from '../places/place-store.ts';
+import { useLocationStore } from '../places/location-store.ts';
 
 /** Shows which run this one was forked from, with a link to the fork point. */
 const props = defineProps<{ from: ForkedFrom }>();

@@ -7,8 +7,8 @@ import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
-import { useLocationStore } from '../places/place-store.ts';
+import { getErrorMessage } from '../../wording/format.ts';
+import { useLocationStore } from '../places/location-store.ts';
 import { changedTimers, readTimerValues, validateTimers, type TimerValues } from '../timers/timers.ts';
 
 /** The fork request as it is being edited in the dialog. */

@@ -3,7 +3,7 @@ import { ref, shallowRef } from 'vue';
 import type { HelpPageSummary } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { windowScoped } from '../../stores/scope.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 import { searchSections, indexSections, type HelpHit, type HelpIndex } from './search-index.ts';
 import { splitIntoSections } from './sections.ts';
 

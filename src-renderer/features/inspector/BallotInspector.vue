@@ -3,13 +3,13 @@ import { computed } from 'vue';
 import { formatDuration, formatMilliseconds, formatTimestamp } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useTraceQuery } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { describeBallotOutcome } from '../../wording/ballots.ts';
-import { capitalize } from '../../wording/figures.ts';
-import BallotFill from './BallotFill.vue';
+import { capitalize } from '../../wording/format.ts';
+import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
 
@@ -96,7 +96,7 @@ const ending = computed(() => {
     </template>
     <p v-else class="text-t3">This ballot is not in the trace.</p>
   </InspectorSection>
-  <BallotFill v-if="row" :ballot="row.ballot" />
+  <BallotPhases v-if="row" :ballot="row.ballot" />
   <CauseAndEffects
     v-if="row && chain"
     :causes="chain.causes"

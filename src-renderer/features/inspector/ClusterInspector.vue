@@ -12,7 +12,7 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { formatCount, pluralize } from '../../wording/figures.ts';
+import { formatCount, pluralize } from '../../wording/format.ts';
 import { getClusterConfiguration } from '../../wording/membership.ts';
 import { useExercisesStore } from '../exercises/exercises-store.ts';
 import ForkOrigin from '../fork/ForkOrigin.vue';

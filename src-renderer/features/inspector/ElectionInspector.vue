@@ -14,7 +14,7 @@ import type { ElectionRow } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { electionEndNs, findElection } from '../../drawing/spans.ts';
-import { useTraceQuery } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -27,7 +27,7 @@ import {
   formatFirstCommit,
   formatVoters,
 } from '../../wording/election-times.ts';
-import BallotFill from './BallotFill.vue';
+import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
 
@@ -269,7 +269,7 @@ const story = computed(() => {
     </template>
     <p v-else class="text-t3">This election is not in the trace.</p>
   </InspectorSection>
-  <BallotFill
+  <BallotPhases
     v-if="election && hasBallots(run.protocol)"
     :ballot="election.term"
     :settled-ns="electionEndNs(election)"

@@ -3,12 +3,12 @@ import { computed } from 'vue';
 import { formatEventTimestamp, hasBallots } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useTraceQuery } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { eventFacts, getMessageIdOfEvent, technicalEventFacts } from '../../wording/events.ts';
-import { ballotOfEvent } from './ballot-of.ts';
-import BallotFill from './BallotFill.vue';
+import { ballotOfEvent } from './find-ballot.ts';
+import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 
 /** Shows one event: its description, its fields, and its causes and effects. */
@@ -70,6 +70,6 @@ const technicalFacts = computed(() =>
     </template>
     <p v-else class="text-t3">This event is not in the trace.</p>
   </InspectorSection>
-  <BallotFill v-if="ballot" :ballot="ballot" />
+  <BallotPhases v-if="ballot" :ballot="ballot" />
   <CauseAndEffects v-if="chain" :causes="chain.causes" :effects="chain.effects" :current-id="id" />
 </template>

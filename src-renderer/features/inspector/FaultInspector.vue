@@ -4,7 +4,7 @@ import { formatDuration, formatTimestamp } from '../../../src-main/api/index.ts'
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { findFault } from '../../drawing/spans.ts';
-import { useTraceQuery } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useControlStore } from '../../stores/control.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';

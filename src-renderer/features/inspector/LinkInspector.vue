@@ -6,7 +6,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 import { formatFaultTargets } from '../../wording/targets.ts';
 import FaultList from '../faults/FaultList.vue';
 import FaultPicker from '../faults/FaultPicker.vue';

@@ -4,13 +4,13 @@ import { formatDuration, formatEventTimestamp, hasBallots } from '../../../src-m
 import type { MessageDetail } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useTraceQuery } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { capitalize, formatCount } from '../../wording/figures.ts';
+import { capitalize, formatCount } from '../../wording/format.ts';
 import { messageBodyFacts, getCarriedEntries, explainMessage } from '../../wording/messages.ts';
 import { useFollowingStore } from '../following/following-store.ts';
-import { ballotOfMessage } from './ballot-of.ts';
-import BallotFill from './BallotFill.vue';
+import { ballotOfMessage } from './find-ballot.ts';
+import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
 
@@ -78,7 +78,7 @@ function timeFacts({
   <InspectorSection v-if="why" :title="why.title">
     <p>{{ why.text }} <PaperSections :sections="why.sections" :dissertation="why.dissertation" /></p>
   </InspectorSection>
-  <BallotFill v-if="ballot" :ballot="ballot" />
+  <BallotPhases v-if="ballot" :ballot="ballot" />
   <InspectorSection v-if="entries.length > 0" :title="capitalize(run.words.entries)">
     <ul class="flex flex-wrap gap-1.5" :aria-label="`${capitalize(run.words.entries)} in this message`">
       <li v-for="entry in entries.slice(0, ENTRIES_SHOWN)" :key="entry.index">

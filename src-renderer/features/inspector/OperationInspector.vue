@@ -3,9 +3,9 @@ import { computed } from 'vue';
 import { formatDuration, formatEventTimestamp } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { useTraceQuery } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 import { formatOperation } from '../following/followed-story.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { useSelectionStore } from '../../stores/selection.ts';
 import SelectedFinding from '../checks/SelectedFinding.vue';
 import ClusterInspector from './ClusterInspector.vue';
-import { getInspectorComponent } from './kinds.ts';
+import { getInspectorComponent } from './inspector-registry.ts';
 import LinkInspector from './LinkInspector.vue';
 import NodeInspector from './NodeInspector.vue';
 

@@ -11,7 +11,7 @@ import type {
 } from '../../../src-main/api/index.ts';
 import { alignBuckets } from '../../drawing/ticks.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 
 /** All the data that the Latency view shows, loaded from the trace in one pass. */
 export interface LatencyData {

@@ -8,8 +8,8 @@ import {
   curveQuantile,
 } from '../../components/charts/curves.ts';
 import type { Curve } from '../../components/charts/curves.ts';
-import type { DistributionMetric } from '../../components/charts/subjects.ts';
-import { leaderlessTimes, getElectionMetric } from '../../components/charts/subjects.ts';
+import type { DistributionMetric } from '../../components/charts/distribution-metrics.ts';
+import { leaderlessTimes, getElectionMetric } from '../../components/charts/distribution-metrics.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useOverlayStore } from './overlay-store.ts';

@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useViewStore } from '../../stores/view.ts';
-import { useLocationStore } from './place-store.ts';
+import { useLocationStore } from './location-store.ts';
 
 /** A dialog for pasting a link, for systems that do not open `quorum-lab://` links automatically. */
 const view = useViewStore();

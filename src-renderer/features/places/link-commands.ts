@@ -3,7 +3,7 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { copyLink } from './copy-link.ts';
-import { useLocationStore } from './place-store.ts';
+import { useLocationStore } from './location-store.ts';
 
 /** Returns the commands that copy and open links. */
 export function linkCommands(): CommandDefinition[] {

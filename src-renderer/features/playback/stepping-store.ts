@@ -8,9 +8,9 @@ import { useRunHistoryStore } from '../../stores/history.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
-import { selectionForFinding } from '../checks/known-checks.ts';
+import { selectionForFinding } from '../checks/check-rows.ts';
 
 /**
  * Moves the cursor to the next or previous item of a kind (event, message, election…), then selects and

@@ -2,8 +2,8 @@
 import type { ElectionRow, FaultRow, OperationBucket } from '../../../src-main/api/index.ts';
 import { isIsolatedPoint, buildOperationSeries } from '../../components/charts/operation-series.ts';
 import type { TimePoint } from '../../components/charts/operation-series.ts';
-import { decadeRange } from '../../components/charts/series.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { decadeRange } from '../../components/charts/statistics.ts';
+import { formatCount } from '../../wording/format.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 

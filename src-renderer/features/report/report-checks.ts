@@ -10,9 +10,9 @@ import {
 } from '../../../src-main/api/index.ts';
 import type { RuleFindings, TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
 import { formatSelection } from '../../stores/selection.ts';
-import { pluralize } from '../../wording/figures.ts';
+import { pluralize } from '../../wording/format.ts';
 import { ruleName, ruleText } from '../../wording/verdicts.ts';
-import { buildRuleRows, selectionForFinding } from '../checks/known-checks.ts';
+import { buildRuleRows, selectionForFinding } from '../checks/check-rows.ts';
 import { renderContradictionFigure } from './contradiction-figure.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';

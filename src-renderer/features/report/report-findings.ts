@@ -1,7 +1,7 @@
 /** Prepares the findings of a run for a report, with enough evidence to read them without the trace. */
 import type { Evidence, FindingRow, TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
-import { mergeFindings } from '../checks/known-checks.ts';
-import type { ListedFinding } from '../checks/known-checks.ts';
+import { mergeFindings } from '../checks/check-rows.ts';
+import type { ListedFinding } from '../checks/check-rows.ts';
 import type { ReportImage, ReportContext } from './report-data.ts';
 
 export interface ReportFinding extends ListedFinding {

@@ -13,12 +13,12 @@ import {
   getVocabulary,
 } from '../../../src-main/api/index.ts';
 import type { DesignTokens } from '../../drawing/tokens.ts';
-import { bytes, formatCount, pluralize } from '../../wording/figures.ts';
+import { bytes, formatCount, pluralize } from '../../wording/format.ts';
 import { ruleName } from '../../wording/verdicts.ts';
 import { html, Markup } from './markup.ts';
 import { renderChecksSection } from './report-checks.ts';
 import type { ReportOptions, ReportData, ReportSection } from './report-data.ts';
-import { renderBookmarksSection } from './report-moments.ts';
+import { renderBookmarksSection } from './report-bookmarks.ts';
 import {
   renderElectionsSection,
   renderFaultsSection,

@@ -20,7 +20,7 @@ import type {
 } from '../../../src-main/api/index.ts';
 import { formatElectionTerm, formatFirstCommit, formatVoters } from '../../wording/election-times.ts';
 import { faultTitle, faultParameterLines } from '../../wording/faults.ts';
-import { bytes, formatCount, pluralize } from '../../wording/figures.ts';
+import { bytes, formatCount, pluralize } from '../../wording/format.ts';
 import { renderLatencyChart } from './latency-chart.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';

@@ -2,7 +2,7 @@
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { formatLink } from '../../../src-main/api/links.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportSection } from './report-data.ts';

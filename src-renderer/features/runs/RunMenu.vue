@@ -9,7 +9,7 @@ import {
 } from 'reka-ui';
 import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useExchangeStore } from '../exchange/exchange-store.ts';
-import { useRerunStore } from './again-store.ts';
+import { useRerunStore } from './rerun-store.ts';
 
 /** The menu of actions for a run. Its slots add more items. */
 const props = defineProps<{

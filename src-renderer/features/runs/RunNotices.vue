@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { useRerunStore } from './again-store.ts';
+import { useRerunStore } from './rerun-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
 /**

@@ -3,18 +3,18 @@ import { DropdownMenuItem } from 'reka-ui';
 import { computed, nextTick, ref } from 'vue';
 import { formatDuration, isLeaderlessProtocol, protocolName } from '../../../src-main/api/index.ts';
 import type { RunSummary } from '../../../src-main/api/index.ts';
-import { useEffectiveWindowWidth } from '../../components/window-room.ts';
+import { useEffectiveWindowWidth } from '../../components/window-width.ts';
 import { useDisplayedStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { bytes, formatCount, formatDateTime } from '../../wording/figures.ts';
+import { bytes, formatCount, formatDateTime } from '../../wording/format.ts';
 import { describeVerification } from '../../wording/verification.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import RunOutcome from '../ending/RunOutcome.vue';
 import ForkOrigin from '../fork/ForkOrigin.vue';
 import DeleteRunDialog from './DeleteRunDialog.vue';
 import { useLibraryStore } from './library-store.ts';
-import { numberDuplicateTitles } from './namesakes.ts';
+import { numberDuplicateTitles } from './duplicate-titles.ts';
 import RunMenu from './RunMenu.vue';
 
 /** The search text. Every word must appear in a run's name, protocol, profile or status. */

@@ -2,7 +2,7 @@
 import { computed, ref, useTemplateRef } from 'vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { pluralize } from '../../wording/figures.ts';
+import { pluralize } from '../../wording/format.ts';
 import { useLibraryStore } from './library-store.ts';
 
 const ORDER = [

@@ -10,10 +10,10 @@ import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { getErrorMessage } from '../../wording/figures.ts';
+import { getErrorMessage } from '../../wording/format.ts';
 import { useCourseStore } from '../exercises/course-store.ts';
 import { useExperimentsStore } from '../experiments/experiments-store.ts';
-import { useLocationStore } from '../places/place-store.ts';
+import { useLocationStore } from '../places/location-store.ts';
 import { useNoticesStore } from './notices-store.ts';
 
 /** File extensions that identify a file as something other than a server log. */

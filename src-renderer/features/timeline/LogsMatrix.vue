@@ -9,7 +9,7 @@ import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { formatCount as grouped } from '../../wording/figures.ts';
+import { formatCount as grouped } from '../../wording/format.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import { useLogsAtCursor } from './logs-at-cursor.ts';
 import LogsPager from './LogsPager.vue';
@@ -17,7 +17,7 @@ import { findAdjacentCell, followableTerm, buildMatrixRows } from './matrix-rows
 import type { MatrixCell } from './matrix-rows.ts';
 import { GUTTER_PX } from './picture/layout.ts';
 import { watchSelectedEntry } from './selected-entry.ts';
-import { chosenValue } from './slot-words.ts';
+import { chosenValue } from './describe-slots.ts';
 import SlotLegend from './SlotLegend.vue';
 import SlotsTable from './SlotsTable.vue';
 

@@ -5,7 +5,7 @@ import { computed } from 'vue';
 import { whyUnsupported } from '../../../src-main/api/index.ts';
 import RoleLegend from '../../components/RoleLegend.vue';
 import { useRunStore } from '../../stores/run.ts';
-import { BALLOT_SYMBOLS, laneSymbols, TIMELINE_SYMBOLS } from '../../wording/forms.ts';
+import { BALLOT_SYMBOLS, laneSymbols, TIMELINE_SYMBOLS } from '../../wording/legend-symbols.ts';
 
 /** A popover legend for the bars and markers on the lanes, in the same colours and shapes as the Timeline. */
 const run = useRunStore();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { SLOT_SYMBOLS } from '../../wording/forms.ts';
+import { SLOT_SYMBOLS } from '../../wording/legend-symbols.ts';
 
 /** The legend of the slot grid, with the same markers as the grid. */
 </script>

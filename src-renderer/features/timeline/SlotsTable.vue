@@ -2,10 +2,10 @@
 import { computed } from 'vue';
 import type { LogIndex, LogWindow } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 import type { MatrixRow } from './matrix-rows.ts';
-import { describeSlots } from './slot-words.ts';
+import { describeSlots } from './describe-slots.ts';
 
 /** The table version of the slot grid, with one row per slot and one column per node. */
 const props = defineProps<{

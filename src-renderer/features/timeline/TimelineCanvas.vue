@@ -11,21 +11,21 @@ import { useAppearanceStore } from '../../stores/appearance.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
 import { isFrameLogEnabled, logFrame } from './frame-log.ts';
 import HiddenRows from './HiddenRows.vue';
-import { drawHighlight, findSelectedHit } from './marked.ts';
-import { matchesView } from './picture/buffer.ts';
+import { drawHighlight, findSelectedHit } from './highlight.ts';
+import { matchesView } from './picture/loaded-ranges.ts';
 import { computeLogicalClocks } from './picture/causal.ts';
 import { drawGutter, buildGutterLabels } from './picture/draw-gutter.ts';
 import { drawCursor, drawEventMark, drawRangeSelection } from './picture/draw-overlay.ts';
 import type { PlacedLabel } from './picture/draw-spans.ts';
-import { hitTest } from './picture/hit.ts';
+import { hitTest } from './picture/hit-test.ts';
 import { layoutTimeline } from './picture/layout.ts';
-import type { TimelineData } from './picture/look.ts';
+import type { TimelineData } from './picture/load-timeline.ts';
 import { paintTimeline, layOutPicture } from './picture/paint.ts';
 import { createPlotGestures } from './pointer-actions.ts';
 import { usePlotPointer } from './pointer.ts';
 import { useTimelineScope } from './scope.ts';
-import { throttledRef } from './slowly.ts';
-import { describeMessageDrawing } from './left-out.ts';
+import { throttledRef } from './throttled-ref.ts';
+import { describeMessageDrawing } from './omitted-messages.ts';
 import { tooltipText } from './tooltip.ts';
 
 /**

@@ -13,7 +13,7 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
 import { drawOverview } from './picture/draw-overview.ts';
 import { GUTTER_PX } from './picture/layout.ts';
-import { throttledRef } from './slowly.ts';
+import { throttledRef } from './throttled-ref.ts';
 
 /**
  * A strip that shows the whole run and highlights the visible range. Drag the range, or click elsewhere to

@@ -1,7 +1,7 @@
 /** Chooses the range of log indexes that the log matrix shows. */
 import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type { LogIndex, LogWindow, ProtocolVocabulary } from '../../../src-main/api/index.ts';
-import { formatCount } from '../../wording/figures.ts';
+import { formatCount } from '../../wording/format.ts';
 
 /**
  * Returns the first index of a range of `count` columns that shows the ends of the logs, with some room after

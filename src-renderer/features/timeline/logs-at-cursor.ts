@@ -1,7 +1,7 @@
 import { computed, ref, watch } from 'vue';
 import type { ComputedRef, Ref, ShallowRef } from 'vue';
 import type { LogIndex, LogWindow } from '../../../src-main/api/index.ts';
-import { useQueryAtCursor } from '../../stores/asked-at-cursor.ts';
+import { useQueryAtCursor } from '../../stores/query-at-cursor.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';

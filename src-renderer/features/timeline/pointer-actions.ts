@@ -2,8 +2,8 @@
 import { electionEndNs } from '../../drawing/spans.ts';
 import { viewportSpan } from '../../drawing/viewport.ts';
 import { messageEndNs } from './picture/arrows.ts';
-import type { TimelineHit } from './picture/hit.ts';
-import { hitTest } from './picture/hit.ts';
+import type { TimelineHit } from './picture/hit-test.ts';
+import { hitTest } from './picture/hit-test.ts';
 import type { TimelinePicture } from './picture/paint.ts';
 import type { PlotGestures } from './pointer.ts';
 import type { TimelineScope } from './scope.ts';

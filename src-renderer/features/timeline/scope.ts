@@ -24,7 +24,7 @@ import type { SelectedItem, SelectionKind } from '../../stores/selection.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import type { FollowMode, ViewedCursor, ViewedRun } from '../../stores/viewpoint.ts';
+import type { FollowMode, ViewedCursor, ViewedRun } from '../../stores/viewport-controller.ts';
 import type { FollowedItem } from '../following/followed-story.ts';
 import { useFollowingStore } from '../following/following-store.ts';
 

@@ -1,6 +1,6 @@
 import { watch } from 'vue';
 import type { LogIndex, TraceEvent } from '../../../src-main/api/index.ts';
-import { useTraceQuery } from '../../stores/asked.ts';
+import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { getCarriedEntries } from '../../wording/messages.ts';

@@ -1,10 +1,10 @@
 import { useDocumentVisibility } from '@vueuse/core';
 import { onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { Ref, ShallowRef } from 'vue';
-import { getErrorMessage } from '../../wording/figures.ts';
-import { findBestCached, matchesView, needsReload } from './picture/buffer.ts';
-import type { RunWideData, TimelineData } from './picture/look.ts';
-import { loadRunWideData, loadTimelineData } from './picture/look.ts';
+import { getErrorMessage } from '../../wording/format.ts';
+import { findBestCached, matchesView, needsReload } from './picture/loaded-ranges.ts';
+import type { RunWideData, TimelineData } from './picture/load-timeline.ts';
+import { loadRunWideData, loadTimelineData } from './picture/load-timeline.ts';
 import type { TimelineScope } from './scope.ts';
 
 /** The minimum time between two loads of a growing recording. */

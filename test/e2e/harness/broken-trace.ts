@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { sampleHeader } from '../../unit/trace/sample-run.ts';

@@ -1,12 +1,12 @@
 /** The Electron that the end-to-end tests drive: the official binary if it is available, otherwise the one from the npm registry. */
 import path from 'node:path';
-import { checkElectronBinary, thisMachine } from '../../../src-main/desktop/launcher/can-start.ts';
+import { checkElectronBinary, thisMachine } from '../../../src-main/desktop/launcher/startup-checks.ts';
 import {
   downloadElectron,
   findElectron,
   type ElectronBinary,
 } from '../../../src-main/desktop/launcher/electron-binary.ts';
-import { getErrorMessage } from '../../../src-main/runtime/reason.ts';
+import { getErrorMessage } from '../../../src-main/runtime/error-message.ts';
 import { missingTools, type Missing } from '../../runner/missing.ts';
 import { PACKAGED_ELECTRON_VERSION, providePackagedElectron } from './packaged-electron.ts';
 import { provideSqliteBinding, type Purpose } from './sqlite.ts';

@@ -2,7 +2,7 @@
 import { PROTOCOLS, type ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import { BUG_NOTES } from '../../../src-main/node/bug-notes.ts';
 import { PLANTED_BUGS, type PlantedBug } from '../../../src-main/node/planted-bugs.ts';
-import { applicableProtocols } from '../../../src-main/scenarios/beginning.ts';
+import { applicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
 import { bugScenarios, shippedScenario } from '../../../src-main/scenarios/scenario.ts';
 import { simulatedBugsOf } from '../../../src-main/simulation/schedule/bias.ts';
 import { protocolName } from '../../../src-main/trace/model/protocols.ts';

@@ -1,5 +1,5 @@
 /** What a trace can leave as. */
-import { EXPORT_FORMAT_DESCRIPTIONS, EXPORT_METHODS } from '../../../src-renderer/wording/exchange.ts';
+import { EXPORT_FORMAT_DESCRIPTIONS, EXPORT_METHODS } from '../../../src-renderer/wording/export-options.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 

@@ -1,8 +1,8 @@
 /** Every fault with its parameters, as the schema of faults and the window know them. */
 import { z } from 'zod';
-import { FAILPOINT_DESCRIPTIONS } from '../../../src-main/trace/model/faults/death-points.ts';
+import { FAILPOINT_DESCRIPTIONS } from '../../../src-main/trace/model/faults/failpoint-names.ts';
 import type { FaultType } from '../../../src-main/trace/model/faults/fault.ts';
-import { FAULT_DOCS } from '../../../src-main/trace/model/faults/fault-notes.ts';
+import { FAULT_DOCS } from '../../../src-main/trace/model/faults/fault-docs.ts';
 import { distributionSchema, faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
 import { findFaultEntry, fullFaultTitle } from '../../../src-renderer/features/faults/catalogue.ts';
 import { code, figure, table } from './markdown.ts';

@@ -5,7 +5,7 @@ import {
   ROLE_SYMBOLS,
   SLOT_SYMBOLS,
   TIMELINE_SYMBOLS,
-} from '../../../src-renderer/wording/forms.ts';
+} from '../../../src-renderer/wording/legend-symbols.ts';
 import { table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 

@@ -1,10 +1,10 @@
 /** The trace format: the tables and columns that a trace has, the fields that its events have, and the queries of `resources/sql`. */
-import { EVENT_FIELD_SCHEMAS } from '../../../src-main/trace/exchange/event-forms.ts';
-import type { FieldSchemas } from '../../../src-main/trace/exchange/form.ts';
-import { EVENT_DOCS } from '../../../src-main/trace/model/event-words.ts';
+import { EVENT_FIELD_SCHEMAS } from '../../../src-main/trace/exchange/event-field-schemas.ts';
+import type { FieldSchemas } from '../../../src-main/trace/exchange/field-schema.ts';
+import { EVENT_DOCS } from '../../../src-main/trace/model/event-docs.ts';
 import type { EventKind } from '../../../src-main/trace/model/events.ts';
 import { expectedSchemaObjects } from '../../../src-main/trace/schema.ts';
-import { TABLE_DOCS } from '../../../src-main/trace/schema-words.ts';
+import { TABLE_DOCS } from '../../../src-main/trace/schema-docs.ts';
 import { code, table } from './markdown.ts';
 import { queriesIn, sqlIn } from './sql.ts';
 import type { TableMaker } from './tables.ts';

@@ -6,13 +6,13 @@ import {
   expectationSchema,
   isWholeRunExpectation,
 } from '../../../src-main/scenarios/language/expectation.ts';
-import { EXPECTATION_DOCS } from '../../../src-main/scenarios/language/expectation-words.ts';
+import { EXPECTATION_DOCS } from '../../../src-main/scenarios/language/expectation-docs.ts';
 import {
   CLUSTER_FIELD_DOCS,
   SCENARIO_FIELD_DOCS,
   NEMESIS_FIELD_DOCS,
   WORKLOAD_FIELD_DOCS,
-} from '../../../src-main/scenarios/language/file-words.ts';
+} from '../../../src-main/scenarios/language/field-docs.ts';
 import { nemesisSchema } from '../../../src-main/scenarios/language/nemesis.ts';
 import { getStepFault, stepSchema } from '../../../src-main/scenarios/language/step.ts';
 import {
@@ -20,7 +20,7 @@ import {
   QUALIFIER_DOCS,
   STEP_DOCS,
   type FieldDoc,
-} from '../../../src-main/scenarios/language/step-words.ts';
+} from '../../../src-main/scenarios/language/step-docs.ts';
 import { scenarioSchema } from '../../../src-main/scenarios/scenario.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';

@@ -1,5 +1,5 @@
 /** Every measure of an experiment, and the SQL that reads it from a trace. */
-import { MEASURE_DEFINITIONS } from '../../../src-main/experiments/measures/meanings.ts';
+import { MEASURE_DEFINITIONS } from '../../../src-main/experiments/measures/definitions.ts';
 import { MEASURES } from '../../../src-main/experiments/measures/measures.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS } from '../../../src-main/experiments/measures/sql.ts';
 import { code, table } from './markdown.ts';

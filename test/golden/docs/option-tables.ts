@@ -1,5 +1,5 @@
 /** The options of the protocols, and what the profiles make of them. */
-import type { OptionSchema } from '../../../src-main/consensus/option-form.ts';
+import type { OptionSchema } from '../../../src-main/consensus/option-schema.ts';
 import { OPTION_NOTES } from '../../../src-main/consensus/option-notes.ts';
 import {
   PROTOCOLS,

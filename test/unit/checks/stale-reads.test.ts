@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RAFT_VOCABULARY } from '../../../src-main/trace/model/protocol-words.ts';
+import { RAFT_VOCABULARY } from '../../../src-main/trace/model/protocol-vocabulary.ts';
 import { StalenessLog, describeStaleness } from '../../../src-main/checks/model/staleness.ts';
 import { History } from './history.ts';
 

@@ -1,5 +1,5 @@
 /** The smallest protocol that the host can run: the first voter leads for ever, and what is on its disk is committed. It survives no fault. */
-import type { ReplicaConfig, Timers } from '../../../src-main/consensus/protocol-record.ts';
+import type { ReplicaConfig, Timers } from '../../../src-main/consensus/protocol-definition.ts';
 import { RaftLog } from '../../../src-main/consensus/raft/log.ts';
 import type { Effects, Entry, Input, Message, Row, Transition } from '../../../src-main/consensus/replica.ts';
 import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';

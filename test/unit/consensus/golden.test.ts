@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import { GOLDEN, replay } from '../../golden/replay-lines.ts';
 import { runTranscript } from '../../golden/runner.ts';

@@ -5,14 +5,14 @@ import { PROTOCOL_RULES } from '../../../src-main/checks/model/protocol-rules.ts
 import { PROTOCOL_SPECIFIC_RULES } from '../../../src-main/checks/model/rule-book.ts';
 import { PROTOCOL_LOADERS } from '../../../src-main/consensus/load-protocol.ts';
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
-import { ROW_SPACES } from '../../../src-main/consensus/spaces.ts';
+import { ROW_SPACES } from '../../../src-main/consensus/row-spaces.ts';
 import { DISK_FACTS_FACTORIES } from '../../../src-main/node/disk/disk-facts.ts';
-import { CRASH_POINT_MATCHERS } from '../../../src-main/node/faults/death-places.ts';
+import { CRASH_POINT_MATCHERS } from '../../../src-main/node/faults/crash-points.ts';
 import { DISK_READERS } from '../../../src-main/node/restore/disks.ts';
 import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import { SCHEDULE_BIASES } from '../../../src-main/simulation/schedule/bias.ts';
-import { OPTION_GENERATORS } from '../../../src-main/simulation/schedule/draw-options.ts';
+import { OPTION_GENERATORS } from '../../../src-main/simulation/schedule/generate-options.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { PROTOCOL_INFO } from '../../../src-main/trace/model/protocols.ts';
@@ -30,14 +30,14 @@ const RECORDS: readonly (readonly [file: string, record: object, entry: unknown]
     { create: createFixedLeader, options: PROTOCOLS.raft.options, bugs: [] },
   ],
   ['consensus/load-protocol.ts', PROTOCOL_LOADERS, PROTOCOL_LOADERS.raft],
-  ['consensus/spaces.ts', ROW_SPACES, ROW_SPACES.raft],
+  ['consensus/row-spaces.ts', ROW_SPACES, ROW_SPACES.raft],
   ['trace/model/protocols.ts', PROTOCOL_INFO, { name: 'Fixed leader', messages: {}, groups: [] }],
   ['checks/model/protocol-rules.ts', PROTOCOL_RULES, { safety: () => [], evidence: [] }],
   ['checks/model/rule-book.ts', PROTOCOL_SPECIFIC_RULES, []],
   ['node/disk/disk-facts.ts', DISK_FACTS_FACTORIES, DISK_FACTS_FACTORIES.raft],
-  ['node/faults/death-places.ts', CRASH_POINT_MATCHERS, {}],
+  ['node/faults/crash-points.ts', CRASH_POINT_MATCHERS, {}],
   ['node/restore/disks.ts', DISK_READERS, DISK_READERS.raft],
-  ['simulation/schedule/draw-options.ts', OPTION_GENERATORS, OPTION_GENERATORS.raft],
+  ['simulation/schedule/generate-options.ts', OPTION_GENERATORS, OPTION_GENERATORS.raft],
   ['simulation/schedule/bias.ts', SCHEDULE_BIASES, {}],
 ];
 
@@ -46,7 +46,7 @@ const MISSED = new RegExp(`Property '"?${ID}"?' is missing`);
 /** Stands in no file: the sources themselves would no longer compile. */
 const DECLARED = path.join(import.meta.dirname, 'declared-fixed-leader.ts');
 const DECLARATION = `
-import type { Timers } from '../../../src-main/consensus/protocol-record.ts';
+import type { Timers } from '../../../src-main/consensus/protocol-definition.ts';
 declare module '../../../src-main/consensus/protocols.ts' {
   interface Protocols {
     readonly '${ID}': { readonly options: Timers; readonly bug: never };

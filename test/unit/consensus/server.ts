@@ -3,7 +3,7 @@
  * the effects of each step in the order that the contract asks for; when a write or a job of the machine ends is up to
  * whoever drives it, unless the server is `prompt`.
  */
-import type { ReplicaConfig } from '../../../src-main/consensus/protocol-record.ts';
+import type { ReplicaConfig } from '../../../src-main/consensus/protocol-definition.ts';
 import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';
 import type {
   Configuration,

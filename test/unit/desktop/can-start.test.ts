@@ -4,7 +4,7 @@ import {
   checkDisplay,
   checkSandbox,
   type Machine,
-} from '../../../src-main/desktop/launcher/can-start.ts';
+} from '../../../src-main/desktop/launcher/startup-checks.ts';
 
 interface Given {
   platform?: NodeJS.Platform;

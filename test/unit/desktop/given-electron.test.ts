@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseLocalElectron } from '../../../src-main/desktop/packaging/given-electron.ts';
+import { parseLocalElectron } from '../../../src-main/desktop/packaging/local-electron.ts';
 
 it.each([
   ['linux', '33.2.1:/my zips', '/my zips', undefined],

@@ -1,8 +1,8 @@
 /** An objective for who is early: the exercise is solved without it, and it is proved all the same. */
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../../src-main/exercises/exercise.ts';
-import { verifyExercise } from '../../../src-main/exercises/proof.ts';
-import { availableOffers } from '../../../src-main/exercises/tools.ts';
+import { verifyExercise } from '../../../src-main/exercises/verify-exercise.ts';
+import { availableOffers } from '../../../src-main/exercises/allowed-commands.ts';
 import { anExercise, played } from './an-exercise.ts';
 
 const KILLED = '{ id: killed, text: Kill, moments: [{ did: kill }, { when: leader elected }] }';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CulpritFinder } from '../../../src-main/exercises/culprit.ts';
-import { culpritSchema } from '../../../src-main/exercises/culprit-form.ts';
+import { culpritSchema } from '../../../src-main/exercises/culprit-schema.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 /** The place, from 1 on, of the event of n2 that `culprit` selects. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scenario.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
-import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
-import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
+import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { anExercise, objective } from './an-exercise.ts';
 
 it('An attempt that solves an exercise is no pass where its recording has a gap', async () => {

@@ -1,9 +1,9 @@
 /** What a client still waits for when somebody leaves an exercise. */
 import { expect, it } from 'vitest';
 import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scenario.ts';
-import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { initialNodeIds } from '../../../src-main/scenarios/header.ts';
-import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { anExercise, objective } from './an-exercise.ts';
 
 it('is not waited for, however patient the client', async () => {

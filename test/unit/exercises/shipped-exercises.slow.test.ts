@@ -1,7 +1,7 @@
 /** Every shipped exercise can be solved, and only by doing what it asks for. `lab exercise check all` does it on more seeds. */
 import { describe, expect, it } from 'vitest';
 import { shippedExercise, shippedExercises } from '../../../src-main/exercises/exercise.ts';
-import { verifyExercise } from '../../../src-main/exercises/proof.ts';
+import { verifyExercise } from '../../../src-main/exercises/verify-exercise.ts';
 import { sized } from '../../full-size.ts';
 import { played } from './an-exercise.ts';
 

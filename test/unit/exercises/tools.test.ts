@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { availableOffers, commandRejectionReason } from '../../../src-main/exercises/tools.ts';
+import { availableOffers, commandRejectionReason } from '../../../src-main/exercises/allowed-commands.ts';
 import { anExercise, objective } from './an-exercise.ts';
 
 const early = anExercise(

@@ -8,12 +8,12 @@ import {
   needsProcesses,
   readClaim,
 } from '../../../src-main/experiments/claims/claim-file.ts';
-import { evaluateClaim } from '../../../src-main/experiments/claims/judge-claim.ts';
+import { evaluateClaim } from '../../../src-main/experiments/claims/evaluate-claim.ts';
 import { listClaimReports, claimsRoot, writeReport } from '../../../src-main/experiments/claims/reports.ts';
 import { folderForClaims, runClaims } from '../../../src-main/experiments/claims/run-claims.ts';
 import type { MeasureReading } from '../../../src-main/experiments/measures/gauge.ts';
 import { runExperimentRequest } from '../../../src-main/experiments/results/run.ts';
-import type { ClaimExperimentTrials } from '../../../src-main/experiments/claims/take-figures.ts';
+import type { ClaimExperimentTrials } from '../../../src-main/experiments/claims/claim-metrics.ts';
 import type { TrialResult } from '../../../src-main/experiments/trials/trial.ts';
 import { schemaInFile, schemaText } from '../../golden/schemas.ts';
 

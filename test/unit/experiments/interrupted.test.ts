@@ -1,9 +1,9 @@
 /** Scenarios that are ended before they are done: nothing that was not looked at is met. */
 import { expect, it } from 'vitest';
-import type { StepsOutcome } from '../../../src-main/scenarios/performing/perform.ts';
+import type { StepsOutcome } from '../../../src-main/scenarios/performing/run-steps.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 
 async function run(steps: string, forMs?: number, atEnd = ''): Promise<StepsOutcome> {
   const text = `format: quorum-lab/scenario

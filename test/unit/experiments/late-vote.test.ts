@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
 import { readMeasuresFromTrace } from '../../../src-main/experiments/measures/from-trace.ts';
-import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';

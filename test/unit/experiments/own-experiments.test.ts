@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { queryHandlers } from '../../../src-main/experiments/results/answers.ts';
+import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
 
 const text = `format: quorum-lab/experiment
 version: 1

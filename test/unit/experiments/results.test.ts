@@ -3,9 +3,9 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeF
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { describeOutcome } from '../../../src-main/cli/experiment-words.ts';
+import { describeOutcome } from '../../../src-main/cli/format-experiment.ts';
 import type { ResultsOutcome } from '../../../src-main/experiments/model/results.ts';
-import { queryHandlers } from '../../../src-main/experiments/results/answers.ts';
+import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
 import { folderOfResults } from '../../../src-main/experiments/results/folders.ts';
 import { runExperimentRequest } from '../../../src-main/experiments/results/run.ts';
 import { parseExperiment } from '../../../src-main/experiments/trials/experiment.ts';
@@ -14,7 +14,7 @@ import { runSimulatedTrial } from '../../../src-main/experiments/trials/simulate
 import { summarizeExperiment } from '../../../src-main/experiments/trials/summary.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { computeBoxPlot } from '../../../src-renderer/components/charts/boxes.ts';
+import { computeBoxPlot } from '../../../src-renderer/components/charts/box-plot.ts';
 import { cdfFromValues } from '../../../src-renderer/components/charts/curves.ts';
 import {
   boxesSql,

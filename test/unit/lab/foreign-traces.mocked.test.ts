@@ -14,7 +14,7 @@ import type * as FsPromises from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ExternalTraceStore } from '../../../src-main/lab/foreign-traces.ts';
+import { ExternalTraceStore } from '../../../src-main/lab/external-traces.ts';
 import { saveUpload, UploadTooLargeError } from '../../../src-main/lab/upload.ts';
 
 /** As on a file system that cannot share blocks between files. */

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Reaper } from '../../../src-main/cluster/reaper.ts';
-import { RecordingRegistry } from '../../../src-main/lab/recordings.ts';
+import { RecordingRegistry } from '../../../src-main/lab/recording-registry.ts';
 import { moveTraceToBackup, findBackupPath } from '../../../src-main/lab/replaced-trace.ts';
 import { uniqueProcessName } from '../../../src-main/runtime/liveness.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';

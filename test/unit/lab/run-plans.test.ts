@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { withLeaderDefaults } from '../../../src-main/consensus/log-options.ts';
 import { parseCall } from '../../../src-main/api/schemas.ts';
 import { planRun, planScenario } from '../../../src-main/lab/run-plans.ts';
-import { scenarioSummaries } from '../../../src-main/lab/shipped.ts';
+import { scenarioSummaries } from '../../../src-main/lab/bundled-resources.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { bugScenarios, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
 

@@ -16,7 +16,7 @@ import { Reaper } from '../../../src-main/cluster/reaper.ts';
 import { RunCatalogue, fileFingerprint } from '../../../src-main/lab/catalogue.ts';
 import type { DataRoot } from '../../../src-main/lab/data-root.ts';
 import { SavedRuns } from '../../../src-main/lab/saved-runs.ts';
-import { fileNeedsMigration } from '../../../src-main/trace/reader/refusal.ts';
+import { fileNeedsMigration } from '../../../src-main/trace/reader/check-trace-file.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { watchOpenFiles } from '../../open-files.ts';

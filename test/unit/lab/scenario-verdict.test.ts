@@ -8,10 +8,10 @@ import {
   readScenarioVerdict,
   toScenarioVerdict,
 } from '../../../src-main/lab/scenario-verdict.ts';
-import type { ScenarioResult } from '../../../src-main/scenarios/judge.ts';
+import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 
 const PLAIN = { ok: false, interrupted: false, failure: null, findings: [] };
 

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Reaper } from '../../../src-main/cluster/reaper.ts';
 import { traceFilePath } from '../../../src-main/lab/run-folder.ts';
 import { RunManager } from '../../../src-main/lab/runs.ts';
-import { Reruns } from '../../../src-main/lab/start-again.ts';
+import { Reruns } from '../../../src-main/lab/reruns.ts';
 import { simulateInChildProcess } from '../../../src-main/scenarios/fork.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';

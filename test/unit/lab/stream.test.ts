@@ -1,6 +1,6 @@
 /** How often a window is told what changes. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { liveSnapshotIntervalMs } from '../../../src-main/lab/live-pace.ts';
+import { liveSnapshotIntervalMs } from '../../../src-main/lab/live-snapshot-interval.ts';
 import { SnapshotStream, type SnapshotInterval } from '../../../src-main/lab/stream.ts';
 import type { LiveSnapshot } from '../../../src-main/trace/model/live-snapshot.ts';
 

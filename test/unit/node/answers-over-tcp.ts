@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 import { ProcessClock } from '../../../src-main/node/client/process-clock.ts';
 import { ClientSession } from '../../../src-main/node/client/session.ts';
-import { createTcpConnectionFactory } from '../../../src-main/node/client/tcp-line.ts';
+import { createTcpConnectionFactory } from '../../../src-main/node/client/tcp-connection.ts';
 import type { PeerAddress } from '../../../src-main/node/node-messages.ts';
 import { TcpNetwork } from '../../../src-main/node/transport/tcp-network.ts';
 import { JournalRecorder } from './fake-ports.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { OpenLoopScheduler } from '../../../src-main/node/client/due-calls.ts';
+import { OpenLoopScheduler } from '../../../src-main/node/client/open-loop-scheduler.ts';
 import { VirtualTimeline } from '../../../src-main/simulation/engine/timeline.ts';
 
 const MS = 1e6;

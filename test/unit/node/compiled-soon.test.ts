@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { whenBusy } from '../../../src-main/node/compiled-soon.ts';
+import { whenBusy } from '../../../src-main/node/early-optimization.ts';
 
 it.each([
   { what: 'a calm workload', looks: [15, 15, 15, 15], times: 0 },

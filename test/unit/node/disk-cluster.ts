@@ -8,7 +8,7 @@ import type { NodeId } from '../../../src-main/consensus/replica.ts';
 import { InjectedDiskFaults } from '../../../src-main/node/disk/disk-faults.ts';
 import { KeyValueMachine } from '../../../src-main/node/disk/key-value-machine.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
-import { applyPowerLoss, type PowerLoss } from '../../../src-main/node/disk/platter.ts';
+import { applyPowerLoss, type PowerLoss } from '../../../src-main/node/disk/power-loss.ts';
 import { Host } from '../../../src-main/node/host/host.ts';
 import type {
   ClientReply,

@@ -1,5 +1,5 @@
 /** Doors on virtual time, and what comes through them. */
-import { InboundFilters } from '../../../src-main/node/faults/doors.ts';
+import { InboundFilters } from '../../../src-main/node/faults/inbound-filters.ts';
 import type { Envelope } from '../../../src-main/node/host/ports.ts';
 import type { ReleaseAction, HeldMessageSelector } from '../../../src-main/node/node-messages.ts';
 import { randomStream } from '../../../src-main/node/random.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TaskScheduler } from '../../../src-main/node/faults/due-times.ts';
+import { TaskScheduler } from '../../../src-main/node/faults/task-scheduler.ts';
 
 const nowNs = (): number => Math.round(performance.now() * 1e6);
 

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, wri
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../src-main/consensus/replica.ts';
-import { DamagedDiskError } from '../../../src-main/node/disk/damage.ts';
+import { DamagedDiskError } from '../../../src-main/node/disk/disk-errors.ts';
 import { KeyValueMachine } from '../../../src-main/node/disk/key-value-machine.ts';
 import type { FailpointSite } from '../../../src-main/node/host/failpoints.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { DamagedDiskError, WrongDiskError } from '../../../src-main/node/disk/damage.ts';
+import { DamagedDiskError, WrongDiskError } from '../../../src-main/node/disk/disk-errors.ts';
 import { committedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';

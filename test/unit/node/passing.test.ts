@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { HighChurnMap } from '../../../src-main/node/passing.ts';
+import { HighChurnMap } from '../../../src-main/node/high-churn-map.ts';
 
 it('Entries that stay keep their order while thousands come and go', () => {
   const passing = new HighChurnMap<number, string>();

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { committedWalBytes } from '../../../src-main/node/disk/disk-damage.ts';
 import { InjectedDiskFaults } from '../../../src-main/node/disk/disk-faults.ts';
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
-import { applyPowerLoss, readSyncedState } from '../../../src-main/node/disk/platter.ts';
+import { applyPowerLoss, readSyncedState } from '../../../src-main/node/disk/power-loss.ts';
 import { randomStream } from '../../../src-main/node/random.ts';
 import type { InjectedFault, Fault } from '../../../src-main/trace/model/faults/fault.ts';
 import { DiskCluster } from './disk-cluster.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FreezableClock } from '../../../src-main/node/client/standing-clock.ts';
+import { FreezableClock } from '../../../src-main/node/client/freezable-clock.ts';
 
 describe('the clients’ clock', () => {
   it('shows no time that passed while it stood still', () => {

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { TaskScheduler } from '../../../src-main/node/faults/due-times.ts';
+import { TaskScheduler } from '../../../src-main/node/faults/task-scheduler.ts';
 import { WireFaults } from '../../../src-main/node/faults/wire-faults.ts';
 import { randomStream } from '../../../src-main/node/random.ts';
 import type { TransportFault } from '../../../src-main/trace/model/faults/fault.ts';

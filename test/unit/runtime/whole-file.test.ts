@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { writeFileAtomically } from '../../../src-main/runtime/whole-file.ts';
+import { writeFileAtomically } from '../../../src-main/runtime/atomic-write.ts';
 
 it('a file that cannot take its place leaves nothing beside it', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'whole-'));

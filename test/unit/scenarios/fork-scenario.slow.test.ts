@@ -9,7 +9,7 @@ import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun, type VirtualFork } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun, type VirtualFork } from '../../../src-main/scenarios/virtual-run.ts';
 import { readActions } from '../../../src-main/simulation/schedule/read.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';

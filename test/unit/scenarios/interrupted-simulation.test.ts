@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 
 /** Longer than anybody lets a simulation run. */
 const TEXT = `format: quorum-lab/scenario

@@ -5,13 +5,13 @@ import {
   NemesisActionGenerator,
   type NemesisAction,
   type NemesisView,
-} from '../../../src-main/scenarios/performing/nemesis-draw.ts';
+} from '../../../src-main/scenarios/performing/nemesis-action-generator.ts';
 import { Nemesis } from '../../../src-main/scenarios/performing/nemesis.ts';
-import { CommandExecutor, type ExecuteCommand } from '../../../src-main/control/performer.ts';
+import { CommandExecutor, type ExecuteCommand } from '../../../src-main/control/command-executor.ts';
 import { LiveState, type ObservedSnapshot } from '../../../src-main/control/live-state.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { ControllableCluster } from '../../../src-main/cluster/running-cluster.ts';
 import { randomStream } from '../../../src-main/node/random.ts';

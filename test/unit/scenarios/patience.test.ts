@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { resolveOptions, readProfile } from '../../../src-main/scenarios/profile.ts';
 import { initialNodeIds } from '../../../src-main/scenarios/header.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const TEXT = `format: quorum-lab/scenario

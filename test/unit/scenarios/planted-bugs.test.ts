@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { BASIC_PAXOS_BUGS } from '../../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { resourceFolder } from '../../../src-main/runtime/resources.ts';
-import { resolveClusterSetup, applicableProtocols } from '../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup, applicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
 import { appliesToProtocol } from '../../../src-main/scenarios/language/expectation.ts';
 import { bugScenarios, shippedScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
 import { withBug } from '../../../src-main/scenarios/with-bug.ts';

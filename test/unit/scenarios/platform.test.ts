@@ -7,7 +7,7 @@ import {
   withEngine,
 } from '../../../src-main/experiments/trials/experiment.ts';
 import { planOwnScenario, planScenario } from '../../../src-main/lab/run-plans.ts';
-import { findUnsupportedByPlatform } from '../../../src-main/scenarios/language/protocol-flaws.ts';
+import { findUnsupportedByPlatform } from '../../../src-main/scenarios/language/unsupported-features.ts';
 import { bugScenarios, parseScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
 
 function textWith(steps: readonly string[]): string {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { resolveClusterSetup, describeIgnoredOptions } from '../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup, describeIgnoredOptions } from '../../../src-main/scenarios/cluster-setup.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { parseScenario, shippedScenario } from '../../../src-main/scenarios/scenario.ts';
-import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { withBug } from '../../../src-main/scenarios/with-bug.ts';
 
 const paxos = (more: string, cluster = '') =>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
-import { VirtualRun } from '../../../src-main/scenarios/staged-run.ts';
+import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const SCENARIO = `{ format: quorum-lab/scenario, version: 1, title: Recorded, cluster: { nodes: 3, profile: raft-paper },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import { generateScenarioFromRun } from '../../../src-main/scenarios/scenario-of-run.ts';
+import { generateScenarioFromRun } from '../../../src-main/scenarios/generate-scenario.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const SECOND = 1e9;

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { resolveClusterSetup, applicableProtocols } from '../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup, applicableProtocols } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';

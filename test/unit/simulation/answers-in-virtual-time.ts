@@ -5,7 +5,10 @@ import { Journal, toJournalListener } from '../../../src-main/simulation/engine/
 import { SimulatedLinks } from '../../../src-main/simulation/engine/links.ts';
 import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { VirtualTimeline } from '../../../src-main/simulation/engine/timeline.ts';
-import type { ConnectionTarget, ProcessObserver } from '../../../src-main/simulation/engine/virtual-line.ts';
+import type {
+  ConnectionTarget,
+  ProcessObserver,
+} from '../../../src-main/simulation/engine/virtual-client-connection.ts';
 import type { VirtualClientLink } from '../../../src-main/simulation/engine/virtual-network.ts';
 import type { LinkQuality } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';

@@ -1,6 +1,6 @@
 /** Decisions of the clients' session, to the millisecond, and the line that carries its requests in the simulation. */
 import { describe, expect, it } from 'vitest';
-import { RandomChoices } from '../../../src-main/simulation/schedule/dice.ts';
+import { RandomChoices } from '../../../src-main/simulation/schedule/random-choices.ts';
 import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { ok, put, redirect, type Said, type SessionChanges } from '../node/scripted-answers.ts';
 import { nodesInVirtualTime } from './answers-in-virtual-time.ts';

@@ -3,7 +3,7 @@ import type { NodeId, OperatorInput } from '../../../src-main/consensus/replica.
 import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/death-points.ts';
+import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/failpoint-names.ts';
 import { linksBetween } from '../../../src-main/trace/model/faults/links.ts';
 import { MS, plainSchedule, quiet, writer } from './plain-schedule.ts';
 

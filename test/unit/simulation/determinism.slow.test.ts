@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { createFaultAction, MS, plainSchedule, watch } from './plain-schedule.ts';
 

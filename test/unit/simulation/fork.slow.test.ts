@@ -6,7 +6,7 @@ import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { forkSchedule, type ForkContinuation } from '../../../src-main/simulation/fork/fork-schedule.ts';
 import { forkTrace } from '../../../src-main/simulation/fork/fork-trace.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { allLinks } from '../../../src-main/trace/model/faults/links.ts';

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
 import type { SimulatedBug } from '../../../src-main/simulation/schedule/bias.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import { countScheduledEvents } from '../../../src-main/simulation/schedule/schedule.ts';
 import { shrinkSchedule } from '../../../src-main/simulation/shrink.ts';

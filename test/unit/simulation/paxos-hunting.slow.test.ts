@@ -3,7 +3,7 @@ import type { ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
 import { simulatedBugsOf, type SimulatedBug } from '../../../src-main/simulation/schedule/bias.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { sized } from '../../full-size.ts';

@@ -3,7 +3,7 @@ import { createChecks } from '../../../src-main/checks/model/checks.ts';
 import { proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
 import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { ElectionDetector } from '../../../src-main/trace/model/elections.ts';
 import { initialState, reduce } from '../../../src-main/trace/model/reducer.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';

@@ -9,7 +9,7 @@ import type {
 } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
-export { createFaultAction } from '../../../src-main/simulation/schedule/draw-faults.ts';
+export { createFaultAction } from '../../../src-main/simulation/schedule/generate-faults.ts';
 
 export const MS = 1e6;
 

@@ -2,9 +2,9 @@ import type { RaftOptions } from '../../../src-main/consensus/raft/options.ts';
 import { describe, expect, it } from 'vitest';
 import { withLeaderDefaults } from '../../../src-main/consensus/log-options.ts';
 import { SIMULATED_BUGS } from '../../../src-main/simulation/schedule/bias.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { readSchedule } from '../../../src-main/simulation/schedule/read.ts';
-import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/death-points.ts';
+import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/failpoint-names.ts';
 
 const drawn = Array.from({ length: 400 }, (_, at) => generateSchedule(at + 1));
 

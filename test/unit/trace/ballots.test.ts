@@ -1,7 +1,7 @@
 /** Ballots where nobody leads, as a trace tells of them. */
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { formatScenarioResult } from '../../../src-main/cli/result-words.ts';
+import { formatScenarioResult } from '../../../src-main/cli/format-scenario-result.ts';
 import { BallotTracker } from '../../../src-main/trace/model/ballots.ts';
 import type { BallotBucket, BallotRow } from '../../../src-main/trace/model/ballots.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';

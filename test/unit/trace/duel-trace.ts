@@ -2,9 +2,9 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { resolveClusterSetup } from '../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
-import type { ScenarioResult } from '../../../src-main/scenarios/judge.ts';
+import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
 import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { shippedScenarios, type Scenario } from '../../../src-main/scenarios/scenario.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { DensityWriter } from '../../../src-main/trace/recorder/density.ts';
-import { Retention } from '../../../src-main/trace/recorder/forgetting.ts';
+import { Retention } from '../../../src-main/trace/recorder/retention.ts';
 import { MessageTableWriter } from '../../../src-main/trace/recorder/messages.ts';
 import { openForRecording } from '../../../src-main/trace/recorder/trace-file.ts';
 import type { SqliteDatabase } from '../../../src-main/trace/sqlite.ts';

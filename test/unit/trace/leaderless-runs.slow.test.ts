@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { sized } from '../../full-size.ts';
 import { expectSqlToAgree } from './independent-sql.ts';

@@ -16,12 +16,12 @@ import type { QueryResult, QueryName, QueryParams } from '../../../src-main/trac
 import type { LaneSegment } from '../../../src-main/trace/model/timeline-rows.ts';
 import type { ElectionRow } from '../../../src-main/trace/model/rows.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import { fileNeedsMigration } from '../../../src-main/trace/reader/refusal.ts';
+import { fileNeedsMigration } from '../../../src-main/trace/reader/check-trace-file.ts';
 import { verifyTrace } from '../../../src-main/trace/reader/verify.ts';
 import { recorderToken } from '../../../src-main/runtime/liveness.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { migrateExternalTrace } from '../../../src-main/trace/writer/migrate-foreign.ts';
+import { migrateExternalTrace } from '../../../src-main/trace/writer/migrate-external.ts';
 import { expectSqlToAgree } from './independent-sql.ts';
 
 const GOLDEN = resolve(import.meta.dirname, '../../golden/traces');

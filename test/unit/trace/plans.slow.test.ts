@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { generateLongSchedule, runLongSchedule } from '../../../src-main/simulation/long-run.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { SimulatedSpools } from '../../../src-main/simulation/spools.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { QueryName, QueryParams } from '../../../src-main/trace/model/queries.ts';

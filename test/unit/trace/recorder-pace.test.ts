@@ -3,7 +3,7 @@ import {
   nextPollDelayMs,
   UNWATCHED_POLLING,
   WATCHED_POLLING,
-} from '../../../src-main/trace/recorder/pace.ts';
+} from '../../../src-main/trace/recorder/polling.ts';
 
 describe('A recorder', () => {
   const behind = { recorded: 4_000, caughtUp: false, backlogBytes: 5e6 };

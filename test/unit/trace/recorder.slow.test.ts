@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import { openForBuild } from '../../../src-main/trace/recorder/making.ts';
+import { openForBuild } from '../../../src-main/trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { recoverFromSpools } from '../../../src-main/trace/repair.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../../src-main/consensus/replica.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
-import { countHeldMessages, LISTED_HELD_MESSAGES_MAX } from '../../../src-main/trace/model/held.ts';
+import { countHeldMessages, LISTED_HELD_MESSAGES_MAX } from '../../../src-main/trace/model/held-messages.ts';
 import { initialState, reduce, upgradeStoredState } from '../../../src-main/trace/model/reducer.ts';
 import type { ClusterState, NodeState } from '../../../src-main/trace/model/state.ts';
 

@@ -10,7 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { TraceOpenError } from '../../../src-main/trace/reader/trace-refused.ts';
+import { TraceOpenError } from '../../../src-main/trace/reader/trace-open-error.ts';
 import { openTrace, type OpenTrace } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';

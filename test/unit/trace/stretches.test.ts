@@ -3,8 +3,8 @@ import {
   findUncoveredIntervals,
   totalDurationNs,
   addInterval,
-} from '../../../src-main/trace/model/stretches.ts';
-import type { TimeInterval } from '../../../src-main/trace/model/stretches.ts';
+} from '../../../src-main/trace/model/time-intervals.ts';
+import type { TimeInterval } from '../../../src-main/trace/model/time-intervals.ts';
 
 const stretch = (fromNs: number, toNs: number): TimeInterval => ({ fromNs, toNs });
 

@@ -1,6 +1,6 @@
 /** Bytes of files as people save them, read as text or refused by name. */
 import { expect, it } from 'vitest';
-import { TextDecodingError, decodeTextFile } from '../../../src-main/trace/model/text.ts';
+import { TextDecodingError, decodeTextFile } from '../../../src-main/trace/model/text-decoding.ts';
 
 const TEXT = 'key: é\nother: 選挙 🗳\n';
 

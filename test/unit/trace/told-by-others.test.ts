@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { validateQueryResult } from '../../../src-main/trace/reader/answer-form.ts';
+import { validateQueryResult } from '../../../src-main/trace/reader/validate-result.ts';
 import {
   grantedColumn,
   messageRank,

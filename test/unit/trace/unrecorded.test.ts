@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { eventId } from '../../../src-main/trace/model/events.ts';
-import { openSpool } from '../../../src-main/trace/spool/unrecorded.ts';
+import { openSpool } from '../../../src-main/trace/spool/open-spool.ts';
 
 let folder: string;
 beforeEach(() => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseLabResponse } from '../../../src-renderer/bridge/answer.ts';
+import { parseLabResponse } from '../../../src-renderer/bridge/parse-response.ts';
 
 it('what turns the direction of text does not reach the sentences of the window', () => {
   const answer = { title: 'a\u202egnp.exe', key: '\u05d0\u200f 12', plain: '\u05d0\u05d1 é' };

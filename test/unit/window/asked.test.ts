@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { effectScope, ref } from 'vue';
 import type { EffectScope } from 'vue';
-import { useTraceQuery } from '../../../src-renderer/stores/asked.ts';
+import { useTraceQuery } from '../../../src-renderer/stores/trace-query.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from './fake-lab.ts';
 

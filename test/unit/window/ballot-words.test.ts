@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeBallotPhase } from '../../../src-renderer/features/inspector/ballot-words.ts';
+import { describeBallotPhase } from '../../../src-renderer/features/inspector/describe-ballot-phase.ts';
 
 it('says of a phase of a ballot whether it has a quorum, and how far each node’s answer has come', () => {
   const answers = [

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { BookmarkRow } from '../../../src-main/api/index.ts';
 import { formatLink, parseLink } from '../../../src-main/api/links.ts';
 import { useBookmarksStore } from '../../../src-renderer/features/bookmarks/bookmarks-store.ts';
-import { useLocationStore } from '../../../src-renderer/features/places/place-store.ts';
+import { useLocationStore } from '../../../src-renderer/features/places/location-store.ts';
 import { useSteppingStore } from '../../../src-renderer/features/playback/stepping-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { computeBoxPlot } from '../../../src-renderer/components/charts/boxes.ts';
+import { computeBoxPlot } from '../../../src-renderer/components/charts/box-plot.ts';
 import { brushToRect, brushFromCorners } from '../../../src-renderer/components/charts/brush.ts';
 import type { PlotBounds } from '../../../src-renderer/components/charts/brush.ts';
-import { renderChartSvg } from '../../../src-renderer/components/charts/chart-picture.ts';
+import { renderChartSvg } from '../../../src-renderer/components/charts/chart-export.ts';
 import { placeLabel } from '../../../src-renderer/components/charts/curve-labels.ts';
 import { tableToCsv } from '../../../src-renderer/components/charts/chart-table.ts';
 import {

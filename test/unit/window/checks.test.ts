@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { FindingRow } from '../../../src-main/api/index.ts';
 import { useChecksStore } from '../../../src-renderer/features/checks/checks-store.ts';
 import { layoutContradiction } from '../../../src-renderer/features/checks/contradiction-layout.ts';
-import { mergeFindings, buildRuleRows } from '../../../src-renderer/features/checks/known-checks.ts';
+import { mergeFindings, buildRuleRows } from '../../../src-renderer/features/checks/check-rows.ts';
 import { useSteppingStore } from '../../../src-renderer/features/playback/stepping-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';

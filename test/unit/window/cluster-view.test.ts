@@ -17,11 +17,11 @@ import { LiveVoteAnimator } from '../../../src-renderer/features/cluster/topolog
 import {
   parseLocationQuery,
   formatLocationQuery,
-} from '../../../src-renderer/features/places/place-store.ts';
+} from '../../../src-renderer/features/places/location-store.ts';
 import { parseSelection } from '../../../src-renderer/stores/selection.ts';
 import { defaultSettings, readSettings, writeSettings } from '../../../src-renderer/stores/settings.ts';
 import { listActiveProblems } from '../../../src-renderer/wording/faults.ts';
-import { bytes } from '../../../src-renderer/wording/figures.ts';
+import { bytes } from '../../../src-renderer/wording/format.ts';
 import { nodeDetail, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
 import { node, RUN } from './fake-lab.ts';
 

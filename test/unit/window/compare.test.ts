@@ -25,8 +25,8 @@ import {
   formatRatio,
   metricRowLabel,
   formatSideValue,
-} from '../../../src-renderer/features/compare/figures-table.ts';
-import type { MetricRow, RunMetricsInput } from '../../../src-renderer/features/compare/figures-table.ts';
+} from '../../../src-renderer/features/compare/metrics-table.ts';
+import type { MetricRow, RunMetricsInput } from '../../../src-renderer/features/compare/metrics-table.ts';
 import { linkSides } from '../../../src-renderer/features/compare/linked-sides.ts';
 import type { ComparisonSide } from '../../../src-renderer/features/compare/linked-sides.ts';
 import { setupWarning } from '../../../src-renderer/features/compare/setup-warning.ts';
@@ -34,7 +34,7 @@ import {
   parseLocationQuery,
   useLocationStore,
   formatLocationQuery,
-} from '../../../src-renderer/features/places/place-store.ts';
+} from '../../../src-renderer/features/places/location-store.ts';
 import { useOtherRunStore } from '../../../src-renderer/stores/other-run.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';

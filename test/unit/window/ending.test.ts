@@ -2,9 +2,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { KeyMoments, ScenarioVerdict } from '../../../src-main/api/index.ts';
 import { getVocabulary } from '../../../src-main/api/index.ts';
-import { useRunOutcomeStore } from '../../../src-renderer/features/ending/ending-store.ts';
-import { describeKeyMoments } from '../../../src-renderer/features/ending/moment-words.ts';
-import { useLocationStore } from '../../../src-renderer/features/places/place-store.ts';
+import { useRunOutcomeStore } from '../../../src-renderer/features/ending/run-outcome-store.ts';
+import { describeKeyMoments } from '../../../src-renderer/features/ending/describe-key-moments.ts';
+import { useLocationStore } from '../../../src-renderer/features/places/location-store.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { wordsOfRaft } from '../trace/words-of-raft.ts';

@@ -7,7 +7,7 @@ import type {
   ResultsSummary,
 } from '../../../src-main/api/index.ts';
 import { describeComparison } from '../../../src-renderer/features/experiments/conclusion.ts';
-import { buildTrialsTable } from '../../../src-renderer/features/experiments/every-trial.ts';
+import { buildTrialsTable } from '../../../src-renderer/features/experiments/trials-table.ts';
 import { useClaimsStore } from '../../../src-renderer/features/experiments/claims-store.ts';
 import { useExperimentsStore } from '../../../src-renderer/features/experiments/experiments-store.ts';
 import { useOutcomeStore } from '../../../src-renderer/features/experiments/outcome-store.ts';

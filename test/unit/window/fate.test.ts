@@ -4,8 +4,8 @@ import type { EntryStory, OperationStory, StoryStep, StoryStage } from '../../..
 import {
   summarizeEntryOutcome,
   summarizeOperationOutcome,
-} from '../../../src-renderer/features/following/entry-fate.ts';
-import { formatMissingSteps } from '../../../src-renderer/features/following/missing-lines.ts';
+} from '../../../src-renderer/features/following/entry-outcome.ts';
+import { formatMissingSteps } from '../../../src-renderer/features/following/missing-steps.ts';
 
 function moment(where: string, stage: StoryStage, atMs: number): StoryStep {
   const text = `${where} ${stage} it`;

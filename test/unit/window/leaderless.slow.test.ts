@@ -15,8 +15,8 @@ import { formatMilliseconds } from '../../../src-main/trace/model/time-format.ts
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readEventsOfKinds } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { summarizeElections } from '../../../src-renderer/components/charts/series.ts';
-import { buildMetricsTable } from '../../../src-renderer/features/compare/figures-table.ts';
+import { summarizeElections } from '../../../src-renderer/components/charts/statistics.ts';
+import { buildMetricsTable } from '../../../src-renderer/features/compare/metrics-table.ts';
 import { describeElection, describeLeaderlessPeriod } from '../../../src-renderer/stores/elections.ts';
 import { formatElectionBreakdown, formatInterruption } from '../../../src-renderer/wording/election-times.ts';
 

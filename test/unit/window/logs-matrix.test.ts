@@ -3,7 +3,7 @@ import { getVocabulary } from '../../../src-main/api/index.ts';
 import type { LogWindow } from '../../../src-main/api/index.ts';
 import { findAdjacentCell, buildMatrixRows } from '../../../src-renderer/features/timeline/matrix-rows.ts';
 import type { MatrixCell } from '../../../src-renderer/features/timeline/matrix-rows.ts';
-import { chosenValue, describeSlots } from '../../../src-renderer/features/timeline/slot-words.ts';
+import { chosenValue, describeSlots } from '../../../src-renderer/features/timeline/describe-slots.ts';
 
 const WINDOW: LogWindow = {
   firstIndex: 4,

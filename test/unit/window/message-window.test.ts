@@ -1,7 +1,7 @@
 import { effectScope } from 'vue';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { MessageRow } from '../../../src-main/api/index.ts';
-import { useMessagesInFlight } from '../../../src-renderer/features/cluster/message-window.ts';
+import { useMessagesInFlight } from '../../../src-renderer/features/cluster/messages-in-flight.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { openWindow, RUN, settle, summary } from './fake-lab.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { numberDuplicateTitles } from '../../../src-renderer/features/runs/namesakes.ts';
+import { numberDuplicateTitles } from '../../../src-renderer/features/runs/duplicate-titles.ts';
 import { summary } from './fake-lab.ts';
 
 it('runs of the same name are counted from the second on, in the order of their starts', () => {

@@ -4,7 +4,7 @@ import type { EventDetail, MessageDetail, NodeState, TraceEvent } from '../../..
 import { PROTOCOLS } from '../../../src-main/consensus/protocols.ts';
 import { nextBallot, proposerOf } from '../../../src-main/consensus/paxos/ballots.ts';
 import { describeEvent } from '../../../src-main/trace/model/describe.ts';
-import { termToCell } from '../../../src-main/trace/model/protocol-words.ts';
+import { termToCell } from '../../../src-main/trace/model/protocol-vocabulary.ts';
 import { parseEntryTarget } from '../../../src-renderer/features/following/follow-target.ts';
 import { segmentLabel } from '../../../src-renderer/features/timeline/picture/segments.ts';
 import { electionTitle } from '../../../src-renderer/drawing/spans.ts';

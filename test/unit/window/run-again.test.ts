@@ -1,7 +1,7 @@
 /** A run once more with another protocol: both are compared when the second has ended, unless somebody looks elsewhere then. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { RerunPlan } from '../../../src-main/api/index.ts';
-import { useRerunStore } from '../../../src-renderer/features/runs/again-store.ts';
+import { useRerunStore } from '../../../src-renderer/features/runs/rerun-store.ts';
 import { useNoticesStore } from '../../../src-renderer/features/runs/notices-store.ts';
 import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useOtherRunStore } from '../../../src-renderer/stores/other-run.ts';

@@ -4,7 +4,7 @@ import type { ActiveFault } from '../../../src-main/api/index.ts';
 import {
   computePartitionRegions,
   convexHull,
-} from '../../../src-renderer/features/cluster/topology/draw-sides.ts';
+} from '../../../src-renderer/features/cluster/topology/draw-partition.ts';
 import { layoutTopology } from '../../../src-renderer/features/cluster/topology/layout.ts';
 import {
   partitionFromPreset,

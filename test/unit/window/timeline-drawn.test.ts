@@ -12,11 +12,11 @@ import {
 import { drawLaneBars, drawLaneLabels } from '../../../src-renderer/features/timeline/picture/draw-lanes.ts';
 import { drawArrows } from '../../../src-renderer/features/timeline/picture/draw-messages.ts';
 import { drawCursor } from '../../../src-renderer/features/timeline/picture/draw-overlay.ts';
-import { drawRuler } from '../../../src-renderer/features/timeline/picture/draw-plot.ts';
+import { drawRuler } from '../../../src-renderer/features/timeline/picture/draw-ruler.ts';
 import { drawFaultShade, drawFaults } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
 import type { PlacedLabel } from '../../../src-renderer/features/timeline/picture/draw-spans.ts';
 import { drawLogStrips } from '../../../src-renderer/features/timeline/picture/draw-strips.ts';
-import { hitTest } from '../../../src-renderer/features/timeline/picture/hit.ts';
+import { hitTest } from '../../../src-renderer/features/timeline/picture/hit-test.ts';
 import { SPAN_BAR_PX, layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
 import type { TimelinePicture } from '../../../src-renderer/features/timeline/picture/paint.ts';
 import { laneRects } from '../../../src-renderer/features/timeline/picture/segments.ts';

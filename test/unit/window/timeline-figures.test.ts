@@ -5,9 +5,13 @@ import {
   isIsolatedPoint,
   buildOperationSeries,
 } from '../../../src-renderer/components/charts/operation-series.ts';
-import { decadeRange, summarizeElections, median } from '../../../src-renderer/components/charts/series.ts';
+import {
+  decadeRange,
+  summarizeElections,
+  median,
+} from '../../../src-renderer/components/charts/statistics.ts';
 import { findElection, findFault } from '../../../src-renderer/drawing/spans.ts';
-import { locateLatencySample } from '../../../src-renderer/features/latency/moments.ts';
+import { locateLatencySample } from '../../../src-renderer/features/latency/latency-samples.ts';
 import { renderLatencyChart } from '../../../src-renderer/features/report/latency-chart.ts';
 import { buckets, election, fault } from './timeline-rows.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkTrafficCounts } from '../../../src-main/api/index.ts';
 import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
-import { buildMessageHeatMap } from '../../../src-renderer/features/timeline/picture/haze.ts';
+import { buildMessageHeatMap } from '../../../src-renderer/features/timeline/picture/message-heat-map.ts';
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
 import { laneRects } from '../../../src-renderer/features/timeline/picture/segments.ts';
 import { segment } from './timeline-rows.ts';

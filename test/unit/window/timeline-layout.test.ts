@@ -12,8 +12,8 @@ import {
   getMessageStyle,
 } from '../../../src-renderer/features/timeline/picture/arrows.ts';
 import { findDowntimePeriods } from '../../../src-renderer/features/timeline/picture/clients.ts';
-import { hitTest } from '../../../src-renderer/features/timeline/picture/hit.ts';
-import type { HitTestScene } from '../../../src-renderer/features/timeline/picture/hit.ts';
+import { hitTest } from '../../../src-renderer/features/timeline/picture/hit-test.ts';
+import type { HitTestScene } from '../../../src-renderer/features/timeline/picture/hit-test.ts';
 import { placeMarks } from '../../../src-renderer/features/timeline/picture/lane-marks.ts';
 import { layoutTimeline } from '../../../src-renderer/features/timeline/picture/layout.ts';
 import { buildLogActivity, stripRects } from '../../../src-renderer/features/timeline/picture/log-strip.ts';

@@ -29,10 +29,10 @@ import {
   matchesView,
   needsReload,
   rangeToLoad,
-} from '../../../src-renderer/features/timeline/picture/buffer.ts';
-import type { LoadedRange } from '../../../src-renderer/features/timeline/picture/buffer.ts';
-import { createViewportController } from '../../../src-renderer/stores/viewpoint.ts';
-import type { ViewportController } from '../../../src-renderer/stores/viewpoint.ts';
+} from '../../../src-renderer/features/timeline/picture/loaded-ranges.ts';
+import type { LoadedRange } from '../../../src-renderer/features/timeline/picture/loaded-ranges.ts';
+import { createViewportController } from '../../../src-renderer/stores/viewport-controller.ts';
+import type { ViewportController } from '../../../src-renderer/stores/viewport-controller.ts';
 import { formatCursor } from '../../../src-renderer/wording/time.ts';
 
 const SECOND = 1e9;

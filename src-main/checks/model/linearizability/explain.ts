@@ -7,7 +7,7 @@ import { findLastValidOrder } from './last-order.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 import type { SearchResult } from './search.ts';
-import { readsSingleWrite, listContradiction, describeContradiction } from './story.ts';
+import { readsSingleWrite, listContradiction, describeContradiction } from './describe-contradiction.ts';
 import { formatOperation } from './value-text.ts';
 
 export interface Explanation {

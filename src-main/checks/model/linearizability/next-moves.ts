@@ -1,6 +1,6 @@
 import { hash32 } from './fingerprint.ts';
-import type { EncodedValues } from './held-values.ts';
-import type { RemainingOperations } from './remaining.ts';
+import type { EncodedValues } from './encoded-values.ts';
+import type { RemainingOperations } from './remaining-operations.ts';
 
 /** The operation to linearize next, or `~operation` to decide that its written value was never observed. */
 export type Move = number;

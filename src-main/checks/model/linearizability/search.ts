@@ -2,7 +2,7 @@
  * Searches for a linearization: an order of the operations in which a sequential object returns the recorded
  * results. The search reads no clock; the caller decides when it has run too long.
  */
-import { EncodedValues } from './held-values.ts';
+import { EncodedValues } from './encoded-values.ts';
 import type { ValueTransition, Model } from './model.ts';
 import type { Operation, Value } from './operation.ts';
 import type { SearchBudget, SearchResult } from './search-result.ts';

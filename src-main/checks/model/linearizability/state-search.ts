@@ -2,14 +2,14 @@
  * The general linearization search for any model: Wing and Gong's algorithm with Lowe's cache of visited
  * configurations (Testing for linearizability, 2017), as implemented in Porcupine.
  */
-import { OperationLists } from './chains.ts';
-import { VisitedConfigurations } from './configurations.ts';
+import { OperationLists } from './operation-lists.ts';
+import { VisitedConfigurations } from './visited-configurations.ts';
 import { Fingerprint } from './fingerprint.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
-import { RemainingOperations } from './remaining.ts';
+import { RemainingOperations } from './remaining-operations.ts';
 import { STEPS_PER_BUDGET_CHECK, type SearchBudget, type SearchResult } from './search-result.ts';
-import { TransitionCache } from './transitions.ts';
+import { TransitionCache } from './transition-cache.ts';
 
 export class StateSearch<State> {
   readonly #budget: SearchBudget;

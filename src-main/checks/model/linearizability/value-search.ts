@@ -12,15 +12,15 @@
  *   time.
  * - Of two equivalent operations, the one that returned first is placed first.
  */
-import { VisitedConfigurations } from './configurations.ts';
-import { findFirstImpossibleReturn } from './contradicted.ts';
+import { VisitedConfigurations } from './visited-configurations.ts';
+import { findFirstImpossibleReturn } from './impossible-return.ts';
 import { Fingerprint } from './fingerprint.ts';
-import type { EncodedValues } from './held-values.ts';
+import type { EncodedValues } from './encoded-values.ts';
 import { NextMoves, type Move } from './next-moves.ts';
 import type { Operation } from './operation.ts';
-import { RemainingOperations } from './remaining.ts';
+import { RemainingOperations } from './remaining-operations.ts';
 import { STEPS_PER_BUDGET_CHECK, type SearchBudget, type SearchResult } from './search-result.ts';
-import { ValueSupply } from './supply.ts';
+import { ValueSupply } from './value-supply.ts';
 
 /**
  * The step budget per operation for the first attempt. It doubles with each attempt. Most histories need a

@@ -4,7 +4,7 @@
  */
 import { valueWrittenBy, type ClientCall } from './call.ts';
 import { explainViolation } from './explain.ts';
-import { summarizeViolation } from './no-order.ts';
+import { summarizeViolation } from './summarize-violation.ts';
 import { keyValueModel } from './models/register.ts';
 import type { Operation, Value } from './operation.ts';
 import { findLinearization, type SearchBudget, type SearchVerdict } from './search.ts';

@@ -6,8 +6,8 @@ import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { ClockConstraint } from './clock-bounds.ts';
 import type { LogFact } from './facts.ts';
 import { inferTermFromNextElection, type ServerFacts } from './leaderships.ts';
-import type { MemberRegistry } from './members.ts';
-import { deriveTermConstraints } from './silent-orders.ts';
+import type { MemberRegistry } from './member-registry.ts';
+import { deriveTermConstraints } from './term-constraints.ts';
 
 /** A key for an action of one server that is visible in another server's log. */
 export type CauseKey = string;

@@ -13,11 +13,11 @@ import {
   type CauseOccurrence,
 } from './causes.ts';
 import { alignClocks, formatUtcTime, toCommonClock, type ServerClock } from './clocks.ts';
-import { findLogGaps, type LogGap } from './holes.ts';
+import { findLogGaps, type LogGap } from './log-gaps.ts';
 import { findLeaderships, type Leadership, type ServerFacts } from './leaderships.ts';
 import type { FilesProgress, LogFile } from './log-files.ts';
 import { MixedServerLogError, surveyLog, type SurveyedLog } from './log-survey.ts';
-import { MemberRegistry } from './members.ts';
+import { MemberRegistry } from './member-registry.ts';
 import { resolvePreVotes } from './pre-votes.ts';
 import { groupLogsByServer, collectSharedFacts, type LoggingServer } from './servers.ts';
 

@@ -5,7 +5,7 @@
 import { parseEtcdServerFacts } from './etcd-server-facts.ts';
 import type { LogFact, LogEnd, MemberRef, LoggedMembers } from './facts.ts';
 import type { LogLine } from './log-line.ts';
-import { parseCount, normalizeEtcdId } from './values.ts';
+import { parseCount, normalizeEtcdId } from './go-values.ts';
 
 type FactParser = (parts: readonly string[]) => LogFact | readonly LogFact[];
 

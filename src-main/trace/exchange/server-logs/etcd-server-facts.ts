@@ -10,7 +10,7 @@ import {
   nameRef,
   toSignalName,
   getStringField,
-} from './values.ts';
+} from './go-values.ts';
 
 type FromFields = (fields: LogFields) => readonly LogFact[];
 type FromText = (parts: readonly string[]) => readonly LogFact[];

@@ -6,7 +6,7 @@
 import type { LogFact, MemberRef } from './facts.ts';
 import { MEMBERSHIP_PATTERNS, type MessagePattern } from './hashicorp-members.ts';
 import type { LogFields, LogLine } from './log-line.ts';
-import { getIntegerField, parseCount, parseGoDuration, toSignalName, getStringField } from './values.ts';
+import { getIntegerField, parseCount, parseGoDuration, toSignalName, getStringField } from './go-values.ts';
 
 const NO_LEADER_HEARD = 'it did not hear from a leader in time';
 const NO_QUORUM = 'it did not hear from a quorum before its lease expired';

@@ -1,7 +1,7 @@
 /** Extracts the membership and the server's own identity from hashicorp/raft log lines. */
 import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
 import type { LogFields } from './log-line.ts';
-import { nameRef, getStringField } from './values.ts';
+import { nameRef, getStringField } from './go-values.ts';
 
 /** A message pattern, and a function that builds facts from the line's fields and the captured groups. */
 export type MessagePattern = readonly [

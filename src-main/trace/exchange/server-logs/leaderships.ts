@@ -4,7 +4,7 @@
  */
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { SharedFact, TimedFact } from './log-survey.ts';
-import type { MemberRegistry } from './members.ts';
+import type { MemberRegistry } from './member-registry.ts';
 
 /** One server's election facts, in order, on the common clock. */
 export interface ServerFacts {

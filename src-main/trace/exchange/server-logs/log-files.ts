@@ -1,6 +1,6 @@
 /** The input files of a log import: which system wrote them, and the progress of reading them. */
 import { statSync } from 'node:fs';
-import type { ImportJob } from '../importing.ts';
+import type { ImportJob } from '../import-job.ts';
 import { readLines } from '../lines.ts';
 import { ExchangeError } from '../output-file.ts';
 import { LINE_BYTES_MAX } from './log-survey.ts';

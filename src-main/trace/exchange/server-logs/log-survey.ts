@@ -8,7 +8,7 @@ import type { LogFact, MemberRef } from './facts.ts';
 import { LogLineParser, type LogLine } from './log-line.ts';
 import type { LogSystem } from './log-system.ts';
 import { parseLogFacts } from './log-system.ts';
-import { refKindOf, type MemberRegistry, type RefKind } from './members.ts';
+import { refKindOf, type MemberRegistry, type RefKind } from './member-registry.ts';
 
 export const LINE_BYTES_MAX = 4 * 1024 * 1024;
 /**

@@ -10,7 +10,7 @@ import type { LogFact } from './facts.ts';
 import { LogLineParser } from './log-line.ts';
 import { LINE_BYTES_MAX, fileModifiedYear } from './log-survey.ts';
 import { parseLogFacts } from './log-system.ts';
-import type { MemberRegistry } from './members.ts';
+import type { MemberRegistry } from './member-registry.ts';
 import { resolveCandidacy } from './pre-votes.ts';
 import { duplicatesEndUs, type LoggingServer } from './servers.ts';
 

@@ -4,15 +4,15 @@
  */
 import { v7 as uuid } from 'uuid';
 import { createImportedHeader } from '../imported-header.ts';
-import type { ImportedRun, ImportJob } from '../importing.ts';
+import type { ImportedRun, ImportJob } from '../import-job.ts';
 import { ExchangeError } from '../output-file.ts';
 import { SourceClock } from '../source-clock.ts';
 import { surveyCluster, type SurveyedCluster } from './cluster-survey.ts';
 import { FilesProgress, identifyLogFiles } from './log-files.ts';
 import { mergeLogs } from './merged-logs.ts';
-import { buildImportNotes, type ImportNote } from './remarks.ts';
+import { buildImportNotes, type ImportNote } from './import-notes.ts';
 import { ServerRun, type EventSink } from './server-run.ts';
-import { findSilentLeaders } from './silenced-leaders.ts';
+import { findSilentLeaders } from './silent-leaders.ts';
 
 const DAY_US = 86_400 * 1_000_000;
 /** The longest time range that a trace can represent. */

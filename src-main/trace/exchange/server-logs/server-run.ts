@@ -3,7 +3,7 @@ import type { Configuration, NodeId } from '../../../consensus/replica.ts';
 import type { EventId } from '../../model/events.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import type { SurveyedCluster } from './cluster-survey.ts';
-import { WarningBursts } from './complaints.ts';
+import { WarningBursts } from './warning-bursts.ts';
 import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
 import type { Leadership } from './leaderships.ts';
 import type { IncarnationEnd, MergedLine } from './merged-logs.ts';

@@ -3,8 +3,8 @@ import type { NodeId } from '../../../consensus/replica.ts';
 import { compareNodeIds } from '../../model/reducer.ts';
 import type { MemberRef } from './facts.ts';
 import type { SurveyedLog } from './log-survey.ts';
-import { refKindOf, type MemberRegistry } from './members.ts';
-import { nameRef } from './values.ts';
+import { refKindOf, type MemberRegistry } from './member-registry.ts';
+import { nameRef } from './go-values.ts';
 
 /** A server whose log was provided. */
 export interface LoggingServer {

@@ -1,7 +1,7 @@
 /** Detects faults that cannot be active at the same time. */
 import type { InjectedFault, Fault, FaultType, LinkFault, LinkName, NodeFault } from './fault.ts';
 import { isLinkFault } from './fault.ts';
-import { holdsBackMessages, blocksMessages } from './stopping.ts';
+import { holdsBackMessages, blocksMessages } from './blocking.ts';
 
 const CLOCK_FAULTS: readonly FaultType[] = ['clock-drift', 'clock-strobe', 'clock-freeze'];
 

@@ -1,7 +1,7 @@
 /** The schemas that validate faults in external input. Nodes do not load this module; they use `fault.ts`. */
 import { z } from 'zod';
-import { errorWithLimits } from '../limit-words.ts';
-import { FAILPOINT_NAMES } from './death-points.ts';
+import { errorWithLimits } from '../limit-errors.ts';
+import { FAILPOINT_NAMES } from './failpoint-names.ts';
 import { REGIONS } from './regions.ts';
 
 // This must run before any schema is created. Zod's probe for `eval` would violate the content security

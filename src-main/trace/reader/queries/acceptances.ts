@@ -3,7 +3,7 @@
  * replaced.
  */
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import type { SlotSpan } from '../../model/ballot-answers.ts';
+import type { SlotSpan } from '../../model/ballot-progress.ts';
 import type { EventHead, Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 import { findWriteAfter } from './durable.ts';

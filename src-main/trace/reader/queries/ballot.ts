@@ -1,7 +1,7 @@
 /** Computes the progress of a Paxos ballot: which acceptors promised, and which accepted its value. */
 import { proposerOf } from '../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import type { ReplyStage, BallotProgress, RecoveredSlots } from '../../model/ballot-answers.ts';
+import type { ReplyStage, BallotProgress, RecoveredSlots } from '../../model/ballot-progress.ts';
 import type { EventId, MessageId, Nanoseconds } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { QueryParams } from '../../model/queries.ts';
@@ -14,10 +14,10 @@ import type { Acceptance } from './acceptances.ts';
 import { ballotQuorums } from './ballot-quorums.ts';
 import { findWriteAfter } from './durable.ts';
 import { readMessageBody } from './messages.ts';
-import { basicPaxosBallotProgress } from './own-ballot.ts';
+import { basicPaxosBallotProgress } from './basic-paxos-ballot.ts';
 import { buildBallotPhase } from './phases.ts';
 import { stateAt } from './state-at.ts';
-import { findRecoveredSlots } from './taken-up.ts';
+import { findRecoveredSlots } from './recovered-slots.ts';
 
 /** The maximum number of replies to examine. An acceptor replies again to every retransmission. */
 const ANSWERS_MAX = 2_000;

@@ -13,8 +13,8 @@ import { COARSE_SLOTS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
-import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './slots.ts';
-import type { BucketedRange } from './slots.ts';
+import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './time-slots.ts';
+import type { BucketedRange } from './time-slots.ts';
 import { traceEndNs, stateAt } from './state-at.ts';
 
 /** The number of events per ballot: begun, proposed and ended. */

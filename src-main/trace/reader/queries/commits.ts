@@ -3,8 +3,8 @@ import { compareNodeIds } from '../../model/reducer.ts';
 import { DENSITY_SLOTS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { aggregateJson, readColumns, aggregateValues } from './columns.ts';
-import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './slots.ts';
-import type { BucketedRange, TimeSlotRange } from './slots.ts';
+import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './time-slots.ts';
+import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
 
 /**
  * The maximum number of events of one kind to read individually. Beyond that, the time slots are used, which

@@ -4,19 +4,19 @@
  */
 import { measureCertainty, COST_MEASURES } from '../../model/certainty.ts';
 import type { Nanoseconds } from '../../model/events.ts';
-import type { SlotSpan } from '../../model/ballot-answers.ts';
-import type { RunCosts } from '../../model/figures.ts';
+import type { SlotSpan } from '../../model/ballot-progress.ts';
+import type { RunCosts } from '../../model/run-metrics.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { ElectionRow } from '../../model/rows.ts';
 import { MESSAGE_SPANS_NS } from '../../schema.ts';
 import { RANK_ELECTION, RANK_ENTRIES } from '../../recorder/message-facts.ts';
 import type { TraceConnection } from '../connection.ts';
 import { readElections, readLeaderless } from '../rows.ts';
-import { countCommands } from './commands.ts';
-import { basicPaxosCosts } from './leaderless-costs.ts';
+import { countCommands } from './command-count.ts';
+import { basicPaxosCosts } from './basic-paxos-costs.ts';
 import { medianRoundTrips } from './round-trips.ts';
 import { fsyncsPerCommand } from './syncs.ts';
-import { findRecoveredSlots } from './taken-up.ts';
+import { findRecoveredSlots } from './recovered-slots.ts';
 
 const ELECTIONS_MAX = 100_000;
 const SPANS = [...MESSAGE_SPANS_NS, Infinity].map((_, span) => span).join(', ');

@@ -1,8 +1,8 @@
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { DensityBucket } from '../../model/timeline-rows.ts';
 import type { TraceConnection } from '../connection.ts';
-import { bucketOfSlot, selectTimeSlots } from './slots.ts';
-import type { TimeSlotRange } from './slots.ts';
+import { bucketOfSlot, selectTimeSlots } from './time-slots.ts';
+import type { TimeSlotRange } from './time-slots.ts';
 import { traceEndNs } from './state-at.ts';
 
 export function queryDensity(trace: TraceConnection, params: QueryParams<'density'>): QueryResult<'density'> {

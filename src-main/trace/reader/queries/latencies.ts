@@ -5,7 +5,7 @@ import type { OperationRow } from '../../model/rows.ts';
 import { COARSE_SLOTS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { OPERATION_COLUMNS } from './operations.ts';
-import { hasAtMostRows, overlapsDiscardedRange } from './slots.ts';
+import { hasAtMostRows, overlapsDiscardedRange } from './time-slots.ts';
 
 /**
  * The maximum number of operations to read individually. Beyond that, the precomputed time slots are used.

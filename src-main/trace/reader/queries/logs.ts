@@ -8,7 +8,7 @@ import type { LogWindow, RemovedEntry } from '../../model/log-window.ts';
 import type { QueryParams } from '../../model/queries.ts';
 import type { NodeState } from '../../model/state.ts';
 import type { TraceConnection } from '../connection.ts';
-import { chosenValuesAt, slotsKnownChosen, logRunAt } from './logs-slots.ts';
+import { chosenValuesAt, slotsKnownChosen, logRunAt } from './chosen-slots.ts';
 import { stateAt } from './state-at.ts';
 
 const COUNT_MAX = 1_000;

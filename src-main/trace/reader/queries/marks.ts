@@ -8,8 +8,8 @@ import type { TraceConnection } from '../connection.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { toEventDetail } from './event-rows.ts';
-import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './slots.ts';
-import type { TimeSlotRange } from './slots.ts';
+import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './time-slots.ts';
+import type { TimeSlotRange } from './time-slots.ts';
 
 /** The maximum number of events to read individually. Beyond that, the precomputed time slots are used. */
 const EVENTS_MAX = 300;

@@ -6,8 +6,8 @@ import type { OperationRow } from '../../model/rows.ts';
 import { COARSE_SLOTS_NS } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
 import { aggregatePairs, readColumns, aggregateValues } from './columns.ts';
-import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './slots.ts';
-import type { TimeSlotRange } from './slots.ts';
+import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } from './time-slots.ts';
+import type { TimeSlotRange } from './time-slots.ts';
 
 const ROWS_MAX = 50_000;
 

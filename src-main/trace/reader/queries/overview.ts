@@ -1,14 +1,14 @@
 /** Implements the queries about a run as a whole. */
-import { parseForkPoint } from '../../model/told-command.ts';
+import { parseForkPoint } from '../../model/parse-recorded-command.ts';
 import { statSync } from 'node:fs';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { ForkedFrom, TraceInfo, TraceTotals } from '../../model/queries.ts';
 import type { ElectionRow, FaultRow, FindingRow, LeaderlessRow } from '../../model/rows.ts';
-import type { TimeInterval } from '../../model/stretches.ts';
+import type { TimeInterval } from '../../model/time-intervals.ts';
 import { COARSE_SLOTS_NS, MESSAGE_SPANS_NS, SCHEMA_VERSION } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
-import { tooLongCondition } from '../foreign.ts';
+import { tooLongCondition } from '../check-external-trace.ts';
 import { readElections, readLeaderless } from '../rows.ts';
 import { readTraceStatus } from '../status.ts';
 import { countBallots } from './ballots.ts';

@@ -1,6 +1,6 @@
 /** Orders the replies in one phase of a ballot for display. */
 import type { NodeId } from '../../../consensus/replica.ts';
-import type { ReplyStage, BallotPhase } from '../../model/ballot-answers.ts';
+import type { ReplyStage, BallotPhase } from '../../model/ballot-progress.ts';
 
 const ORDER: readonly ReplyStage[] = ['counted', 'given', 'refused', 'awaited'];
 

@@ -4,7 +4,7 @@
  */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
-import type { CommandCounter } from './commands.ts';
+import type { CommandCounter } from './command-count.ts';
 
 const SAMPLE_INTERVALS = 20;
 /**

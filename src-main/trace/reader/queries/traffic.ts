@@ -17,7 +17,7 @@ import {
   readOverlappingMessages,
 } from './messages.ts';
 import type { StoredMessage } from './messages.ts';
-import { overlapsDiscardedRange } from './slots.ts';
+import { overlapsDiscardedRange } from './time-slots.ts';
 
 const CLASSES: readonly { rank: number; class: MessageClass }[] = [
   { rank: RANK_ELECTION, class: 'elections' },

@@ -7,7 +7,7 @@ import {
 import { MESSAGE_COLOURS } from '../../../drawing/message-colours.ts';
 import type { DesignTokens } from '../../../drawing/tokens.ts';
 import { drawLinkFaults } from './draw-faults.ts';
-import { drawPartitionRegions, computePartitionRegions } from './draw-sides.ts';
+import { drawPartitionRegions, computePartitionRegions } from './draw-partition.ts';
 import type { MessageInFlight } from './flights.ts';
 import { flightLabel, isHeartbeat } from './flights.ts';
 import type { Point, Size, TopologyLayout } from './layout.ts';

@@ -6,7 +6,7 @@
 import type { LaneSegment, MessageId, MessageRow, NodeId } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
-import { PiecewiseLinear } from './curve.ts';
+import { PiecewiseLinear } from './piecewise-linear.ts';
 
 export interface LogicalClocks {
   /** The mapping from time to columns for each node. */

@@ -6,7 +6,7 @@ import type { BallotRow, ProtocolVocabulary } from '../../../../src-main/api/ind
 import { formatMilliseconds } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
-import { formatCount } from '../../../wording/figures.ts';
+import { formatCount } from '../../../wording/format.ts';
 import type { MergedBallots, PlacedBallot, PlacedBallots } from './ballots.ts';
 import { drawCross } from './draw-marks.ts';
 

@@ -11,7 +11,7 @@ import { SPAN_SPACING_PX_MIN, INSET_PX, drawSpanLabel } from './draw-spans.ts';
 import type { PlacedLabel } from './draw-spans.ts';
 import type { TimelineLayout } from './layout.ts';
 import { SPAN_BAR_PX } from './layout.ts';
-import type { RunWideData } from './look.ts';
+import type { RunWideData } from './load-timeline.ts';
 
 type Leaderless = Pick<RunWideData, 'elections' | 'interruptions'>;
 

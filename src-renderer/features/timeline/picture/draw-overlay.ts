@@ -7,7 +7,7 @@ import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
 import type { MessageArrow } from './arrows.ts';
 import { drawOneArrow } from './draw-messages.ts';
-import type { PlacedTick } from './draw-plot.ts';
+import type { PlacedTick } from './draw-ruler.ts';
 import type { LaneRow, TimelineLayout } from './layout.ts';
 import { RULER_LABEL_ROW, SPAN_BAR_PX } from './layout.ts';
 

@@ -9,7 +9,7 @@ import type { StackedFault } from '../../../drawing/spans.ts';
 import { isInstantFault } from '../../../drawing/spans.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
 import { faultTitle } from '../../../wording/faults.ts';
-import type { TimelineHit } from './hit.ts';
+import type { TimelineHit } from './hit-test.ts';
 import type { TimelineLayout } from './layout.ts';
 import { FAULT_ROWS_MAX, SPAN_BAR_PX, SPAN_ROW_PX } from './layout.ts';
 

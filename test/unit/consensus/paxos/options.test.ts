@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { validatePaxosDiskReuse } from '../../../../src-main/consensus/paxos/options.ts';
-import { PAXOS } from '../../../../src-main/consensus/paxos/record.ts';
+import { PAXOS } from '../../../../src-main/consensus/paxos/definition.ts';
 
 const among = (prepare: number, accept: number) => ({
   ...PAXOS.options.defaults,

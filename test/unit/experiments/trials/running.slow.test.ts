@@ -2,10 +2,10 @@ import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { runTrialPool } from '../../../../src-main/experiments/trials/crew.ts';
+import { runTrialPool } from '../../../../src-main/experiments/trials/worker-pool.ts';
 import { parseExperiment, readExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { experimentFingerprint } from '../../../../src-main/experiments/trials/fingerprint.ts';
-import { chooseResultsFolder } from '../../../../src-main/experiments/trials/place.ts';
+import { chooseResultsFolder } from '../../../../src-main/experiments/trials/results-location.ts';
 import { ResultsFile } from '../../../../src-main/experiments/trials/results-file.ts';
 import { runExperiment } from '../../../../src-main/experiments/trials/run-experiment.ts';
 import {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Row } from '../../../../src-main/consensus/replica.ts';
 import { inheritedEntries } from '../../../../src-main/node/restore/inherited.ts';
-import type { ReconstructedNode } from '../../../../src-main/node/restore/node-at-moment.ts';
+import type { ReconstructedNode } from '../../../../src-main/node/restore/reconstructed-node.ts';
 import { PaxosDisks } from '../../../../src-main/node/restore/paxos-disks.ts';
 import type { RestoredNode } from '../../../../src-main/node/restore/restore-messages.ts';
 import { toJournalListener } from '../../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../../src-main/simulation/engine/simulation.ts';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { initialState, reduce } from '../../../../src-main/trace/model/reducer.ts';
 
 const SEEDS = Array.from({ length: 40 }, (_, at) => at + 1);

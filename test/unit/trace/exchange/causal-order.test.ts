@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from 'vitest';
-import { resolveClusterSetup } from '../../../../src-main/scenarios/beginning.ts';
+import { resolveClusterSetup } from '../../../../src-main/scenarios/cluster-setup.ts';
 import { createRunHeader } from '../../../../src-main/scenarios/header.ts';
 import { recordSimulated } from '../../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { diffConfigurations } from '../../../../src-main/trace/exchange/etcd-changes.ts';
-import { EtcdLineGenerator } from '../../../../src-main/trace/exchange/etcd-lines.ts';
-import type { EtcdLine, EtcdMessage } from '../../../../src-main/trace/exchange/etcd-words.ts';
+import { EtcdLineGenerator } from '../../../../src-main/trace/exchange/etcd-line-generator.ts';
+import type { EtcdLine, EtcdMessage } from '../../../../src-main/trace/exchange/etcd-mapping.ts';
 import {
   EMPTY_CONFIGURATION,
   createVoterConfiguration,
 } from '../../../../src-main/consensus/configuration.ts';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { History } from '../../checks/history.ts';
 import { sampleHeader } from '../sample-run.ts';

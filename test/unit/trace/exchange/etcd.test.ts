@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { createChecks } from '../../../../src-main/checks/model/checks.ts';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { sampleHeader } from '../sample-run.ts';
 import { MEMBERS, line, message } from './etcd-lines.ts';

@@ -1,7 +1,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { tableNames } from '../../../../src-main/trace/exchange/csv-format.ts';
 import { EXPORT_FORMATS } from '../../../../src-main/trace/model/exchange-formats.ts';

@@ -1,10 +1,10 @@
 import { copyFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
-import { toRunVerdict } from '../../../../src-main/cluster/checking.ts';
+import { toRunVerdict } from '../../../../src-main/cluster/check-trace-file.ts';
 import { EdnError, EdnSet, EdnKeyword, readEdn, writeEdn } from '../../../../src-main/trace/exchange/edn.ts';
 import type { OperationRow } from '../../../../src-main/trace/model/rows.ts';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sampleHeader } from '../sample-run.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/draw.ts';
+import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { exportTrace } from '../../../../src-main/trace/exchange/export.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';

@@ -1,7 +1,7 @@
 import type { SubsetModel, Model } from '../model.ts';
 import type { Operation } from '../operation.ts';
 import { formatValue } from '../value-text.ts';
-import { createObservedPrefixModel } from './seen-texts.ts';
+import { createObservedPrefixModel } from './observed-prefixes.ts';
 
 /** A store with one string per key that supports appends. Every string starts empty. */
 export const appendKeyValue: Model<string> = {

@@ -1,0 +1,67 @@
+import type { LogIndex, Term } from '../../../consensus/replica.ts';
+import type { EventHead } from '../../../trace/model/events.ts';
+import type { ProtocolVocabulary } from '../../../trace/model/protocol-vocabulary.ts';
+import type { CreatedEntry } from '../created-entries.ts';
+import { toEventRef, type EventRef } from '../finding.ts';
+import { RecentMap } from '../recent-map.ts';
+import type { RuleHandlers, PayloadOf, Rule, RuleContext } from '../rule.ts';
+
+interface Proposed {
+  readonly ballot: Term;
+  readonly term: Term;
+  /** The contents of the entry, if they were recorded. */
+  content: CreatedEntry | undefined;
+  readonly by: EventRef;
+}
+
+/**
+ * Checks that at most one value is proposed for a slot in each ballot, even if the proposer restarts
+ * (tlaplus/Examples, `Voting.tla`, OneValuePerBallot).
+ */
+export class OneValuePerBallot implements Rule {
+  readonly id = 'one-value-a-ballot';
+  checked = 0;
+  readonly #watch: RuleContext;
+  readonly #slots = new RecentMap<LogIndex, Proposed[]>();
+
+  constructor(watch: RuleContext) {
+    this.#watch = watch;
+  }
+
+  readonly on: RuleHandlers = { accept: (event, at) => this.#accept(event, at) };
+
+  #accept({ first, last, term, ballot, entries }: PayloadOf<'accept'>, at: EventHead): void {
+    const by = toEventRef(at);
+    for (let slot = first; slot <= last; slot++) {
+      const proposed = { ballot, term, content: entries?.[slot - first], by };
+      const known = this.#slots.get(slot);
+      if (known === undefined) this.#slots.set(slot, [proposed]);
+      else this.#compare(slot, known, proposed);
+    }
+  }
+
+  #compare(slot: LogIndex, known: Proposed[], proposed: Proposed): void {
+    const { ballot, term, content, by } = proposed;
+    const before = known.find((each) => each.ballot === ballot);
+    if (before === undefined) {
+      known.push(proposed);
+      return;
+    }
+    this.checked++;
+    const isSame = before.term === term && isSameContent(before.content, content);
+    before.content ??= content;
+    if (isSame) return;
+    const { words } = this.#watch;
+    const sentence = `Two values were proposed for slot ${slot} in ${words.named(ballot)}: ${proposedText(before, words)} and ${proposedText(proposed, words)}`;
+    this.#watch.findings.report(this.id, sentence, by, [before.by]);
+  }
+}
+
+function isSameContent(one: CreatedEntry | undefined, other: CreatedEntry | undefined): boolean {
+  return one === undefined || other === undefined || (one.id === other.id && one.data === other.data);
+}
+
+function proposedText({ term, content }: Proposed, { named }: ProtocolVocabulary): string {
+  if (content === undefined) return `the value from ${named(term)}`;
+  return content.id === undefined ? 'a no-op' : `operation ${content.id}`;
+}

@@ -1,0 +1,137 @@
+/** Formats the result of a scenario run for the terminal. */
+import { describeRepeats, splitByRule } from '../checks/model/finding-groups.ts';
+import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
+import type { Scenario } from '../scenarios/scenario.ts';
+import { formatSize } from '../trace/model/amounts.ts';
+import type { BallotCount } from '../trace/model/ballots.ts';
+import { termToCell } from '../trace/model/protocol-vocabulary.ts';
+import { getVocabulary } from '../trace/model/protocols.ts';
+import { formatTimestamp } from '../trace/model/time-format.ts';
+import { formatTextTable } from './output.ts';
+import { countOutcomes } from '../trace/model/rule-outcome.ts';
+
+export function formatScenarioResult(scenario: Scenario, result: ScenarioResult): string {
+  const { operations, messages, trace, findings } = result;
+  return [
+    `${scenario.title}: ${formatVerdict(result)} (seed ${result.seed})`,
+    ...expectationLines(result),
+    ...splitByRule(findings).flatMap(({ first, repeats }) => [
+      `  finding  ${first.rule}: ${first.text}`,
+      ...(repeats.length === 0 ? [] : [`           and ${describeRepeats(repeats.length)}`]),
+    ]),
+    '',
+    formatTextTable(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
+    '',
+    ...leaderlessLines(result),
+    ...nodeDownLines(result),
+    ...memoryLines(result),
+    ...bugLines(scenario, result),
+    `rules       ${formatRuleCounts(result)}`,
+    `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost`,
+    `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} dropped`,
+    `trace       ${trace.file}: ${trace.events} events, ${trace.gaps} gaps, ${trace.complete ? 'complete' : 'incomplete'}`,
+  ].join('\n');
+}
+
+function electionRows({ protocol, elections }: ScenarioResult): (string | number)[][] {
+  const words = getVocabulary(protocol);
+  const parts = ['detection', 'campaign', words.firstCommit, 'leaderless', 'downtime'];
+  return [
+    [words.term, 'leader', ...parts.map((part) => `${part} ms`)],
+    ...elections.map((election) => [
+      termToCell(words, election.term),
+      election.leader,
+      ...[election.detectionMs, election.campaignMs, election.firstCommitMs, election.leaderlessMs].map(inMs),
+      inMs(election.downtimeMs),
+    ]),
+  ];
+}
+
+/** Basic Paxos has no elections, so ballots are listed instead. */
+function ballotRows(ballots: readonly BallotCount[]): (string | number)[][] {
+  return [
+    ['proposer', 'ballots chosen', 'ballots preempted'],
+    ...ballots.map(({ node, chosen, outbid }) => [node, chosen, outbid]),
+  ];
+}
+
+function inMs(ms: number | null): string {
+  return ms === null ? '-' : ms.toFixed(1);
+}
+
+/** Describes the leaderless periods that did not end with an election. */
+function leaderlessLines({ protocol, leaderless }: ScenarioResult): string[] {
+  return leaderless
+    .filter(({ term }) => term === null)
+    .map(({ leader, atMs, ms }) => {
+      const lasted = ms === null ? 'until the end' : `for ${inMs(ms)} ms, without an election`;
+      const who = leader === null ? 'no node could' : `${leader} could not`;
+      return `no leader   ${who} ${getVocabulary(protocol).toCommit} from ${formatTimestamp(atMs * 1e6)} ${lasted}`;
+    });
+}
+
+/** Names the planted bug, because a run in which it causes no violation looks like a correct run. */
+function bugLines({ bug }: Scenario, { findings }: ScenarioResult): string[] {
+  if (bug === undefined) return [];
+  const outcome =
+    findings.length > 0
+      ? 'planted in every node'
+      : `planted in every node, but no rule was violated. Run the scenario bugs/${bug} to trigger it`;
+  return [`bug         ${bug}: ${outcome}`];
+}
+
+function formatVerdict({ ok, interrupted, expectations }: ScenarioResult): string {
+  if (ok)
+    return expectations.length === 0 ? 'finished, with no expectations to check' : 'all expectations met';
+  const isBroken = expectations.some(({ met, judged }) => !met && judged !== false);
+  if (!interrupted) return 'expectations NOT met';
+  return `INTERRUPTED before its steps finished${isBroken ? '; expectations NOT met' : ''}`;
+}
+
+/**
+ * Lists the expectations. A soak test repeats them every round, so each met expectation is shown once, with
+ * its last measurement.
+ */
+function expectationLines({ expectations }: ScenarioResult): string[] {
+  const lines: string[] = [];
+  const times = new Map<string, number>();
+  for (const { met, text } of expectations) if (met) times.set(text, (times.get(text) ?? 0) + 1);
+  for (const { met, text, measured, judged } of expectations.toReversed()) {
+    const count = times.get(text) ?? 0;
+    if (judged === false) lines.push(`  unknown  ${text}: ${measured}`);
+    else if (!met) lines.push(`  NOT MET  ${text}: ${measured}`);
+    else if (times.delete(text))
+      lines.push(`  met      ${text}: ${measured}${count > 1 ? ` (last of ${count} checks)` : ''}`);
+  }
+  return lines.reverse();
+}
+
+function formatRuleCounts({ rules }: ScenarioResult): string {
+  const { holds, violated, 'not exercised': idle } = countOutcomes(rules);
+  const doubts = rules.flatMap(({ id, verdict, reason }) =>
+    verdict === 'unknown' ? [`${id}: ${reason ?? 'the evidence is incomplete'}`] : [],
+  );
+  const counts = `${holds} hold, ${idle > 0 ? `${idle} not exercised, ` : ''}${violated} violated, ${doubts.length} unknown`;
+  return doubts.length === 0 ? counts : `${counts} (${doubts.join('; ')})`;
+}
+
+const ENDINGS: Readonly<Record<string, string>> = {
+  kill: 'was killed',
+  stop: 'was stopped',
+  crash: 'crashed',
+};
+
+function nodeDownLines({ downUnasked = [] }: ScenarioResult): string[] {
+  return downUnasked.map(({ node, atMs, how, error }) => {
+    const why = error === null ? 'the run did not request this' : error;
+    return `node down   ${node} ${ENDINGS[how] ?? how} at ${formatTimestamp(atMs * 1e6)}: ${why}`;
+  });
+}
+
+function memoryLines({ memory }: ScenarioResult): string[] {
+  if (memory.length === 0) return [];
+  const rows = memory.map(({ process: name, firstBytes, maxBytes, lastBytes }) => {
+    return [name, ...[firstBytes, maxBytes, lastBytes].map(formatSize)];
+  });
+  return [formatTextTable([['memory', 'first', 'highest', 'last'], ...rows]), ''];
+}

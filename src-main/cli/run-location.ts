@@ -1,0 +1,215 @@
+/** Chooses where a run stores its disks and trace, and handles files that already exist there. */
+import {
+  closeSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { openDataRoot } from '../lab/data-root.ts';
+import { RecordingRegistry } from '../lab/recording-registry.ts';
+import { restoreTraceBackup, moveTraceToBackup, findBackupPath } from '../lab/replaced-trace.ts';
+import { removeTrace } from '../trace/side-files.ts';
+import { traceFilePath } from '../lab/run-folder.ts';
+import { claimFiles, createScratchFolder } from '../runtime/scratch.ts';
+import type { Engine } from '../scenarios/evaluate-scenario.ts';
+import { APPLICATION_ID } from '../trace/schema.ts';
+import { UsageError } from './output.ts';
+
+export interface RunOutputLocation {
+  folder: string;
+  traceFile: string;
+  /** Call this once the run has started. It deletes an older trace with the same name. */
+  started(): void;
+  /**
+   * Cleans up after the run. If `failure` gives a reason why it ended without a result, unrecorded events are
+   * kept and recovered when the trace is next opened.
+   */
+  cleanUp(failure?: string): void;
+}
+
+/** Chooses the locations of the disks and the trace. Throws {@link UsageError} before creating anything. */
+export function chooseRunLocation(
+  flags: { keepDisks?: string; trace?: string },
+  runId: string,
+  engine: Engine = 'process',
+): RunOutputLocation {
+  if (flags.keepDisks !== undefined) requireEmpty(flags.keepDisks);
+  const traceFile = flags.trace === undefined ? undefined : validateTracePath(flags.trace);
+  if (flags.keepDisks !== undefined) {
+    const folder = path.resolve(flags.keepDisks);
+    requireWritable(path.dirname(folder), '--keep-disks');
+    return recordedLocation(runId, folder, traceFile ?? traceFilePath(folder), 'disks');
+  }
+  if (engine === 'simulation') return simulatedLocation(runId, traceFile);
+  if (traceFile === undefined) {
+    const folder = path.join(rootOrUsage().runs, runId);
+    return recordedLocation(runId, folder, traceFilePath(folder), 'run');
+  }
+  return recordedLocation(runId, path.join(tmpdir(), `quorum-lab-run-${runId}`), traceFile, 'trace');
+}
+
+/**
+ * A simulated run writes either a complete trace or none. It replaces an older trace in one step and needs no
+ * crash recovery.
+ */
+function simulatedLocation(runId: string, traceFile: string | undefined): RunOutputLocation {
+  if (traceFile !== undefined) {
+    const { folder, remove } = createScratchFolder('run');
+    return { folder, traceFile, started: () => undefined, cleanUp: remove };
+  }
+  const folder = path.join(rootOrUsage().runs, runId);
+  const claim = claimFiles(folder, traceFilePath(folder));
+  const started = (): void => claim.release();
+  const cleanUp = (): void => {
+    if (!existsSync(traceFilePath(folder))) rmSync(folder, { recursive: true, force: true });
+    claim.release();
+  };
+  return { folder, traceFile: traceFilePath(folder), started, cleanUp };
+}
+
+/**
+ * Registers the recording, so that if this process is killed, the next lab finds the spools and the older
+ * trace.
+ *
+ * @param kept What the user wants to keep after the run.
+ */
+function recordedLocation(
+  runId: string,
+  folder: string,
+  traceFile: string,
+  kept: 'disks' | 'run' | 'trace',
+): RunOutputLocation {
+  const temporary = kept === 'trace';
+  let older = findBackupPath(traceFile);
+  const recorded = registerRecording({
+    ...{ runId, traceFile, folder, temporary },
+    ...(older === undefined ? {} : { older }),
+  });
+  if (temporary) mkdirSync(folder, { mode: 0o700 });
+  if (older !== undefined) moveTraceToBackup(traceFile, older);
+  return {
+    folder,
+    traceFile,
+    started: () => {
+      recorded.started();
+      if (older !== undefined) removeTrace(older);
+      older = undefined;
+    },
+    cleanUp: (failure) => {
+      if (older !== undefined) restoreTraceBackup(traceFile, older);
+      if (failure !== undefined && existsSync(path.join(folder, 'spool')) && existsSync(traceFile)) {
+        recorded.leave(failure);
+        return;
+      }
+      recorded.end();
+      // If nothing was recorded, the disks alone are not worth keeping.
+      const isNoRun = !existsSync(traceFile) && !existsSync(path.join(folder, 'spool'));
+      if (temporary || (kept === 'run' && isNoRun)) rmSync(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+interface RegisteredRecording {
+  started(): void;
+  end(): void;
+  leave(reason: string): void;
+}
+
+/**
+ * Registers the recording for crash recovery. If the data folder is not writable, the run continues
+ * unregistered.
+ */
+function registerRecording(run: Parameters<RecordingRegistry['begin']>[0]): RegisteredRecording {
+  try {
+    const recordings = new RecordingRegistry(openDataRoot().recordings);
+    const end = recordings.begin(run);
+    return {
+      end,
+      started: () => recordings.started(run.runId),
+      leave: (reason) => recordings.leave(run.runId, reason),
+    };
+  } catch {
+    return { end: () => undefined, started: () => undefined, leave: () => undefined };
+  }
+}
+
+function rootOrUsage(): ReturnType<typeof openDataRoot> {
+  try {
+    return openDataRoot();
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+}
+
+function requireEmpty(folder: string): void {
+  if (!existsSync(folder)) return;
+  if (!statSync(folder).isDirectory())
+    throw new UsageError(`--keep-disks: ${folder} is a file. Specify a new folder.`);
+  if (readdirSync(folder).length > 0)
+    throw new UsageError(`--keep-disks ${folder}: the folder is not empty. Specify a new folder.`);
+}
+
+/**
+ * Tests by creating a folder. Permissions are not reliable: root has all of them, and a file system may be
+ * read-only or full.
+ */
+function requireWritable(folder: string, flag: string): void {
+  if (!existsSync(folder))
+    throw new UsageError(
+      `${flag}: the folder ${folder} does not exist. Choose an existing, writable folder.`,
+    );
+  try {
+    rmdirSync(mkdtempSync(path.join(folder, '.quorum-lab-')));
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw new UsageError(
+      `${flag}: cannot write to the folder ${folder} (${code}). Choose a writable folder.`,
+    );
+  }
+}
+
+/**
+ * Validates the `--trace` path and returns it resolved. An existing trace may be replaced once the run
+ * starts, but other files are never overwritten.
+ */
+export function validateTracePath(given: string): string {
+  const file = path.resolve(given);
+  requireWritable(path.dirname(file), '--trace');
+  if (!existsSync(file)) return file;
+  if (!statSync(file).isFile()) throw new UsageError(`--trace: ${file} is a folder. Specify a file.`);
+  if (statSync(file).size > 0 && !isTrace(file)) {
+    throw new UsageError(
+      `--trace: ${file} exists and is not a trace, so it will not be overwritten. Choose another file.`,
+    );
+  }
+  if (isTaken(file))
+    throw new UsageError(`--trace: another run is being recorded to ${file}. Choose another file.`);
+  return file;
+}
+
+function isTaken(file: string): boolean {
+  try {
+    return new RecordingRegistry(openDataRoot().recordings).isTaken(file);
+  } catch {
+    return false; // Without a data folder, no recordings are registered.
+  }
+}
+
+/** SQLite stores the application id at byte 68 of the file. */
+function isTrace(file: string): boolean {
+  const header = Buffer.alloc(72);
+  const descriptor = openSync(file, 'r');
+  try {
+    return readSync(descriptor, header, 0, 72, 0) === 72 && header.readUInt32BE(68) === APPLICATION_ID;
+  } finally {
+    closeSync(descriptor);
+  }
+}

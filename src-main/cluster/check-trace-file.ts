@@ -1,0 +1,110 @@
+/**
+ * Checks a trace in a separate process, because the trace may be untrusted and the check can take a long
+ * time.
+ */
+import { statSync } from 'node:fs';
+import type { ModelOptions } from '../checks/histories/interpret.ts';
+import type { SearchLimits } from '../checks/judge/judge.ts';
+import { summarizeViolation } from '../checks/model/linearizability/summarize-violation.ts';
+import { LINEARIZABILITY } from '../checks/model/rule-book.ts';
+import type { CheckProgress, TraceCheck } from '../checks/model/verdict.ts';
+import type { CheckRequest, FromChecker } from '../checks/trace/check-messages.ts';
+import { commandText } from '../runtime/command-text.ts';
+import { LabChildProcess } from './child.ts';
+import type { RunVerdict } from './checker-supervisor.ts';
+import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
+import type { Reaper } from './reaper.ts';
+
+export type { TraceCheck } from '../checks/model/verdict.ts';
+
+export interface CheckTraceOptions {
+  /** True if the trace is external and must not be trusted. */
+  readonly foreign?: boolean;
+  /** If true, the check's memory and time are limited, for interactive use. */
+  readonly bounded?: boolean;
+  /** How to interpret an external history, if not with the model that fits it best. */
+  readonly asked?: ModelOptions;
+  readonly onProgress?: (progress: CheckProgress) => void;
+  /** Kills the process, which rejects the promise. */
+  readonly signal?: AbortSignal;
+}
+
+const MIB = 2 ** 20;
+const BOUNDED_SEARCH: SearchLimits = { msMax: 60_000, cacheBytesMax: 256 * MIB, threads: 2 };
+const RSS_BYTES_MAX = 2_048 * MIB;
+const MS_MAX_AT_LEAST = 180_000;
+const MS_PER_MIB_MAX = 1_000;
+
+/**
+ * Checks a trace file. Rejects with a user-facing message if the file is not a readable trace or the check
+ * exceeds its limits.
+ */
+export async function checkTraceFile(
+  file: string,
+  reaper: Reaper,
+  { foreign = false, bounded = false, asked = {}, onProgress, signal }: CheckTraceOptions = {},
+): Promise<TraceCheck> {
+  let check: TraceCheck | undefined;
+  let failure: string | undefined;
+  const child = new LabChildProcess<FromChecker, CheckRequest>('checker', reaper, (message) => {
+    if (message.kind === 'checking') onProgress?.(message);
+    else if (message.kind === 'checked') check = message.check;
+    else failure = message.error;
+  });
+  const watch = new ProcessWatchdog(child);
+  if (bounded) watch.begin(limitsFor(file), true);
+  const stop = (): void => child.signal('SIGKILL');
+  signal?.addEventListener('abort', stop, { once: true });
+  if (signal?.aborted === true) stop();
+  child.send({
+    kind: 'check',
+    traceFile: file,
+    foreign,
+    asked,
+    ...(bounded ? { limits: BOUNDED_SEARCH } : {}),
+  });
+  const exit = await child.exited;
+  watch.end();
+  signal?.removeEventListener('abort', stop);
+  if (check) return check;
+  if (watch.exceeded !== undefined)
+    throw new Error(
+      `The check of ${file} ${watch.exceeded} and was stopped. Run "${commandText('check')}" on the command line, which has no such limit.`,
+    );
+  throw new Error(failure ?? exit.lastWords ?? `The check of ${file} ended without a result.`);
+}
+
+function limitsFor(file: string): ProcessLimits {
+  const bytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+  const wallMsMax = Math.max(MS_MAX_AT_LEAST, Math.round((bytes / MIB) * MS_PER_MIB_MAX));
+  return { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 2 * wallMsMax, wallMsMax };
+}
+
+/** Combines the results of the rule checks and the linearizability check into one verdict. */
+export function toRunVerdict({ rules, linearizability }: TraceCheck): RunVerdict {
+  const { verdict, operations, reason, explanation, evidence } = linearizability;
+  const isFlawed = verdict === 'not-linearizable';
+  const few = explanation?.contradiction ?? [];
+  const atNs = explanation?.failsAt ?? 0;
+  const text = summarizeViolation(explanation?.key ?? null, few);
+  const events = evidence.map(({ id }) => id);
+  const flaw = { rule: LINEARIZABILITY, atNs, event: events.at(-1) ?? null, text, events };
+  return {
+    rules: [
+      ...rules.map(({ id: rule, findings: _findings, reason, ...standing }) => ({
+        rule,
+        ...standing,
+        ...(reason === null ? {} : { reason }),
+      })),
+      {
+        rule: LINEARIZABILITY,
+        verdict: isFlawed ? 'violated' : verdict === 'linearizable' ? 'holds' : 'unknown',
+        checked: operations,
+        violations: isFlawed ? 1 : 0,
+        ...(reason === null ? {} : { reason }),
+      },
+    ],
+    keys: linearizability.keys,
+    findings: [...rules.flatMap(({ findings }) => findings), ...(isFlawed ? [flaw] : [])],
+  };
+}

@@ -1,0 +1,200 @@
+/**
+ * Supervises the process that checks a run live. The checker only reads the spools, so it never blocks the
+ * run. If it dies, it is restarted and rereads the spools from the beginning. If only windows are kept, that
+ * beginning is gone. Earlier findings then remain valid, and the other rules can report only that data is
+ * missing.
+ */
+import type { ProtocolFacts } from '../checks/model/rule.ts';
+import type { FromLiveChecker, LiveCheckStatus, ToLiveChecker } from '../checks/live/live-check-messages.ts';
+import type { RuleStatus } from '../checks/live/run-checks.ts';
+import type { Nanoseconds } from '../trace/model/events.ts';
+import type { LiveChecks } from '../trace/model/live-snapshot.ts';
+import type { NewFinding } from '../trace/model/rows.ts';
+import { LabChildProcess } from './child.ts';
+import type { Reaper } from './reaper.ts';
+
+export interface RunVerdict {
+  readonly rules: LiveCheckStatus['rules'];
+  readonly keys: number;
+  /** The first findings of each rule, in order of arrival. */
+  readonly findings: readonly NewFinding[];
+}
+
+const RESTART_MS = 100;
+const EXIT_GRACE_MS = 5_000;
+const FAILURES_MAX = 5;
+/** A checker that ran for this long does not count as a startup failure. */
+const STEADY_MS = 10_000;
+/** If the checker is silent for longer than this, the silence is added to its reported lag. */
+const REPORT_MS_MAX = 2_000;
+/**
+ * A checker that is silent for this long is killed. It reports every second, except during a long
+ * linearizability search.
+ */
+const SILENCE_MS_MAX = 60_000;
+
+export class CheckerSupervisor {
+  readonly #request: ToLiveChecker;
+  readonly #reaper: Reaper;
+  readonly #found: (findings: readonly NewFinding[]) => void;
+  readonly #reached: (untilNs: Nanoseconds) => void;
+  readonly #findings: NewFinding[] = [];
+  readonly #known = new Set<string>();
+  #child: LabChildProcess<FromLiveChecker, ToLiveChecker> | undefined;
+  #failures = 0;
+  /** When the current process first reported, or Infinity until then. */
+  #atWorkMs = Infinity;
+  #heardMs = 0;
+  #standing: LiveCheckStatus | undefined;
+  #isEnding = false;
+  #isOver = false;
+  #ended: (verdict: RunVerdict | undefined) => void = () => undefined;
+  #silence: NodeJS.Timeout | undefined;
+  /** The callers that are waiting for the checker to reach a given time. */
+  #waiting: { readonly untilNs: Nanoseconds; readonly knows: () => void }[] = [];
+
+  /**
+   * @param found Called once for each finding, even if a restarted process finds it again.
+   * @param reached Called with the time up to which events have been checked, and with Infinity once checking
+   *   has ended.
+   */
+  constructor(
+    config: { readonly spoolFolder: string; readonly facts: ProtocolFacts },
+    reaper: Reaper,
+    found: (findings: readonly NewFinding[]) => void,
+    reached: (untilNs: Nanoseconds) => void = () => undefined,
+  ) {
+    this.#request = { kind: 'follow', ...config };
+    this.#reaper = reaper;
+    this.#found = found;
+    this.#reached = reached;
+    reached(0);
+  }
+
+  get pid(): number | undefined {
+    return this.#child?.pid;
+  }
+
+  /**
+   * Returns the latest status of the checks. Null before the first report and after checking has ended.
+   *
+   * @param findings The number of findings in the trace.
+   */
+  status(findings: number, cluster: Pick<LiveChecks, 'stopsAtFinding' | 'frozenAt'>): LiveChecks | null {
+    if (this.#standing === undefined || this.#isOver) return null;
+    const { rules, behindMs } = this.#standing;
+    const silentMs = performance.now() - this.#heardMs;
+    return {
+      rules: rules.map(({ rule: id, ...standing }) => ({ id, ...standing })),
+      findings,
+      ...cluster,
+      behindMs: behindMs + (silentMs > REPORT_MS_MAX ? Math.round(silentMs) : 0),
+    };
+  }
+
+  start(): void {
+    const child = new LabChildProcess<FromLiveChecker, ToLiveChecker>('checker', this.#reaper, (message) => {
+      this.#resetWatchdog();
+      // A checker that fails reports the error and exits.
+      if (message.kind !== 'failed') this.#take(message);
+    });
+    this.#child = child;
+    this.#atWorkMs = Infinity;
+    void child.exited.then(() => {
+      if (!this.#isOver) this.#restart();
+    });
+    child.send(this.#request);
+    if (this.#isEnding) child.send({ kind: 'finish' });
+    this.#resetWatchdog();
+  }
+
+  /** Resolves once the checker has processed all events up to `untilNs`, or checking has ended. */
+  async waitUntilChecked(untilNs: Nanoseconds): Promise<void> {
+    if (this.#isOver) return;
+    await new Promise<void>((knows) => this.#waiting.push({ untilNs, knows }));
+  }
+
+  /**
+   * Finishes checking. Call this when every source has ended and the spools still exist. It resolves after
+   * the checker has exited, so the spools can then be removed.
+   *
+   * @returns Undefined if no checker process could finish.
+   */
+  async finish(): Promise<RunVerdict | undefined> {
+    const verdict = await new Promise<RunVerdict | undefined>((resolve) => {
+      this.#ended = resolve;
+      this.#isEnding = true;
+      if (this.#isOver) resolve(undefined);
+      else this.#child?.send({ kind: 'finish' });
+    });
+    await this.#child?.waitForExit(EXIT_GRACE_MS);
+    return verdict;
+  }
+
+  /** Kills the checker without a verdict. */
+  async abandon(): Promise<void> {
+    this.#end(undefined);
+    this.#child?.signal('SIGKILL');
+    await this.#child?.exited;
+  }
+
+  #take({ kind, standing, findings }: Exclude<FromLiveChecker, { kind: 'failed' }>): void {
+    this.#heardMs = performance.now();
+    this.#atWorkMs = Math.min(this.#atWorkMs, this.#heardMs);
+    const fresh = findings.filter((finding) => this.#isNew(finding));
+    this.#findings.push(...fresh);
+    const rules = standing.rules.map((rule) => this.#withFindings(rule));
+    this.#standing = { ...standing, rules };
+    if (fresh.length > 0) this.#found(fresh);
+    this.#reach(standing.reachedNs);
+    if (kind === 'finished') this.#end({ rules, keys: standing.keys, findings: this.#findings });
+  }
+
+  /** Keeps a rule marked as violated if it has findings, even if the current process did not see them. */
+  #withFindings(standing: RuleStatus): RuleStatus {
+    const { rule, checked, violations } = standing;
+    const found = this.#findings.filter((finding) => finding.rule === rule).length;
+    if (found === 0) return standing;
+    return { rule, verdict: 'violated', checked, violations: Math.max(violations, found) };
+  }
+
+  #reach(knownNs: Nanoseconds): void {
+    this.#reached(knownNs);
+    const waiting = this.#waiting;
+    this.#waiting = waiting.filter(({ untilNs }) => untilNs > knownNs);
+    for (const { untilNs, knows } of waiting) if (untilNs <= knownNs) knows();
+  }
+
+  #isNew({ rule, event, text }: NewFinding): boolean {
+    const name = `${rule} ${event} ${text}`;
+    if (this.#known.has(name)) return false;
+    this.#known.add(name);
+    return true;
+  }
+
+  #restart(): void {
+    // Once the run has ended, a caller is waiting, so restarts are limited regardless of how long each
+    // process lasts.
+    if (!this.#isEnding && performance.now() - this.#atWorkMs > STEADY_MS) this.#failures = 0;
+    if (++this.#failures > FAILURES_MAX) {
+      this.#end(undefined);
+      return;
+    }
+    setTimeout(() => {
+      if (!this.#isOver) this.start();
+    }, RESTART_MS * this.#failures);
+  }
+
+  #end(verdict: RunVerdict | undefined): void {
+    this.#isOver = true;
+    this.#reach(Infinity);
+    clearTimeout(this.#silence);
+    this.#ended(verdict);
+  }
+
+  #resetWatchdog(): void {
+    clearTimeout(this.#silence);
+    if (this.#isOver) return;
+    this.#silence = setTimeout(() => this.#child?.signal('SIGKILL'), SILENCE_MS_MAX).unref();
+  }
+}

@@ -1,0 +1,60 @@
+/**
+ * Adds nodes to a running cluster and removes them. This manages only the processes, and the configuration
+ * decides which nodes are members.
+ */
+import type { NodeId } from '../consensus/replica.ts';
+import type { EventId } from '../trace/model/events.ts';
+import { NODES_MAX } from './cluster-config.ts';
+import type { ClusterNodes } from './cluster-nodes.ts';
+import type { FaultManager } from './fault-manager.ts';
+import type { LoadSupervisor } from './load-supervisor.ts';
+import { STOP_GRACE_MS, type ClusterMember } from './member.ts';
+import { RejectedError } from './refused.ts';
+import type { StepMode } from './step-mode.ts';
+
+export class NodeLifecycle {
+  readonly #nodes: ClusterNodes;
+  readonly #load: LoadSupervisor;
+  readonly #faults: FaultManager;
+  readonly #stepping: StepMode;
+
+  constructor(nodes: ClusterNodes, load: LoadSupervisor, faults: FaultManager, stepping: StepMode) {
+    this.#nodes = nodes;
+    this.#load = load;
+    this.#faults = faults;
+    this.#stepping = stepping;
+  }
+
+  /**
+   * Starts a new or previously removed node with an empty disk. If it cannot start, it is removed again and
+   * the promise rejects.
+   */
+  async join(id: NodeId, cause?: EventId): Promise<ClusterMember> {
+    if (!/^n[1-9]$/.test(id))
+      throw new RejectedError(`${id} is not a valid node name. Use n1 to n${NODES_MAX}.`);
+    const node = this.#nodes.join(id);
+    this.#broadcastAddresses();
+    try {
+      await this.#faults.joined(id);
+      await this.#stepping.include(id, cause);
+      await node.start(cause);
+    } catch (error) {
+      await this.leave(node, cause);
+      throw error;
+    }
+    return node;
+  }
+
+  /** Stops a node gracefully, ends its faults and removes its address. */
+  async leave(node: ClusterMember, cause?: EventId): Promise<void> {
+    await node.remove(STOP_GRACE_MS, cause);
+    await this.#faults.forget(node.id, cause);
+    this.#nodes.forget(node.id);
+    this.#broadcastAddresses();
+  }
+
+  #broadcastAddresses(): void {
+    this.#nodes.broadcastAddresses();
+    this.#load.updateAddresses(this.#nodes.addresses);
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * Step mode, in which a run advances one message at a time. All clocks are frozen, and each message is held
+ * until it is delivered.
+ */
+import type { NodeId } from '../consensus/replica.ts';
+import type { EventId, FaultId } from '../trace/model/events.ts';
+import { linksWithoutHold } from '../trace/model/faults/conflicts.ts';
+import type { Fault } from '../trace/model/faults/fault.ts';
+import { allLinks, linksBetween } from '../trace/model/faults/links.ts';
+import type { ClusterNodes } from './cluster-nodes.ts';
+import type { FaultManager } from './fault-manager.ts';
+import { UNRESPONSIVE_REASON } from './acknowledgements.ts';
+import type { LoadSupervisor } from './load-supervisor.ts';
+import { RejectedError } from './refused.ts';
+
+export class StepMode {
+  readonly #nodes: ClusterNodes;
+  readonly #faults: FaultManager;
+  readonly #clients: Pick<LoadSupervisor, 'setClockFrozen'> | undefined;
+  /** The faults that implement step mode. */
+  #ids: FaultId[] = [];
+
+  /** @param clients If given, the clients' clock is frozen too. */
+  constructor(nodes: ClusterNodes, faults: FaultManager, clients?: Pick<LoadSupervisor, 'setClockFrozen'>) {
+    this.#nodes = nodes;
+    this.#faults = faults;
+    this.#clients = clients;
+  }
+
+  /** True while at least one of the step mode's faults is active. */
+  get on(): boolean {
+    return this.#faults.acting.some(({ id }) => this.#ids.includes(id));
+  }
+
+  /**
+   * Freezes all clocks and holds all messages that no other fault blocks. This includes nodes that are down
+   * or join later.
+   */
+  async begin(cause?: EventId): Promise<void> {
+    if (this.on) throw new RejectedError('The cluster is already in step mode.');
+    const nodes = this.#nodes.present.map(({ id }) => id);
+    this.#ids = await this.#faults.injectAll(this.#stopping(nodes, allLinks(nodes)), cause);
+    this.syncClientClock();
+  }
+
+  /** Keeps the clients' clock in sync with step mode, which also ends if its faults are healed one by one. */
+  syncClientClock(): void {
+    this.#clients?.setClockFrozen(this.on);
+  }
+
+  /** Like {@link begin}, but first ends any clock faults that would conflict with freezing the clocks. */
+  async freeze(cause?: EventId): Promise<void> {
+    for (const { id, fault } of this.#faults.acting)
+      if (fault.type === 'clock-drift' || fault.type === 'clock-strobe') await this.#faults.end(id, cause);
+    await this.begin(cause);
+  }
+
+  /** Delivers the held messages and resumes the clocks. */
+  async end(cause?: EventId): Promise<void> {
+    if (!this.on) throw new RejectedError('The cluster is not in step mode.');
+    await this.#faults.endThose(this.#ids, cause);
+    this.#ids = [];
+  }
+
+  /** Extends step mode to a node that has joined but not started yet. */
+  async include(id: NodeId, cause?: EventId): Promise<void> {
+    if (!this.on) return;
+    const others = this.#nodes.present.map((node) => node.id).filter((other) => other !== id);
+    const links = [...linksBetween([id], others), ...linksBetween(others, [id])];
+    this.#ids.push(...(await this.#faults.injectAll(this.#stopping([id], links), cause)));
+  }
+
+  /**
+   * Delivers the oldest held message in the cluster and returns its receiver. Throws {@link RejectedError} if no
+   * message is held.
+   */
+  async step(cause: EventId): Promise<NodeId> {
+    const waiting = await Promise.all(
+      this.#nodes.present.map(async (node) => {
+        const sinceNs = await node.heldSinceNs();
+        if (sinceNs === undefined)
+          throw new RejectedError(
+            `Cannot determine the next message without ${node.id}: ${UNRESPONSIVE_REASON}.`,
+          );
+        return { node, sinceNs };
+      }),
+    );
+    const next = waiting.reduce((oldest, one) => (one.sinceNs < oldest.sinceNs ? one : oldest));
+    if (next.sinceNs === Infinity) throw new RejectedError('There are no held messages.');
+    const released = await next.node.release('next', 'deliver', cause);
+    if (released !== 1) throw new RejectedError(`${next.node.id} did not release its held message.`);
+    return next.node.id;
+  }
+
+  #stopping(nodes: readonly NodeId[], links: readonly string[]): Fault[] {
+    const { acting } = this.#faults;
+    const frozen = acting.flatMap(({ fault }) => (fault.type === 'clock-freeze' ? [fault.node] : []));
+    const free = linksWithoutHold(links, acting);
+    return [
+      ...nodes.flatMap((node): Fault[] => (frozen.includes(node) ? [] : [{ type: 'clock-freeze', node }])),
+      ...(free.length === 0 ? [] : [{ type: 'hold', links: free } as const]),
+    ];
+  }
+}

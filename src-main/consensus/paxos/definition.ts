@@ -1,0 +1,31 @@
+/** The protocol definition of Multi-Paxos. */
+import type { Protocol } from '../protocol-definition.ts';
+import { PAXOS_UNSUPPORTED_COMMANDS } from './operator-commands.ts';
+import {
+  validatePaxosChanges,
+  validatePaxosOptions,
+  validatePaxosDiskReuse,
+  PAXOS_DEFAULTS,
+  PAXOS_OPTION_SCHEMAS,
+  resolvePaxosOptions,
+  votersNeeded,
+  type PaxosOptions,
+} from './options.ts';
+import { PAXOS_BUGS, type PaxosBug } from './planted-bugs.ts';
+import { createPaxos } from './replica.ts';
+
+export const PAXOS: Protocol<PaxosOptions, PaxosBug> = {
+  create: createPaxos,
+  options: {
+    forms: PAXOS_OPTION_SCHEMAS,
+    // The same timers as Raft, so that any difference in results comes from the protocol itself.
+    defaults: { ...PAXOS_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
+    resolve: resolvePaxosOptions,
+    flaw: validatePaxosOptions,
+    validateChanges: validatePaxosChanges,
+    validateDiskReuse: validatePaxosDiskReuse,
+    votersNeeded,
+  },
+  bugs: PAXOS_BUGS,
+  refuses: PAXOS_UNSUPPORTED_COMMANDS,
+};

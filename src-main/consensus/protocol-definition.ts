@@ -1,0 +1,121 @@
+/** The {@link Protocol} interface, which bundles everything that the lab needs to run a protocol. */
+import type {
+  Configuration,
+  LogIndex,
+  Milliseconds,
+  NodeId,
+  OperatorInput,
+  Row,
+  StorageId,
+} from './replica.ts';
+import type { OptionSchema } from './option-schema.ts';
+import type { InspectableReplica } from './status.ts';
+
+/** The timers that every protocol has. A profile sets them. */
+export interface Timers {
+  readonly electionTimeoutMs: { readonly min: Milliseconds; readonly max: Milliseconds };
+  readonly heartbeatMs: Milliseconds;
+}
+
+/** New option values for a running replica. Omitted options keep their values. */
+export type OptionUpdates<Options extends Timers> = Partial<Omit<Options, 'electionTimeoutMs'>> & {
+  readonly electionTimeoutMs?: Partial<Timers['electionTimeoutMs']>;
+};
+
+export interface OptionRules<Options extends Timers> {
+  readonly forms: Readonly<Record<keyof Options, OptionSchema>>;
+  /** The defaults, which follow the protocol's paper. */
+  readonly defaults: Options;
+  /**
+   * Fills in defaults for omitted options.
+   *
+   * @throws RangeError that names the option if a value is invalid or a combination is unsafe.
+   */
+  resolve(given: Timers & Partial<Options>): Options;
+  /**
+   * Returns why the options are invalid or unsafe, or undefined if they are valid. The message starts with
+   * the option's name. Pass the number of `voters` if it is known.
+   */
+  flaw(options: Options, voters?: number): string | undefined;
+  /**
+   * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
+   * option's name.
+   */
+  validateChanges(options: Options, changes: OptionUpdates<Options>): string | undefined;
+  /**
+   * Returns why a cluster cannot start with the options `after` on disks written with the options `before`,
+   * or undefined if it can. The message starts with the option's name. Absent if the protocol allows any such
+   * change.
+   */
+  validateDiskReuse?(before: Options, after: Options, voters: number): string | undefined;
+  /** Returns how many healthy, connected voters guarantee progress, regardless of which voters they are. */
+  votersNeeded(options: Options, voters: number): number;
+}
+
+export interface ReplicaConfig<Options, Bug> {
+  readonly id: NodeId;
+  /**
+   * The initial membership. A node that joins later gets `EMPTY_CONFIGURATION` and learns the membership from
+   * the log.
+   */
+  readonly configuration: Configuration;
+  /**
+   * The id of the disk that the rows come from. If it is absent, the disk is assumed to be the expected one.
+   */
+  readonly storageId?: StorageId;
+  readonly options: Options;
+  /** All rows that earlier incarnations persisted. Empty on the first start. */
+  readonly rows: readonly Row[];
+  /**
+   * The last entry that the state machine on this disk has applied. Entries up to it are not applied again.
+   * It must be at least the index of the snapshot in `rows`.
+   */
+  readonly applied: LogIndex;
+  /** Returns a uniform random number in [0, 1). */
+  readonly random: () => number;
+  readonly now: Milliseconds;
+  /** A planted bug that replaces one of the protocol's rules. */
+  readonly bug?: Bug;
+}
+
+export interface Protocol<Options extends Timers, Bug extends string> {
+  /**
+   * Creates a replica from its persisted state.
+   *
+   * @throws RangeError if an option or the configuration is invalid.
+   * @throws Error that names the row if the persisted state is corrupt.
+   */
+  create(config: ReplicaConfig<Options, Bug>): InspectableReplica;
+  readonly options: OptionRules<Options>;
+  readonly bugs: readonly Bug[];
+  /** Operator commands that this protocol does not support, each with the reason. */
+  readonly refuses?: Readonly<Partial<Record<OperatorInput['kind'], string>>>;
+}
+
+/** Returns `bug` if it is one of this protocol's planted bugs, and otherwise undefined. */
+export function findProtocolBug<Bug extends string>(
+  { bugs }: { readonly bugs: readonly Bug[] },
+  bug: string | null | undefined,
+): Bug | undefined {
+  return bugs.find((known) => known === bug);
+}
+
+/**
+ * Merges the changes into the options. Nested objects are merged field by field. Use `validateChanges` to
+ * validate the changes.
+ */
+export function mergeOptionChanges<Options extends Timers>(
+  options: Options,
+  changes: OptionUpdates<Options>,
+): Options {
+  const changed = { ...options } as unknown as Record<string, unknown>;
+  for (const [name, value] of Object.entries(changes)) {
+    const before = changed[name];
+    changed[name] = isRecord(before) && isRecord(value) ? { ...before, ...value } : value;
+  }
+  return changed as unknown as Options;
+}
+
+function isRecord(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}

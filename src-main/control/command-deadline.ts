@@ -1,0 +1,50 @@
+/** Tracks the deadline of an operator request and the last reason why it could not complete. */
+import type { EventId } from '../trace/model/events.ts';
+import { pause, type ControlClock } from './control-clock.ts';
+
+/** Thrown if a request does not complete in time. The message gives the known reason. */
+export class CommandTimeoutError extends Error {}
+
+export interface CommandContext {
+  /** The operator event that caused this request. */
+  readonly cause: EventId;
+  readonly msMax: number;
+  readonly signal?: AbortSignal;
+}
+
+/** The pause between two attempts. */
+const PAUSE_MS = 100;
+
+export class CommandDeadline {
+  readonly order: CommandContext;
+  readonly #clock: ControlClock;
+  readonly #endMs: number;
+  #obstacle: string | undefined;
+
+  constructor(order: CommandContext, clock: ControlClock) {
+    this.order = order;
+    this.#clock = clock;
+    this.#endMs = clock.nowMs() + order.msMax;
+  }
+
+  get leftMs(): number {
+    return Math.max(0, this.#endMs - this.#clock.nowMs());
+  }
+
+  async pause(obstacle: string): Promise<void> {
+    this.#obstacle = obstacle;
+    this.assertTimeLeft(obstacle);
+    await pause(this.#clock, PAUSE_MS, this.order.signal);
+  }
+
+  assertTimeLeft(missing: string): void {
+    if (this.leftMs === 0 || this.order.signal?.aborted === true) throw this.createError(missing);
+  }
+
+  createError(missing: string): CommandTimeoutError {
+    if (this.order.signal?.aborted === true)
+      return new CommandTimeoutError('The run ended before the command completed.');
+    const obstacle = this.#obstacle === undefined || this.#obstacle === missing ? '' : ` (${this.#obstacle})`;
+    return new CommandTimeoutError(`Timed out after ${this.order.msMax / 1000} s: ${missing}${obstacle}.`);
+  }
+}

@@ -1,0 +1,82 @@
+/** Decides which commands a student may use in an exercise. */
+import { actionOfCommand, findMatchingOffer } from './recorded-actions.ts';
+import type { Exercise } from './exercise.ts';
+import type { ExerciseAction } from './moments.ts';
+
+/** Commands that are always allowed, because they only read or pause the cluster. */
+const ALWAYS_ALLOWED: readonly string[] = ['stepping', 'step', 'stop-at-finding', 'get'];
+
+/** The label of the button for each action. */
+const BUTTONS: Partial<Record<ExerciseAction, string>> = {
+  kill: 'Kill',
+  restart: 'Restart',
+  partition: 'Isolate',
+  heal: 'Heal all',
+  release: 'Deliver',
+  campaign: 'Time out',
+  add: 'Add a node',
+  promote: 'Promote',
+  replace: 'Replace the disk',
+};
+
+/** True if the exercise starts with a question that must be answered before any action. */
+function asksFirst({ questions }: Pick<Exercise, 'questions'>): boolean {
+  return questions.some(({ after }) => after === undefined);
+}
+
+/** Returns a message if the opening question still has to be answered, and undefined otherwise. */
+export function pendingQuestionMessage(
+  exercise: Pick<Exercise, 'questions'>,
+  { isAnswered }: Pick<AttemptProgress, 'isAnswered'>,
+): string | undefined {
+  return !isAnswered && asksFirst(exercise)
+    ? 'Answer the question first. There is no penalty for guessing.'
+    : undefined;
+}
+
+/** The progress of an attempt. */
+export interface AttemptProgress {
+  /** True once setup has finished and the student is in control. */
+  readonly isReady: boolean;
+  /** True once the opening question has been answered. */
+  readonly isAnswered: boolean;
+  /** The id of the current objective. */
+  readonly objective: string | undefined;
+}
+
+/** Returns the buttons that are available at this stage of the attempt. */
+export function availableOffers(
+  { offers }: Pick<Exercise, 'offers'>,
+  { isReady, objective }: Pick<AttemptProgress, 'isReady' | 'objective'>,
+): Exercise['offers'] {
+  return Object.fromEntries(
+    Object.entries(offers).filter(
+      ([, { during }]) => isReady && (during === undefined || during.some((one) => one === objective)),
+    ),
+  );
+}
+
+/** Returns the reason why a command is not allowed, or undefined if it is allowed. */
+export function commandRejectionReason(
+  exercise: Exercise,
+  command: object,
+  progress: AttemptProgress,
+): string | undefined {
+  if (!progress.isReady) return 'The cluster is still being prepared.';
+  const { tools } = exercise;
+  const offers = availableOffers(exercise, progress);
+  const unanswered = pendingQuestionMessage(exercise, progress);
+  if (unanswered !== undefined) return unanswered;
+  const act = actionOfCommand(command as Readonly<Record<string, unknown>>);
+  const isAllowed =
+    (act !== undefined && tools.includes(act)) ||
+    ALWAYS_ALLOWED.includes(String((command as { kind?: unknown }).kind)) ||
+    findMatchingOffer({ command }, offers) !== undefined;
+  if (isAllowed) return undefined;
+  const means = [
+    ...tools.map((tool) => BUTTONS[tool] ?? tool),
+    ...Object.values(offers).map(({ label }) => label),
+  ];
+  if (means.length === 0) return 'This exercise is read-only: inspect what has already happened.';
+  return `That action is not part of this exercise. You can use ${means.map((one) => `“${one}”`).join(', ')}.`;
+}

@@ -1,0 +1,40 @@
+/** The schema for `culprit`, which identifies the first event that a planted bug causes. */
+import { z } from 'zod';
+import { EVENT_FIELD_SCHEMAS } from '../trace/exchange/event-field-schemas.ts';
+import type { FieldSchema } from '../trace/exchange/field-schema.ts';
+import { STATE_KINDS } from '../trace/model/reducer.ts';
+
+const KINDS = [...STATE_KINDS].sort();
+/** Fields with human-readable text. They cannot be matched, because their wording may change. */
+const TEXT_FIELDS: readonly string[] = ['reason', 'error', 'refused'];
+
+const eventPattern = z
+  .strictObject({
+    node: z
+      .string()
+      .regex(/^(n[1-9]|load|lab)$/, 'expected a node such as n2, or load for a client event')
+      .describe('the node that recorded the event'),
+    event: z
+      .enum(KINDS, `the event kind must be one of ${KINDS.join(', ')}`)
+      .describe('the kind of the event'),
+    where: z
+      .record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()]))
+      .optional()
+      .describe('the values that the event’s fields must have'),
+  })
+  .superRefine(({ event, where = {} }, context) => {
+    const forms: Readonly<Record<string, FieldSchema>> = EVENT_FIELD_SCHEMAS[event];
+    const names = Object.keys(forms).filter((name) => !TEXT_FIELDS.includes(name));
+    for (const [name, value] of Object.entries(where)) {
+      const flaw = names.includes(name)
+        ? forms[name]?.validate(value)
+        : `cannot be matched in a ${event} event; use ${names.join(', ')}`;
+      if (flaw !== undefined)
+        context.addIssue({ code: 'custom', path: ['where', name], message: `${name} ${flaw}` });
+    }
+  });
+
+export type EventPattern = z.infer<typeof eventPattern>;
+
+/** An event pattern or, in older files, a phrase (see `released-sentences.ts`). */
+export const culpritSchema = z.union([eventPattern, z.string().trim().min(1).max(400)]);

@@ -1,0 +1,183 @@
+/**
+ * Verifies an exercise: the solution solves it, doing nothing and the decoys do not, and every action in the
+ * solution is necessary.
+ */
+import type { Engine } from '../scenarios/evaluate-scenario.ts';
+import type { Exercise } from './exercise.ts';
+import type { GradedObjective } from './model/graded.ts';
+import {
+  bonusScript,
+  listScripts,
+  playSimulated,
+  type AttemptScript,
+  type ScriptResult,
+  type Player,
+} from './play.ts';
+import { recordingPlayer } from './play-recorded.ts';
+
+export interface ExerciseVerification {
+  readonly id: string;
+  readonly ok: boolean;
+  readonly solution: { readonly runs: number; readonly solved: number; readonly seconds: number };
+  readonly nothing: { readonly runs: number; readonly met: readonly string[] };
+  /** How often the bonus steps met the bonus. Null if the exercise has no bonus. */
+  readonly bonus: { readonly runs: number; readonly met: number } | null;
+  readonly decoys: readonly {
+    readonly name: string;
+    readonly ok: boolean;
+    readonly met: readonly string[];
+  }[];
+  /** Actions that can be removed from the solution without making it fail. */
+  readonly needless: readonly string[];
+  readonly problems: readonly string[];
+}
+
+/** Step fields that only annotate or observe. */
+const NO_ACTS = ['say', 'wait', 'expect', 'let'];
+
+/**
+ * Verifies an exercise with the given seeds. The solution is always recorded and graded from its trace, as in
+ * `exercise run`. On real processes, so are the decoys and the bonus. All other runs are simulated without a
+ * trace, if the exercise supports the simulation.
+ */
+export async function verifyExercise(
+  exercise: Exercise,
+  seeds: readonly number[],
+  engine: Engine = 'simulation',
+): Promise<ExerciseVerification> {
+  const problems: string[] = [];
+  /** Objectives that at least one attempt did not meet. */
+  const left = new Set<string>();
+  const gradeWith =
+    (player: Player): Grade =>
+    async (part, seed) => {
+      const graded = await player(exercise, part, seed);
+      for (const { id, verdict } of allOf(graded)) if (verdict !== 'met') left.add(id);
+      return graded;
+    };
+  const gradeRecorded = gradeWith(recordingPlayer(engine));
+  const isSimulated = exercise.engines.includes('simulation');
+  const gradeSimulated = isSimulated ? gradeWith(playSimulated) : gradeRecorded;
+  const grade = engine === 'simulation' ? gradeSimulated : gradeRecorded;
+  const [solution, nothing, ...others] = listScripts(exercise, isSimulated ? 'simulation' : 'process');
+
+  let solved = 0;
+  let longestMs = 0;
+  for (const seed of seeds) {
+    const { tookMs, objectives, failure } = await gradeRecorded(solution, seed);
+    longestMs = Math.max(longestMs, tookMs ?? 0);
+    if (tookMs !== null) solved++;
+    else {
+      const first = objectives.find(({ verdict }) => verdict !== 'met');
+      problems.push(`The solution fails with seed ${seed}. ${first?.id ?? ''}: ${first?.reason ?? ''}`);
+    }
+    if (failure !== null) problems.push(`The solution stops with seed ${seed}: ${failure}`);
+  }
+  // Idle runs are long and vary little, so a quarter of the seeds is enough.
+  const idleSeeds = seeds.slice(0, Math.ceil(seeds.length / 4));
+  const { met: metWhenIdle } = await metWith(nothing, idleSeeds, gradeSimulated);
+  if (metWhenIdle.length > 0)
+    problems.push(`These objectives are met without any action: ${metWhenIdle.join(', ')}.`);
+  const decoys: ExerciseVerification['decoys'][number][] = [];
+  for (const [at, { name, unmet }] of exercise.decoys.entries()) {
+    const { met, failure } = await metWith(others[at] ?? nothing, seeds, grade);
+    const wrongly = met.filter((id) => unmet.includes(id));
+    if (wrongly.length > 0)
+      problems.push(`The decoy “${name}” meets objectives that it should not: ${wrongly.join(', ')}.`);
+    // A decoy that fails partway through proves nothing.
+    if (failure !== null) problems.push(`The decoy “${name}” stops early: ${failure}`);
+    decoys.push({ name, ok: wrongly.length === 0 && failure === null, met });
+  }
+  if (decoys.length === 0)
+    problems.push('The exercise has no decoy. Add a common mistake and the objectives that it leaves unmet.');
+  const further = bonusScript(exercise);
+  let bonusMet = 0;
+  for (const seed of further === undefined ? [] : seeds) {
+    const { bonus, failure } = await grade(further ?? solution, seed);
+    const missed = bonus.find(({ verdict }) => verdict !== 'met');
+    if (missed === undefined) bonusMet++;
+    else problems.push(`The bonus is not met with seed ${seed}. ${missed.id}: ${missed.reason}`);
+    if (failure !== null) problems.push(`The bonus steps stop with seed ${seed}: ${failure}`);
+  }
+  const needless = [
+    ...(await needlessActs(solution, 0, ({ solved }) => solved, seeds, gradeSimulated)),
+    ...(further === undefined
+      ? []
+      : await needlessActs(further, solution.steps.length, hasBonus, seeds, gradeSimulated)),
+  ];
+  for (const act of needless) problems.push(`The solution also works without ${act}.`);
+  for (const { id } of exercise.objectives)
+    if (!left.has(id)) problems.push(`Every attempt met the objective ${id}, so it does not test anything.`);
+  return {
+    ...{ id: exercise.id, ok: problems.length === 0 },
+    solution: { runs: seeds.length, solved, seconds: Math.round(longestMs / 1000) },
+    nothing: { runs: idleSeeds.length, met: metWhenIdle },
+    bonus: further === undefined ? null : { runs: seeds.length, met: bonusMet },
+    ...{ decoys, needless, problems },
+  };
+}
+
+type Grade = (part: AttemptScript, seed: number) => Promise<ScriptResult>;
+
+const allOf = ({ objectives, bonus }: ScriptResult): GradedObjective[] => [...objectives, ...bonus];
+const hasBonus = ({ bonus }: ScriptResult): boolean => bonus.every(({ verdict }) => verdict === 'met');
+
+/** Returns the objectives that a script met with any seed, and its first failure. */
+async function metWith(
+  part: AttemptScript,
+  seeds: readonly number[],
+  grade: Grade,
+): Promise<{ met: string[]; failure: string | null }> {
+  const met = new Set<string>();
+  let failed: string | null = null;
+  for (const seed of seeds) {
+    const graded = await grade(part, seed);
+    for (const { id, verdict } of allOf(graded)) if (verdict === 'met') met.add(id);
+    failed ??= graded.failure;
+  }
+  return { met: [...met], failure: failed };
+}
+
+/**
+ * Returns the steps that can be removed without failing. A step is necessary if the script fails without it
+ * for any one seed, since other seeds may succeed by chance.
+ *
+ * @param from The index of the first step to test.
+ */
+async function needlessActs(
+  part: AttemptScript,
+  from: number,
+  isDone: (played: ScriptResult) => boolean,
+  seeds: readonly number[],
+  grade: Grade,
+): Promise<string[]> {
+  const needless: string[] = [];
+  for (const [place, step] of part.steps.entries()) {
+    const fields = Object.keys(step as object);
+    if (place < from || fields.some((field) => NO_ACTS.includes(field))) continue;
+    const without = { name: part.name, steps: part.steps.filter((_, at) => at !== place) };
+    if (!(await isAlwaysDone(without, isDone, seeds, grade))) continue;
+    needless.push(
+      `step ${place + 1 - from}${from > 0 ? ' of the bonus steps' : ''} (${JSON.stringify(step)})`,
+    );
+  }
+  return needless;
+}
+
+async function isAlwaysDone(
+  part: AttemptScript,
+  isDone: (played: ScriptResult) => boolean,
+  seeds: readonly number[],
+  grade: Grade,
+): Promise<boolean> {
+  for (const seed of seeds) {
+    try {
+      if (!isDone(await grade(part, seed))) return false;
+    } catch (error) {
+      // Removing the step made the scenario invalid, for example because a later step refers to its name.
+      if (error instanceof Error && error.name === 'ZodError') return false;
+      throw error;
+    }
+  }
+  return true;
+}

@@ -1,0 +1,154 @@
+/** Handlers for the experiment queries that a window can send. */
+import { existsSync, renameSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { listClaimReports } from '../claims/reports.ts';
+import type { ExperimentSummary, ResultsId, ResultsSummary } from '../model/results.ts';
+import { shippedExperiments, trialsMax, withEngine, type Experiment } from '../trials/experiment.ts';
+import { buildTimeoutExperiment } from '../trials/timeout-experiment.ts';
+import { resultsFileIn } from '../trials/results-location.ts';
+import { storeTracePath } from '../trials/results-file.ts';
+import { recordSimulatedTrial } from '../trials/simulated-trial.ts';
+import { trialTracePath, type TrialKey } from '../trials/trial.ts';
+import { folderOfResults, listResultIds } from './folders.ts';
+import { measureSummary, computeOutcome } from './outcome.ts';
+import {
+  saveUserExperiment,
+  loadExperimentByName,
+  listUserExperiments,
+  removeUserExperiment,
+} from './user-experiments.ts';
+import type { ResultsQueryName, ResultsQueries } from './result-messages.ts';
+import { SavedResults } from './saved-results.ts';
+import { loadStoredExperiment } from './stored-experiment.ts';
+
+type QueryHandlers = {
+  [Q in ResultsQueryName]: (
+    root: string,
+    params: ResultsQueries[Q]['params'],
+  ) => ResultsQueries[Q]['answer'] | Promise<ResultsQueries[Q]['answer']>;
+};
+
+/**
+ * The handler for each query. Handlers throw errors with user-facing messages. `root` is the root folder of
+ * all results.
+ */
+export const queryHandlers: QueryHandlers = {
+  experiments: (root) => [
+    ...shippedExperiments().map((name) => summaryOf(root, name)),
+    ...listUserExperiments(root).map((name) => summaryOfOwn(root, name)),
+  ],
+  keep: (root, { file, text }) => summaryOfOwn(root, saveUserExperiment(root, file, text)),
+  compareTimeouts: (root, { ranges }) => {
+    const { file, text } = buildTimeoutExperiment(ranges);
+    return summaryOfOwn(root, saveUserExperiment(root, file, text));
+  },
+  remove: (root, { name }) => {
+    removeUserExperiment(root, name);
+    return {};
+  },
+  results: (root) =>
+    listResultIds(root)
+      .map((id) => summaryOfResults(root, id))
+      .sort((one, other) => other.startedAt.localeCompare(one.startedAt)),
+  outcome: (root, { id, reference }) =>
+    withResults(root, id, (results) => computeOutcome(results, id, reference)),
+  trials: (root, { id, measures }) =>
+    withResults(root, id, (results) =>
+      results.points
+        .map(({ counted }, point) => results.trials(point, counted, measures))
+        .filter(({ total }) => total > 0),
+    ),
+  claims: (root) => listClaimReports(root),
+  trace: traceOfTrial,
+};
+
+/** Summarizes a user's experiment. A file that is no longer valid is listed with its error. */
+function summaryOfOwn(root: string, name: string): ExperimentSummary {
+  try {
+    return { ...summaryOf(root, name), isOwn: true };
+  } catch (error) {
+    const nothing = { description: '', engine: 'simulation', engines: [], points: {}, trials: 0 } as const;
+    return { ...nothing, name, title: name, measures: [], isOwn: true, flaw: (error as Error).message };
+  }
+}
+
+function summaryOf(root: string, name: string): ExperimentSummary {
+  const { experiment } = loadExperimentByName(root, name);
+  const { title, description, engine, points, measures } = experiment;
+  const engines = (['simulation', 'process'] as const).filter((one) =>
+    points.every(({ scenario }) => scenario.engines.includes(one)),
+  );
+  return {
+    ...{ name, title, description, engine, engines },
+    points: Object.fromEntries(engines.map((one) => [one, withEngine(experiment, one).chosen.length])),
+    trials: trialsMax(experiment),
+    measures: measures.map(measureSummary),
+    isOwn: false,
+    flaw: null,
+  };
+}
+
+/** Summarizes a results file. An unreadable file is listed with its error. */
+function summaryOfResults(root: string, id: ResultsId): ResultsSummary {
+  try {
+    return withResults(root, id, (results) => results.summary(id));
+  } catch (error) {
+    const nothing = { engine: 'simulation', startedAt: '', done: 0, wanted: null, bytes: 0 } as const;
+    return { id, title: id, ...nothing, state: 'refused', error: (error as Error).message };
+  }
+}
+
+function withResults<T>(root: string, id: ResultsId, look: (results: SavedResults) => T): T {
+  const results = new SavedResults(resultsFileIn(folderOfResults(root, id)));
+  try {
+    return look(results);
+  } finally {
+    results.close();
+  }
+}
+
+/** Recordings in progress, keyed by file, so that concurrent requests for a trace share one recording. */
+const recorded = new Map<string, Promise<void>>();
+
+async function traceOfTrial(
+  root: string,
+  { id, point, trial }: ResultsQueries['trace']['params'],
+): Promise<string> {
+  const folder = folderOfResults(root, id);
+  const key = { point, number: trial };
+  const { kept, engine } = withResults(root, id, (results) => ({
+    kept: results.read(point, trial).find(({ number }) => number === trial),
+    engine: results.head.engine,
+  }));
+  if (kept === undefined) throw new Error(`This configuration has no trial ${trial}.`);
+  const trace = kept.trace ?? trialTracePath(key);
+  const file = path.join(folder, trace);
+  if (kept.trace !== null && existsSync(file)) return file;
+  if (engine !== 'simulation')
+    throw new Error(
+      kept.trace === null
+        ? `The trace of trial ${trial} was not kept, and trials on real processes cannot be replayed. Set "traces: all" in the experiment to keep every trace.`
+        : `The trace of trial ${trial} is missing from ${file}, and trials on real processes cannot be replayed.`,
+    );
+  const recording =
+    recorded.get(file) ??
+    recordAgain(withResults(root, id, loadStoredExperiment), key, file).finally(() => recorded.delete(file));
+  recorded.set(file, recording);
+  await recording;
+  storeTracePath(resultsFileIn(folder), key, trace);
+  return file;
+}
+
+/**
+ * Records a trial under a temporary name and then renames it, because another lab may be recording the same
+ * trial.
+ */
+async function recordAgain(experiment: Experiment, key: TrialKey, file: string): Promise<void> {
+  const own = `${file}.${process.pid}`;
+  try {
+    await recordSimulatedTrial(experiment, key, own);
+    renameSync(own, file);
+  } finally {
+    rmSync(own, { force: true });
+  }
+}

@@ -1,0 +1,31 @@
+/** Cleans up at startup after lab processes that were killed. */
+import { existsSync, readdirSync } from 'node:fs';
+import { removeAbandonedScratch } from '../runtime/scratch.ts';
+import { openDataRoot, type DataRoot } from './data-root.ts';
+
+/**
+ * Removes abandoned temporary files and recovers interrupted recordings.
+ *
+ * @param notify Receives messages for the user.
+ */
+export async function recoverAfterCrash(notify: (text: string) => void): Promise<void> {
+  removeAbandonedScratch();
+  let root: DataRoot;
+  try {
+    root = openDataRoot();
+  } catch {
+    return; // Without a data folder, there are no recordings to recover.
+  }
+  if (!existsSync(root.recordings) || readdirSync(root.recordings).length === 0) return;
+  // Import these lazily, because most starts have nothing to recover.
+  const [{ RecordingRegistry }, { Reaper }] = await Promise.all([
+    import('./recording-registry.ts'),
+    import('../cluster/reaper.ts'),
+  ]);
+  const reaper = new Reaper();
+  try {
+    await new RecordingRegistry(root.recordings).settle(root.runs, reaper, notify);
+  } finally {
+    reaper.close();
+  }
+}

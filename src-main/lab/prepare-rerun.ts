@@ -1,0 +1,215 @@
+/**
+ * Prepares to repeat a recorded run with a different protocol, profile or seed. Everything else stays the
+ * same.
+ */
+import type { RerunPlan, RerunRequest } from '../api/contract.ts';
+import { isProtocol, getProtocol, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
+import { plantedBugsOf } from '../node/planted-bugs.ts';
+import { assertRunsHere, resolveClusterSetup, describeIgnoredOptions } from '../scenarios/cluster-setup.ts';
+import { readReplaySource, type ReplaySource } from '../scenarios/fork.ts';
+import { createRunHeader } from '../scenarios/header.ts';
+import { findUnsupportedByProtocol } from '../scenarios/language/unsupported-features.ts';
+import { convertOptions, findOptionsProblem, partitionOptions } from '../scenarios/options.ts';
+import { readProfile } from '../scenarios/profile.ts';
+import { readStoredScenario, type Scenario } from '../scenarios/scenario.ts';
+import type { ScheduleAction, Schedule } from '../simulation/schedule/schedule.ts';
+import { PROTOCOL_IDS, protocolName } from '../trace/model/protocols.ts';
+import type { TraceInfo } from '../trace/model/queries.ts';
+import type { RunHeader } from '../trace/trace-messages.ts';
+import { scenarioFromRecording, type RunQuery } from './recorded-scenario.ts';
+import type { RunPlan } from './run-plans.ts';
+
+/** A rerun that is ready to start, with the preview to show first. */
+export interface PreparedRerun extends RerunPlan {
+  readonly run:
+    | { readonly kind: 'processes'; readonly plan: RunPlan }
+    | {
+        readonly kind: 'simulation';
+        readonly header: RunHeader;
+        readonly schedule?: Schedule;
+        readonly forMs?: number;
+      };
+}
+
+const BY_HAND = 'by-hand';
+
+/** The settings that replace those of the original run. */
+interface RerunSettings {
+  readonly protocol: ProtocolId;
+  readonly profile: string;
+  readonly seed: number;
+}
+
+/**
+ * Prepares a rerun. Rejects with a user-facing message if, for example, the new protocol does not support one
+ * of the run's commands.
+ */
+export async function prepareRerun(
+  ask: RunQuery,
+  asked: RerunRequest,
+  title?: string,
+): Promise<PreparedRerun> {
+  const recorded = await ask('info', {});
+  const info = title === undefined ? recorded : { ...recorded, title };
+  const from = info.protocol;
+  if (!isProtocol(from)) throw new Error(`This lab cannot run ${protocolName(from)}.`);
+  if (info.forkedFrom !== null)
+    throw new Error(
+      `This run is a fork of “${info.forkedFrom.title}” and cannot be run again by itself. Run the original again instead.`,
+    );
+  const replay = readReplaySource(info);
+  const { seed } = replay?.kind === 'schedule' ? replay.schedule : info;
+  const other: RerunSettings = {
+    protocol: asked.protocol ?? from,
+    profile: asked.profile ?? info.profile,
+    seed: asked.seed ?? seed,
+  };
+  if (replay?.kind === 'schedule') return ofSchedule(info, replay.schedule, other);
+  return ofScenario(ask, info, replay, from, other);
+}
+
+async function ofScenario(
+  ask: RunQuery,
+  info: TraceInfo,
+  replay: Extract<ReplaySource, { kind: 'scenario' }> | undefined,
+  from: ProtocolId,
+  other: RerunSettings,
+): Promise<PreparedRerun> {
+  const { protocol, profile, seed } = other;
+  const isByHand = info.scenario === null;
+  const text = info.scenario ?? (await scenarioFromRecording(ask, info.title, protocol));
+  const scenario = isByHand ? doneByHand(info, text, protocol) : readStoredScenario(info.title, text);
+  const { bug, options: given } = optionsIn(info);
+  const planted = plantedBugsOf(protocol).find((known) => known === bug);
+  if (bug !== undefined && planted === undefined)
+    throw new Error(`“${info.title}” cannot be run with ${protocolName(protocol)}: ${lacksBug(bug)}.`);
+  const beginning = resolveClusterSetup(scenario, { protocol, profile });
+  const { options, leftOut } =
+    profile === info.profile ? takenOver(given, from, protocol, profile) : beginning;
+  const flaw = findOptionsProblem(protocol, options, info.nodes.length);
+  if (flaw !== undefined)
+    throw new Error(`This run cannot be repeated with ${protocolName(protocol)}: ${flaw.text}.`);
+  const header = createRunHeader({
+    ...{ title: againTitle(info, protocol), protocol, profile, options, seed, scenario: text },
+    nodes: scenario.cluster.nodes,
+    ...(planted === undefined ? {} : { bug: planted }),
+  });
+  const ignoredOptions = describeIgnoredOptions({ protocol, leftOut });
+  const notes = [
+    ...(isByHand ? ['The commands that were entered by hand are repeated at the same times.'] : []),
+    ...(ignoredOptions === undefined ? [] : [`${ignoredOptions}.`]),
+  ];
+  const plan = { ...other, nodes: header.nodes.length, notes };
+  if (replay !== undefined) {
+    const { forMs } = replay;
+    return {
+      ...plan,
+      simulated: true,
+      run: { kind: 'simulation', header, ...(forMs === undefined ? {} : { forMs }) },
+    };
+  }
+  assertRunsHere(scenario);
+  const run: RunPlan = { header, options, scenario, ...(planted === undefined ? {} : { bug: planted }) };
+  return { ...plan, simulated: false, run: { kind: 'processes', plan: run } };
+}
+
+/**
+ * Parses a scenario generated from manual commands. Errors omit the line and column, because there is no file
+ * to edit.
+ */
+function doneByHand({ title }: TraceInfo, text: string, protocol: ProtocolId): Scenario {
+  try {
+    return readStoredScenario(BY_HAND, text);
+  } catch (error) {
+    const why = (error as Error).message.replace(/^by-hand(?::\d+)*: /, '');
+    throw new Error(`“${title}” cannot be run with ${protocolName(protocol)}: ${why}`, { cause: error });
+  }
+}
+
+/**
+ * Carries the run's own options, which may differ from its profile, over to a new protocol. Options that only
+ * the new protocol has come from the profile.
+ */
+function takenOver(
+  given: ProtocolOptions,
+  from: ProtocolId,
+  to: ProtocolId,
+  profile: string,
+): { options: ProtocolOptions; leftOut: readonly string[] } {
+  if (from === to) return { options: given, leftOut: [] };
+  const { leftOut } = convertOptions(given, from, to);
+  const { resolve } = getProtocol(to).options;
+  return {
+    options: resolve({ ...readProfile(profile, to).options, ...partitionOptions(given, to).known }),
+    leftOut,
+  };
+}
+
+function optionsIn({ options, protocol }: TraceInfo): { bug?: string; options: ProtocolOptions } {
+  const { bug, ...given } = options as ProtocolOptions & { readonly bug?: string };
+  const resolved = getProtocol(protocol).options.resolve(given);
+  return bug === undefined ? { options: resolved } : { bug, options: resolved };
+}
+
+/** Prepares the rerun of a random schedule, which defines its own options. */
+function ofSchedule(
+  info: TraceInfo,
+  schedule: Schedule,
+  { protocol, profile, seed }: RerunSettings,
+): PreparedRerun {
+  if (profile !== info.profile)
+    throw new Error(`“${info.title}” is a random schedule. It has its own options and cannot use a profile.`);
+  const name = protocolName(protocol);
+  const flaw = flawOfSchedule(schedule, protocol);
+  if (flaw !== undefined) throw new Error(`“${info.title}” cannot be run with ${name}: ${flaw}.`);
+  const { options, leftOut } = convertOptions(schedule.options, schedule.protocol, protocol);
+  const { voters } = schedule;
+  const header: RunHeader = {
+    ...createRunHeader({
+      ...{ title: againTitle(info, protocol), protocol, profile, options, seed },
+      nodes: voters.length,
+    }),
+    nodes: [...voters],
+  };
+  const ignoredOptions = describeIgnoredOptions({ protocol, leftOut });
+  return {
+    ...{ protocol, profile, seed, nodes: voters.length, simulated: true },
+    notes: ignoredOptions === undefined ? [] : [`${ignoredOptions}.`],
+    run: { kind: 'simulation', header, schedule: { ...schedule, protocol, options, seed } },
+  };
+}
+
+function lacksBug(bug: string): string {
+  return `its planted bug, ${bug}, breaks a rule that this protocol does not have`;
+}
+
+/** Describes the first part of a schedule that the protocol does not support. */
+function flawOfSchedule({ bug, actions }: Schedule, protocol: ProtocolId): string | undefined {
+  if (bug !== null && !plantedBugsOf(protocol).some((known) => known === bug)) return lacksBug(bug);
+  for (const action of actions) {
+    const flaw = flawOfAction(action, protocol);
+    if (flaw !== undefined) return flaw;
+  }
+  return undefined;
+}
+
+function flawOfAction(action: ScheduleAction, protocol: ProtocolId): string | undefined {
+  const { refuses } = getProtocol(protocol);
+  if (action.kind === 'join') return refuses?.['change-membership'];
+  if (action.kind === 'operator') return refuses?.[action.command.kind];
+  const step =
+    action.kind === 'fault' ? { fault: action.fault } : action.kind === 'options' ? action : undefined;
+  return step === undefined
+    ? undefined
+    : findUnsupportedByProtocol(protocol, { steps: [step as Scenario['steps'][number]], expect: [] })
+        ?.message;
+}
+
+const SUFFIX = new RegExp(`, (?:again|with (?:${PROTOCOL_IDS.map(protocolName).join('|')}))$`);
+
+function againTitle({ title, protocol: from }: TraceInfo, protocol: ProtocolId): string {
+  const first = title.replace(SUFFIX, '').slice(0, 100);
+  if (from === protocol) return `${first}, again`;
+  // Drop the old protocol from a default title such as "3 Paxos nodes".
+  return `${first.replace(`${protocolName(from)} node`, 'node')}, with ${protocolName(protocol)}`;
+}

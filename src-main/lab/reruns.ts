@@ -1,0 +1,69 @@
+/** Starts reruns, either as a live run on real processes or simulated to the end. */
+import type { RerunResponse, RerunRequest, RunId } from '../api/contract.ts';
+import type { Reaper } from '../cluster/reaper.ts';
+import { simulateInChildProcess } from '../scenarios/fork.ts';
+import type { ScenarioResult } from '../scenarios/evaluate-scenario.ts';
+import { prepareRerun, type PreparedRerun } from './prepare-rerun.ts';
+import { withRunFolder } from './run-folder.ts';
+import { toTraceLimits } from './run-plans.ts';
+import type { RunManager } from './runs.ts';
+import { saveScenarioVerdict } from './scenario-verdict.ts';
+
+export class Reruns {
+  readonly #runs: RunManager;
+  readonly #reaper: Reaper;
+  /** The abort controller of each rerun in progress, with the id of its original run. */
+  readonly #inProgress = new Map<AbortController, RunId>();
+
+  constructor(runs: RunManager, reaper: Reaper) {
+    this.#runs = runs;
+    this.#reaper = reaper;
+  }
+
+  /**
+   * Starts a rerun. If it is not possible, rejects with a user-facing message before anything is started or
+   * stopped.
+   */
+  async start(asked: RerunRequest): Promise<RerunResponse> {
+    const controller = new AbortController();
+    this.#inProgress.set(controller, asked.runId);
+    try {
+      return await this.#start(asked, controller.signal);
+    } finally {
+      this.#inProgress.delete(controller);
+    }
+  }
+
+  /** Cancels the simulated reruns of a run. A cluster that has already started keeps running. */
+  cancel(runId: RunId): void {
+    for (const [controller, first] of this.#inProgress) if (first === runId) controller.abort();
+  }
+
+  async #start(asked: RerunRequest, signal: AbortSignal): Promise<RerunResponse> {
+    const { runId: first } = asked;
+    const runs = this.#runs;
+    const { run, notes } = await prepareRerun(runs.queryFunctionFor(first), asked, runs.title(first));
+    if (signal.aborted) throw new Error('The rerun was cancelled before it started.');
+    // A simulation would affect a live cluster's timing just as a second cluster would.
+    if (runs.live.has(first)) await runs.live.stop(first, 'it was run again');
+    if (run.kind === 'simulation') return { runId: await this.#simulate(run, signal), live: false, notes };
+    const { runId } = await runs.start({ ...run.plan, ...toTraceLimits(asked) }, 0);
+    return { runId, live: true, notes };
+  }
+
+  async #simulate(
+    { kind: _, header, ...how }: Extract<PreparedRerun['run'], { kind: 'simulation' }>,
+    signal: AbortSignal,
+  ): Promise<RunId> {
+    const runs = this.#runs;
+    runs.live.assertNoLiveRun();
+    const { runId } = header;
+    const result = await withRunFolder<ScenarioResult | null>(
+      (id) => runs.saved.folderOf(id),
+      (place) => simulateInChildProcess({ ...how, header, file: place(header) }, this.#reaper, signal),
+    );
+    if (result !== null) saveScenarioVerdict(runs.saved.folderOf(runId), result);
+    runs.changed();
+    return runId;
+  }
+}

@@ -1,0 +1,99 @@
+/**
+ * Saves the results of every exercise attempt on this machine as they happen, in the format that students
+ * submit.
+ */
+import { randomInt } from 'node:crypto';
+import { existsSync, renameSync } from 'node:fs';
+import path from 'node:path';
+import type { RunId } from '../api/contract.ts';
+import type { AttemptGrade } from '../exercises/model/graded.ts';
+import type { Student } from '../exercises/model/results.ts';
+import { readResults, serializeResults } from '../exercises/results-file.ts';
+import { labVersion } from '../runtime/version.ts';
+import { writeFileAtomically } from '../runtime/atomic-write.ts';
+import { readText } from '../scenarios/text-file.ts';
+
+/** The characters for seat codes, chosen so that they are not confused when read aloud. */
+const SEAT_LETTERS = 'ACDEFHJKMNPRTWXY34679';
+const SEAT_LENGTH = 4;
+
+export class StudentResultsStore {
+  readonly #file: string;
+  readonly #trash: string;
+  #student: Student | undefined;
+
+  constructor(file: string, trash: string) {
+    this.#file = file;
+    this.#trash = trash;
+  }
+
+  get student(): Student {
+    return (this.#student ??= this.#read());
+  }
+
+  has(runId: RunId): boolean {
+    return this.student.attempts.some((attempt) => attempt.runId === runId);
+  }
+
+  /** The exercises that the student has solved, excluding demonstrations. */
+  get solved(): ReadonlySet<string> {
+    const solved = this.student.attempts.filter((attempt) => attempt.solved && attempt.played === null);
+    return new Set(solved.map(({ exercise }) => exercise));
+  }
+
+  /**
+   * Returns the variant number for an exercise. It depends on the seat, and increases each time the exercise
+   * is solved.
+   */
+  variantFor(exercise: string): number {
+    const { seat, attempts } = this.student;
+    const solved = attempts.filter((one) => one.exercise === exercise && one.solved && one.played === null);
+    const ofSeat = [...seat].reduce((sum, letter) => sum + SEAT_LETTERS.indexOf(letter), 0);
+    return ofSeat + solved.length;
+  }
+
+  take(runId: RunId, graded: AttemptGrade): void {
+    const before = this.student.attempts.find((attempt) => attempt.runId === runId);
+    if (before !== undefined && gist(before) === gist(graded)) return;
+    const others = this.student.attempts.filter((attempt) => attempt !== before);
+    this.#write({ ...this.student, lab: labVersion(), attempts: [...others, { runId, ...graded }] });
+  }
+
+  name(name: string): void {
+    if (name !== this.student.name) this.#write({ ...this.student, name });
+  }
+
+  /** Moves the results to the trash, so that the next student starts from scratch. */
+  reset(): void {
+    if (existsSync(this.#file))
+      renameSync(this.#file, path.join(this.#trash, `results-${this.student.seat}.json`));
+    this.#student = undefined;
+  }
+
+  #read(): Student {
+    if (existsSync(this.#file))
+      try {
+        return readResults(this.#file, readText(this.#file));
+      } catch {
+        // The file is from a later version or was edited by hand. Keep it and start a new one.
+        renameSync(this.#file, `${this.#file}.${Date.now()}.unread`);
+      }
+    const seat = Array.from({ length: SEAT_LENGTH }, () => SEAT_LETTERS[randomInt(SEAT_LETTERS.length)]).join(
+      '',
+    );
+    const student = { seat, name: '', lab: labVersion(), attempts: [] };
+    this.#write(student);
+    return student;
+  }
+
+  #write(student: Student): void {
+    this.#student = student;
+    writeFileAtomically(this.#file, serializeResults(student));
+  }
+}
+
+/** Returns the parts of a grade that are worth saving. The rest changes with every heartbeat. */
+function gist({ solved, objectives, bonus, questions, help }: AttemptGrade): string {
+  const verdicts = [...objectives, ...bonus].map(({ verdict }) => verdict);
+  return JSON.stringify([solved, verdicts, questions, help.hints, help.isStuck]);
+}

@@ -1,0 +1,83 @@
+/** The crash points of a Raft node, identified by the rows that it writes and the messages that it sends. */
+import type { LogIndex, Message, PersistRequest, Row } from '../../consensus/replica.ts';
+import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
+import type { CrashPointMatcher } from './crash-points.ts';
+import {
+  isCandidacyRow,
+  isEntryRow,
+  isReceivedSnapshotRow,
+  isSnapshotRow,
+  isOwnSnapshotRow,
+  isVoteRow,
+  matchMessage,
+  matchPersists,
+  matchRows,
+} from './crash-point-predicates.ts';
+
+export const RAFT_CRASH_POINTS: Readonly<Record<FailpointName, CrashPointMatcher>> = {
+  receive: { at: 'deliver' },
+  'vote-before-write': { at: 'write-begin', is: matchRows(isVoteRow) },
+  'vote-in-write': { at: 'write-open', is: matchRows(isVoteRow) },
+  'vote-after-write': { at: 'write-durable', is: matchRows(isVoteRow) },
+  'vote-before-reply': { at: 'send', is: matchMessage(isGrant) },
+  'vote-after-reply': { at: 'sent', is: matchMessage(isGrant) },
+  'candidacy-before-write': { at: 'write-begin', is: matchRows(isCandidacyRow) },
+  'candidacy-after-write': { at: 'write-durable', is: matchRows(isCandidacyRow) },
+  'append-before-write': { at: 'write-begin', is: matchRows(isEntryRow) },
+  'append-in-write': { at: 'write-open', is: matchRows(isEntryRow) },
+  'append-after-write': { at: 'write-durable', is: matchRows(isEntryRow) },
+  'append-before-reply': { at: 'send', is: matchMessage(isAcknowledgement) },
+  'append-after-reply': { at: 'sent', is: matchMessage(isAcknowledgement) },
+  'truncate-before-write': { at: 'write-begin', is: matchPersists(truncates) },
+  'truncate-after-write': { at: 'write-durable', is: matchPersists(truncates) },
+  'replicate-before-send': { at: 'send', is: matchMessage(carriesEntries) },
+  'replicate-after-send': { at: 'sent', is: matchMessage(carriesEntries) },
+  'commit-before-apply': { at: 'apply' },
+  'apply-in-write': { at: 'store-open' },
+  'apply-after-write': { at: 'store-done' },
+  'answer-before-send': { at: 'answer' },
+  'answer-after-send': { at: 'answered' },
+  'snapshot-before-save': { at: 'save' },
+  'snapshot-after-save': { at: 'saved' },
+  'compact-before-write': { at: 'write-begin', is: matchRows(isOwnSnapshotRow) },
+  'compact-in-write': { at: 'write-open', is: matchRows(isOwnSnapshotRow) },
+  'compact-after-write': { at: 'write-durable', is: matchRows(isOwnSnapshotRow) },
+  'install-before-keep': { at: 'keep' },
+  'install-after-keep': { at: 'kept' },
+  'install-after-write': { at: 'write-durable', is: matchRows(isReceivedSnapshotRow) },
+  'restore-before': { at: 'restore' },
+  'restore-after': { at: 'restored' },
+  'configuration-before-write': { at: 'write-begin', is: matchRows(isConfiguration) },
+  'configuration-after-write': { at: 'write-durable', is: matchRows(isConfiguration) },
+};
+
+function isConfiguration({ space, value }: Row): boolean {
+  return space === 'log' && (value as { readonly kind?: unknown }).kind === 'configuration';
+}
+
+/**
+ * True if a write truncates conflicting entries. Compaction also deletes entries, but always together with a
+ * snapshot row.
+ */
+function truncates({ deletes, puts }: PersistRequest): boolean {
+  return deletes.some(({ space }) => space === 'log') && !puts.some(isSnapshotRow);
+}
+
+function isGrant({ type, body }: Message): boolean {
+  return type === 'RequestVoteReply' && (body as { readonly granted?: unknown }).granted === true;
+}
+
+/** True for a reply that acknowledges entries, as opposed to a heartbeat. */
+function isAcknowledgement({ type, body }: Message): boolean {
+  if (type !== 'AppendEntriesReply') return false;
+  const { success, matchIndex, prevLogIndex } = body as {
+    readonly success?: unknown;
+    readonly matchIndex: LogIndex;
+    readonly prevLogIndex: LogIndex;
+  };
+  return success === true && matchIndex > prevLogIndex;
+}
+
+function carriesEntries({ type, body }: Message): boolean {
+  return type === 'AppendEntries' && (body as { readonly entries: readonly unknown[] }).entries.length > 0;
+}

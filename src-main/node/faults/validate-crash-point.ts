@@ -1,0 +1,14 @@
+import type { ProtocolId } from '../../consensus/protocols.ts';
+import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
+import { protocolName } from '../../trace/model/protocols.ts';
+import { listCrashPoints } from './crash-points.ts';
+
+/**
+ * Returns an error message if the fault names a crash point that the protocol never reaches, and otherwise
+ * undefined.
+ */
+export function validateCrashPoint(protocol: ProtocolId, fault: object | undefined): string | undefined {
+  const { point } = (fault ?? {}) as { readonly point?: FailpointName | undefined };
+  if (point === undefined || listCrashPoints(protocol).includes(point)) return undefined;
+  return `a ${protocolName(protocol)} node never reaches the crash point ${point}`;
+}

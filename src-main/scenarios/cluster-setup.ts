@@ -1,0 +1,99 @@
+/** Resolves the protocol and options that a scenario's cluster starts with. */
+import { PROTOCOLS, type ProtocolId, type ProtocolOptions } from '../consensus/protocols.ts';
+import { plantedBugsOf } from '../node/planted-bugs.ts';
+import { isLeaderlessProtocol, protocolName } from '../trace/model/protocols.ts';
+import { findUnsupportedByPlatform, findUnsupportedByProtocol } from './language/unsupported-features.ts';
+import { flattenSteps } from './language/step.ts';
+import { partitionOptions } from './options.ts';
+import { readProfile, resolveOptions } from './profile.ts';
+import { unsupportedBugMessage, type Scenario } from './scenario.ts';
+import { FileError } from './text-file.ts';
+import { locateField } from './yaml-file.ts';
+
+export interface ClusterSetup {
+  readonly protocol: ProtocolId;
+  readonly options: ProtocolOptions;
+  /** Options from the profile or the scenario that were dropped because this protocol does not have them. */
+  readonly leftOut: readonly string[];
+}
+
+/** A protocol or profile to use instead of the one in the scenario. */
+export interface SetupOverrides {
+  readonly protocol?: ProtocolId | undefined;
+  readonly profile?: string | undefined;
+}
+
+/**
+ * Returns the protocol and options to start the cluster with. Throws {@link FileError} if the scenario uses a
+ * feature that the requested protocol lacks.
+ */
+export function resolveClusterSetup(scenario: Scenario, overrides: SetupOverrides = {}): ClusterSetup {
+  const { cluster, bug } = scenario;
+  const name = overrides.profile ?? cluster.profile;
+  const profile = readProfile(name, overrides.protocol ?? cluster.protocol);
+  const { protocol } = profile;
+  const isAsWritten = protocol === (cluster.protocol ?? readProfile(cluster.profile).protocol);
+  // The bug may have been requested separately from the scenario file, so the schema has not validated it.
+  const bugProblem =
+    bug === undefined || plantedBugsOf(protocol).includes(bug)
+      ? undefined
+      : unsupportedBugMessage(protocol, bug);
+  const why =
+    bugProblem ?? (isAsWritten ? undefined : findUnsupportedByProtocol(protocol, scenario)?.message);
+  if (why !== undefined)
+    throw new FileError(`"${scenario.title}" cannot be run with ${protocolName(protocol)}: ${why}.`);
+  if (isAsWritten) {
+    const options = resolveOptions(profile, cluster.options);
+    return { protocol, options, leftOut: profile.leftOut };
+  }
+  const { known, foreign } = partitionOptions(cluster.options, protocol);
+  const leftOut = new Set([...profile.leftOut, ...Object.keys(foreign)]);
+  return { protocol, options: resolveOptions(profile, known), leftOut: [...leftOut] };
+}
+
+/**
+ * Call this before a scenario starts on real processes.
+ * @param source the scenario's file and text, so that the error can name the line
+ * @throws FileError if a step needs something that this operating system lacks
+ */
+export function assertRunsHere(
+  { title, steps, engines }: Scenario,
+  source?: { readonly file: string; readonly text: string },
+): void {
+  const flaw = findUnsupportedByPlatform(steps, process.platform);
+  if (flaw === undefined) return;
+  const place = source === undefined ? '' : `${locateField(source.file, source.text, flaw.path)}: `;
+  const simulate = engines.includes('simulation') ? 'in the simulation (--engine simulation), or ' : '';
+  throw new FileError(
+    `${place}"${title}" cannot run on real processes on this system: ${flaw.message}. Run it ${simulate}on Linux or macOS.`,
+  );
+}
+
+/**
+ * Returns the protocols that a scenario applies to. For a planted bug, these are all protocols that support
+ * the bug and the steps. Otherwise they are the protocols named in `under` clauses or, if there are none, the
+ * scenario's own protocol.
+ */
+export function applicableProtocols({ cluster, steps, expect, bug }: Scenario): ProtocolId[] {
+  const { protocol: own } = cluster;
+  // Steps written for leaderless Paxos would wait for a leader under any other protocol.
+  if (bug !== undefined && own !== undefined && isLeaderlessProtocol(own)) return [own];
+  if (bug !== undefined)
+    return (Object.keys(PROTOCOLS) as ProtocolId[]).filter(
+      (protocol) =>
+        plantedBugsOf(protocol).includes(bug) &&
+        findUnsupportedByProtocol(protocol, { steps, expect }) === undefined,
+    );
+  const expected = [...expect, ...flattenSteps(steps).flatMap((step) => step.expect ?? [])];
+  const named = new Set(expected.flatMap(({ under }) => under ?? []));
+  return named.size > 0 ? [...named] : [readProfile(cluster.profile, cluster.protocol).protocol];
+}
+
+/** Returns a note that lists the dropped options, or undefined if none were dropped. */
+export function describeIgnoredOptions({
+  protocol,
+  leftOut,
+}: Omit<ClusterSetup, 'options'>): string | undefined {
+  if (leftOut.length === 0) return undefined;
+  return `Options ignored because ${protocolName(protocol)} does not have them: ${leftOut.join(', ')}`;
+}

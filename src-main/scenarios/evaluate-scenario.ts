@@ -1,0 +1,260 @@
+/** Computes the result of a scenario from its closed trace and the nodes' disks. Used by both engines. */
+import type { CheckProgress } from '../checks/model/verdict.ts';
+import type { AuditReport } from '../cluster/audit.ts';
+import { checkTraceFile, toRunVerdict } from '../cluster/check-trace-file.ts';
+import type { RunVerdict } from '../cluster/checker-supervisor.ts';
+import type { ProcessMemory } from '../cluster/memory-log.ts';
+import { ReaderProcess } from '../cluster/reader-process.ts';
+import { Reaper } from '../cluster/reaper.ts';
+import { writeFindings } from '../cluster/trace-writer.ts';
+import type { BallotCount } from '../trace/model/ballots.ts';
+import type { FaultId } from '../trace/model/events.ts';
+import { EXTERNAL_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
+import type { TraceInfo, TraceTotals } from '../trace/model/queries.ts';
+import { leaderlessMs } from '../trace/model/leaderless-periods.ts';
+import type { LeaderlessRow, NewFinding } from '../trace/model/rows.ts';
+import { evaluateExpectation, type RunOutcome } from './expectations.ts';
+import { appliesToProtocol, isWholeRunExpectation, type Expectation } from './language/expectation.ts';
+import type { ExpectationResult } from './performing/expectation-result.ts';
+import { unevaluatedResult } from './performing/unevaluated-expectations.ts';
+import type { Scenario } from './scenario.ts';
+
+export interface ScenarioResult {
+  ok: boolean;
+  engine: Engine;
+  protocol: string;
+  nodes: number;
+  seed: number;
+  runId: string;
+  /** Describes the step that failed and why. Null if no step failed. */
+  failure: string | null;
+  /** True if the run was stopped before all steps finished. An interrupted run is never `ok`. */
+  interrupted: boolean;
+  expectations: ExpectationResult[];
+  elections: {
+    term: number;
+    leader: string;
+    detectionMs: number;
+    campaignMs: number;
+    firstCommitMs: number | null;
+    /** The sum of the detection, campaign and first-commit times. */
+    leaderlessMs: number;
+    downtimeMs: number | null;
+  }[];
+  /**
+   * Every period in which no leader could commit, including periods that ended without an election (`term` is
+   * null).
+   */
+  leaderless: {
+    atMs: number;
+    leader: string | null;
+    /** The length of the period, or null if it lasted until the end of the run. */
+    ms: number | null;
+    endedBy: LeaderlessRow['endedBy'];
+    term: number | null;
+  }[];
+  /** Nodes that went down for a reason other than an injected fault. Absent if there were none. */
+  downUnasked?: { node: string; atMs: number; how: string; error: string | null }[];
+  /** For basic Paxos: how many of each node's ballots were chosen and how many were preempted. */
+  ballots?: BallotCount[];
+  /** Client operation counts. `lost` is null if it cannot be determined. */
+  operations: { invoked: number; acknowledged: number; failed: number; unknown: number; lost: number | null };
+  messages: { sent: number; delivered: number; dropped: number };
+  findings: { rule: string; text: string }[];
+  /** The verdict of every applicable rule, including `linearizability`. `unknown` never counts as a pass. */
+  rules: {
+    id: string;
+    verdict: 'holds' | 'violated' | 'unknown';
+    checked: number;
+    violations: number;
+    reason: string | null;
+  }[];
+  /** The memory use of each process over the whole run. Empty for a simulation. */
+  memory: readonly ProcessMemory[];
+  trace: { file: string; events: number; messages: number; complete: boolean; gaps: number };
+}
+
+export type Engine = 'process' | 'simulation';
+export const ENGINES: readonly Engine[] = ['process', 'simulation'];
+
+export interface PerformedRun {
+  readonly scenario: Scenario;
+  readonly traceFile: string;
+  readonly engine: Engine;
+  readonly failure: string | null;
+  readonly interrupted: boolean;
+  /** Results of the expectations that were evaluated while the cluster was still running. */
+  readonly met: readonly ExpectationResult[];
+  /** The time at which the steps finished. Failed whole-run expectations are reported at this time. */
+  readonly overMs?: number;
+  readonly named: Readonly<Record<string, readonly FaultId[]>>;
+  /**
+   * The verdict of the live checks, whose findings are already in the trace. If absent, the trace is checked
+   * after the run.
+   */
+  readonly verdict?: RunVerdict | undefined;
+  /** Receives progress updates while the trace is checked. */
+  readonly onChecking?: ((progress: CheckProgress) => void) | undefined;
+  /** Returns the memory use of the run's processes. Called after all other work has finished. */
+  readonly memory?: () => ProcessMemory[];
+}
+
+/**
+ * Checks a finished run and evaluates its expectations.
+ *
+ * @param audit Compares the nodes' disks with the trace.
+ */
+export async function evaluateScenario(
+  run: PerformedRun,
+  audit: (reaper: Reaper) => AuditReport | Promise<AuditReport>,
+): Promise<ScenarioResult> {
+  const reaper = new Reaper();
+  try {
+    const { onChecking: onProgress = () => undefined } = run;
+    // Start the checker process first, so that it runs in parallel while a simulation audits its disks in
+    // this process.
+    const [verdict, audited] = await Promise.all([
+      run.verdict ?? checkTraceFile(run.traceFile, reaper, { onProgress }).then(toRunVerdict),
+      Promise.resolve(reaper).then(audit),
+    ]);
+    const reader = await ReaderProcess.open(run.traceFile, reaper);
+    try {
+      const [info, totals, { elections }, { leaderless }, { faults }] = await Promise.all([
+        reader.query('info', {}),
+        reader.query('totals', {}),
+        reader.query('elections', {}),
+        reader.query('leaderless', {}),
+        reader.query('faults', {}),
+      ]);
+      const { gaps, durationNs, runId } = info;
+      const ofDisks = audited.disks.flatMap(({ stateFlaw }): NewFinding[] =>
+        stateFlaw === null
+          ? []
+          : [{ rule: 'state-machine-safety', atNs: durationNs, event: null, text: stateFlaw, events: [] }],
+      );
+      const findings = [...verdict.findings, ...ofDisks];
+      await writeFindings(run.traceFile, runId, run.verdict ? ofDisks : findings, reaper);
+      const { named } = run;
+      const doubts = verdict.rules.flatMap(({ rule, verdict, reason }) =>
+        verdict === 'unknown'
+          ? [`${rule} is unknown: ${reason ?? 'the trace does not record everything that the rule needs'}`]
+          : [],
+      );
+      const lost = lostWrites(audited, verdict);
+      const outcome = {
+        elections,
+        leaderless,
+        ballots: totals.ballots ?? [],
+        faults,
+        named,
+        audit: audited,
+        lost,
+        findings,
+        doubts,
+        gaps,
+        durationNs,
+        memory: run.memory?.() ?? [],
+      };
+      return result(run, info, totals, verdict, outcome);
+    } finally {
+      await reader.close();
+    }
+  } finally {
+    reaper.close();
+  }
+}
+
+/** True if the expectation has failed in a way that no continuation of the run could reverse. */
+function hasFailedPermanently(
+  { noFinding, acknowledgedWritesLost, gaps, memoryUnder }: Expectation,
+  { met }: ExpectationResult,
+): boolean {
+  return !met && (noFinding ?? acknowledgedWritesLost ?? gaps ?? memoryUnder) !== undefined;
+}
+
+/**
+ * Counts lost writes from the disks. If the audit is incomplete, falls back to the `acknowledged-never-lost`
+ * rule, which saw every write.
+ */
+function lostWrites({ isWhole, lost }: AuditReport, { rules }: RunVerdict): number | null {
+  if (isWhole) return lost.length;
+  const ruleVerdict = rules.find(({ rule }) => rule === 'acknowledged-never-lost');
+  return ruleVerdict?.verdict === 'holds' ? 0 : (ruleVerdict?.lostWrites ?? null);
+}
+
+function downUnasked(faults: RunOutcome['faults']): NonNullable<ScenarioResult['downUnasked']> {
+  return faults.flatMap(({ type: how, targets, fromNs, parameters }) => {
+    const { origin, error = null } = parameters as { origin?: string; error?: string };
+    return origin === EXTERNAL_ORIGIN
+      ? targets.map((node) => ({ node, atMs: fromNs / 1e6, how, error }))
+      : [];
+  });
+}
+
+function result(
+  run: PerformedRun,
+  info: TraceInfo,
+  totals: TraceTotals,
+  verdict: RunVerdict,
+  outcome: RunOutcome,
+): ScenarioResult {
+  const { elections, leaderless, lost, findings, memory } = outcome;
+  const { scenario, failure, engine, interrupted } = run;
+  const expect = scenario.expect.filter((expectation) => appliesToProtocol(expectation, info.protocol));
+  const expectations = [
+    ...run.met,
+    ...expect.filter(isWholeRunExpectation).map((expectation) => {
+      const met = evaluateExpectation(expectation, outcome);
+      if (interrupted && !hasFailedPermanently(expectation, met)) return unevaluatedResult(met.text);
+      return met.met || run.overMs === undefined ? met : { ...met, atMs: run.overMs };
+    }),
+  ];
+  const unasked = downUnasked(outcome.faults);
+  const isComplete = info.status === 'complete' && info.gaps === 0;
+  const expected = expect.flatMap(({ finding }) => finding ?? []);
+  // One violation often causes others, so with a planted bug only the expected finding is required and other
+  // findings are allowed.
+  const isPlanted = scenario.bug !== undefined && expected.length > 0;
+  const isAsFound = isPlanted || findings.every(({ rule }) => expected.some((one) => one === rule));
+  return {
+    ok: failure === null && !interrupted && expectations.every(({ met }) => met) && isComplete && isAsFound,
+    engine,
+    protocol: info.protocol,
+    nodes: info.nodes.length,
+    seed: info.seed,
+    runId: info.runId,
+    failure,
+    interrupted,
+    expectations,
+    elections: elections.map((election) => {
+      const { term, leader, detectionMs, campaignMs, firstCommitMs, downtimeMs } = election;
+      const parts = { detectionMs, campaignMs, firstCommitMs, leaderlessMs: leaderlessMs(election) };
+      return { term, leader, ...parts, downtimeMs };
+    }),
+    leaderless: leaderless.map(({ leader, fromNs, toNs, endedBy, election }) => ({
+      atMs: fromNs / 1e6,
+      leader,
+      ms: toNs === null ? null : (toNs - fromNs) / 1e6,
+      endedBy,
+      term: elections.find(({ number }) => number === election)?.term ?? null,
+    })),
+    ...(unasked.length === 0 ? {} : { downUnasked: unasked }),
+    ...(totals.ballots === undefined ? {} : { ballots: totals.ballots }),
+    operations: { ...totals.operations, lost },
+    messages: totals.messages,
+    findings: findings.map(({ rule, text }) => ({ rule, text })),
+    rules: verdict.rules.map(({ rule: id, reason = null, lostWrites: _lost, ...standing }) => ({
+      id,
+      ...standing,
+      reason,
+    })),
+    memory,
+    trace: {
+      file: run.traceFile,
+      events: info.events,
+      messages: info.messages,
+      complete: info.status === 'complete',
+      gaps: info.gaps,
+    },
+  };
+}

@@ -1,0 +1,44 @@
+/** Simulates a run from the start. This runs in a child process because it can take minutes. */
+import path from 'node:path';
+import { getProtocol, type ProtocolOptions } from '../../consensus/protocols.ts';
+import { PLANTED_BUGS } from '../../node/planted-bugs.ts';
+import type { Schedule } from '../../simulation/schedule/schedule.ts';
+import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
+import type { RunHeader } from '../../trace/trace-messages.ts';
+import type { ScenarioResult } from '../evaluate-scenario.ts';
+import { runSimulated } from '../run-simulated.ts';
+import { readStoredScenario } from '../scenario.ts';
+import { withBug } from '../with-bug.ts';
+
+/** A request to run the schedule or, if there is none, the scenario in the header. */
+export interface SimulateRequest {
+  kind: 'simulate';
+  schedule?: Schedule;
+  /** The maximum duration. Applies only to scenarios. */
+  forMs?: number;
+  header: RunHeader;
+  /** The path of the trace, in a folder reserved for this request. */
+  file: string;
+}
+
+/**
+ * Simulates the run and returns the scenario's result, or null for a schedule, which has no expectations.
+ * Rejects with a user-facing message on failure.
+ */
+export async function simulateFromStart(request: SimulateRequest): Promise<ScenarioResult | null> {
+  const { schedule, forMs, header, file } = request;
+  const folder = path.dirname(file);
+  if (schedule !== undefined) {
+    await writeSimulatedTrace(schedule, file, header, folder);
+    return null;
+  }
+  const { bug: planted, ...recorded } = header.options as ProtocolOptions & { readonly bug?: string };
+  const bug = PLANTED_BUGS.find((known) => known === planted);
+  return runSimulated({
+    scenario: withBug(readStoredScenario(header.title, header.scenario ?? ''), bug ?? 'none'),
+    options: getProtocol(header.protocol).options.resolve(recorded),
+    ...{ header, folder, traceFile: file },
+    ...(bug === undefined ? {} : { bug }),
+    ...(forMs === undefined ? {} : { forMs }),
+  });
+}

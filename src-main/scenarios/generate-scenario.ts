@@ -1,0 +1,405 @@
+/** Generates a scenario that repeats the commands and faults of a recorded run. */
+import { Document, isCollection, visit } from 'yaml';
+import { getProtocol } from '../consensus/protocols.ts';
+import type { NodeId } from '../consensus/replica.ts';
+import type { OperationTarget, RecordedCommand, RequestedMembershipChange } from '../trace/model/commands.ts';
+import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
+import { eventId } from '../trace/model/events.ts';
+import type { Fault } from '../trace/model/faults/fault.ts';
+import { isLeaderlessProtocol } from '../trace/model/protocols.ts';
+import type { TraceInfo } from '../trace/model/queries.ts';
+import { findPartitionGroups, RunStateTracker, TRACKED_EVENT_KINDS } from './run-state-tracker.ts';
+
+/** The event kinds that are needed to generate the scenario. */
+export const RECORDED_KINDS = ['run-started', 'operator', ...TRACKED_EVENT_KINDS] as const;
+
+export interface RecordedRunInput {
+  readonly info: Pick<TraceInfo, 'title' | 'nodes' | 'profile' | 'durationNs' | 'seed'>;
+  /** Set only if the protocol differs from the profile's. */
+  readonly protocol?: string;
+  /** The options that differ from the profile. */
+  readonly options: object;
+  /** The planted bug, if any. */
+  readonly bug?: string;
+  /** The events of the {@link RECORDED_KINDS}, in time order. */
+  readonly events: readonly TraceEvent[];
+}
+
+type Operator = Extract<TraceEvent, { kind: 'operator' }>;
+type Step = Record<string, unknown>;
+/**
+ * A recorded command. An external trace may lack fields, in which case the generated scenario fails
+ * validation when it is loaded.
+ */
+type CommandOfKind<Kind extends RecordedCommand['kind'] = RecordedCommand['kind']> = Extract<
+  RecordedCommand,
+  { kind: Kind }
+>;
+
+/** Returns the YAML text of a scenario that repeats the run. */
+export function generateScenarioFromRun(run: RecordedRunInput): string {
+  const { info, protocol, options, bug } = run;
+  const generator = new StepGenerator(run.events, info.nodes, protocol);
+  const steps = generator.steps();
+  const endNs = Math.max(0, info.durationNs - generator.beginNs);
+  const scenario = {
+    format: 'quorum-lab/scenario',
+    version: 1,
+    title: `${info.title} again`.slice(0, 120),
+    description: `Generated from the commands and faults of the run "${info.title}" (seed ${info.seed}).`,
+    cluster: {
+      nodes: generator.firstNodes,
+      profile: info.profile,
+      ...(protocol === undefined ? {} : { protocol }),
+      ...(Object.keys(options).length === 0 ? {} : { options }),
+      ...(generator.beginsWithLeader ? {} : { awaitLeader: false }),
+    },
+    ...(bug === undefined ? {} : { bug }),
+    steps: [...steps, { at: formatSeconds(endNs), end: 'run' }],
+    expect: [{ acknowledgedWritesLost: 0 }],
+  };
+  return toYaml(scenario);
+}
+
+/** Commands that may be issued before there is a leader. Their steps are timed from the first election. */
+const AWAITS_LEADER: ReadonlySet<string> = new Set(['workload', 'wait', 'stop-at-finding']);
+/** Commands that target specific nodes, so their effect depends on which node is the leader. */
+const NODE_TARGETING_COMMANDS: ReadonlySet<string> = new Set(['kill', 'stop', 'pause', 'inject', 'campaign']);
+
+class StepGenerator {
+  /** True if a leader was elected before the first command. */
+  readonly beginsWithLeader: boolean;
+  /**
+   * The time that step times are relative to: the first election or the first command, whichever came first.
+   */
+  readonly beginNs: Nanoseconds;
+  /** The initial number of nodes. */
+  readonly firstNodes: number;
+  /** The cluster's members at the time of the step being generated. */
+  readonly #known: Set<NodeId>;
+  /** All current and former members. */
+  readonly #allMembers: Set<NodeId>;
+  readonly #commands: readonly Operator[];
+  /** The faults started by each operator event. */
+  readonly #begun = new Map<EventId, string[]>();
+  /**
+   * Faults that were healed individually. The scenario must name them so that a `heal` step can refer to
+   * them.
+   */
+  readonly #ended = new Set<string>();
+  readonly #events: readonly TraceEvent[];
+  /** True if the protocol supports leadership transfer. */
+  readonly #supportsTransfer: boolean;
+  /** The cluster's state at the time of the step being generated. */
+  readonly #state = new RunStateTracker();
+  /** The latest term whose leader the generated steps have already established. */
+  #establishedTerm = 0;
+  /** The term and leader that result if the last requested leadership transfer succeeds. */
+  #expectedTransfer: { readonly node: NodeId; readonly term: number } | undefined;
+
+  constructor(events: readonly TraceEvent[], nodes: readonly NodeId[], protocol: string | undefined) {
+    this.#supportsTransfer =
+      protocol === undefined || getProtocol(protocol).refuses?.['transfer-leadership'] === undefined;
+    this.#events = sortRoleChangesFirst(events);
+    const started = events.find((event) => event.kind === 'run-started');
+    const first = started?.kind === 'run-started' ? started.nodes : nodes;
+    this.firstNodes = first.length;
+    this.#known = new Set(first);
+    this.#allMembers = new Set(first);
+    this.#commands = acceptedCommands(events);
+    const ledNs = servingNs(events, first, protocol);
+    const askedNs =
+      this.#commands.find(({ command }) => !AWAITS_LEADER.has((command as CommandOfKind).kind))?.atNs ??
+      ledNs;
+    this.beginsWithLeader = ledNs <= askedNs && ledNs < Infinity;
+    const beginNs = Math.min(askedNs, ledNs);
+    this.beginNs = this.beginsWithLeader ? ledNs : beginNs < Infinity ? beginNs : 0;
+    for (const event of events) {
+      if (event.kind === 'fault-started' && event.cause !== undefined)
+        this.#begun.set(event.cause, [...(this.#begun.get(event.cause) ?? []), event.fault]);
+    }
+    for (const { command } of this.#commands) {
+      const asked = command as CommandOfKind;
+      if (asked.kind === 'end-fault') this.#ended.add(asked.fault);
+    }
+  }
+
+  steps(): Step[] {
+    const asked = new Set<TraceEvent>(this.#commands);
+    const steps: Step[] = [];
+    for (const event of this.#events) {
+      this.#state.take(event);
+      if (this.beginsWithLeader && this.#establishedTerm === 0) steps.push(...this.#sameLeader());
+      if (event.kind !== 'operator' || !asked.has(event)) continue;
+      const at = formatSeconds(Math.max(0, event.atNs - this.beginNs));
+      const before = NODE_TARGETING_COMMANDS.has((event.command as CommandOfKind).kind)
+        ? this.#sameLeader()
+        : [];
+      steps.push(...[...before, ...this.#actions(event)].map((action) => ({ at, ...action })));
+    }
+    return steps;
+  }
+
+  /**
+   * Returns the steps that make the recorded leader the leader again. Elections are random, and it matters
+   * whether a command hit the leader or a follower.
+   */
+  #sameLeader(): Step[] {
+    const { leader, canTransfer } = this.#state;
+    if (leader === undefined || leader.term === this.#establishedTerm || !canTransfer) return [];
+    this.#establishedTerm = leader.term;
+    const isHanded =
+      leader.node === this.#expectedTransfer?.node && leader.term === this.#expectedTransfer.term;
+    return this.firstNodes === 1 || isHanded ? [] : [this.#takeOver(leader.node)];
+  }
+
+  /**
+   * Returns a step that makes `node` the leader. Without leadership transfer, the node starts an election
+   * instead, which it rejects if it is already the leader.
+   */
+  #takeOver(node: NodeId): Step {
+    return this.#supportsTransfer ? { transfer: node } : { campaign: node, refused: 'allowed' };
+  }
+
+  #actions(event: Operator): Step[] {
+    const command = event.command as CommandOfKind;
+    const name = (this.#begun.get(eventId(event)) ?? []).find((fault) => this.#ended.has(fault));
+    const as = name === undefined ? {} : { as: nameOf(name) };
+    switch (command.kind) {
+      case 'transfer':
+        this.#expectedTransfer = { node: String(command.node), term: (this.#state.leader?.term ?? 0) + 1 };
+        return plainAction(command);
+      case 'kill':
+      case 'stop':
+      case 'pause':
+        return [{ [command.kind]: command.node, ...as }];
+      case 'inject':
+        return [{ ...this.#fault(command.fault), ...durationField(command.forMs), ...as }];
+      case 'end-fault':
+        return this.#ends(String(command.fault));
+      case 'release':
+        return this.#releases(command);
+      case 'change-membership':
+        return [this.#changes(command)];
+      case 'add-node':
+        return [this.#changes({ kind: 'change-membership', changes: [additionOf(command)] })];
+      default:
+        return plainAction(command);
+    }
+  }
+
+  /** Converts a membership change into a step, distinguishing new nodes from promotions and demotions. */
+  #changes({ changes, transition, awaited }: CommandOfKind<'change-membership'>): Step {
+    const add: object[] = [];
+    const promote: NodeId[] = [];
+    const demote: NodeId[] = [];
+    const remove: NodeId[] = [];
+    for (const { kind, node } of changes) {
+      if (kind === 'remove') {
+        remove.push(node);
+        this.#known.delete(node);
+      } else if (!this.#known.has(node)) {
+        add.push({ node, as: kind === 'add-voter' ? 'voter' : 'learner' });
+        this.#known.add(node);
+        this.#allMembers.add(node);
+      } else if (kind === 'add-voter') promote.push(node);
+      else demote.push(node);
+    }
+    const fields = Object.entries({ add, promote, demote, remove }).filter(([, nodes]) => nodes.length > 0);
+    const how = transition === undefined || transition === 'auto' ? {} : { transition };
+    return { ...Object.fromEntries(fields), ...how, ...(awaited === false ? { awaited } : {}) };
+  }
+
+  /**
+   * Converts a fault into a step. A partition into groups uses the readable `groups` form; other faults are
+   * written as recorded.
+   */
+  #fault(fault: Fault): Step {
+    if (fault.type !== 'partition') return { fault };
+    const groups = findPartitionGroups(fault.links, [...this.#allMembers].sort());
+    return groups === undefined ? { fault } : { partition: { groups } };
+  }
+
+  /** Returns the step that heals a fault. Faults that no command started have no name and produce no step. */
+  #ends(fault: string): Step[] {
+    const isAsked = [...this.#begun.values()].some((faults) => faults.includes(fault));
+    return isAsked ? [{ heal: nameOf(fault) }] : [];
+  }
+
+  /**
+   * Converts a release command into steps. Message ids differ between runs, so messages are identified by
+   * sender, type and position in the queue.
+   */
+  #releases({ node: on, which, how }: CommandOfKind<'release'>): Step[] {
+    const fields = how === 'deliver' ? {} : { how };
+    if (!Array.isArray(which))
+      return [{ release: { on, ...(which === 'next' ? { count: 1 } : {}), ...fields } }];
+    let held = this.#state.heldBy(String(on));
+    const releases: { from: NodeId; type: string; skip: number; count: number }[] = [];
+    for (const id of which) {
+      const one = held.find(({ message }) => message === id);
+      if (one === undefined) continue;
+      const { from, type } = one;
+      const skip = held.filter((other) => other.from === from && other.type === type).indexOf(one);
+      if (how !== 'twice') held = held.filter((other) => other !== one);
+      const last = releases.at(-1);
+      const isNext = last !== undefined && skip === last.skip + (how === 'twice' ? last.count : 0);
+      if (isNext && last.from === from && last.type === type) last.count++;
+      else releases.push({ from, type, skip, count: 1 });
+    }
+    return releases.map(({ from, type, skip, count }) => ({
+      release: { on, from, messages: [type], ...(skip === 0 ? {} : { skip }), count, ...fields },
+    }));
+  }
+}
+
+/**
+ * Sorts role changes first among events with the same timestamp. In virtual time, a command that waited for a
+ * leader has the same timestamp as the election, and the trace breaks ties by source name.
+ */
+function sortRoleChangesFirst(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const rank = ({ kind }: TraceEvent): number => (kind === 'role' ? 0 : 1);
+  return events.toSorted((a, b) => a.atNs - b.atNs || rank(a) - rank(b));
+}
+
+/**
+ * Returns the time from which the cluster can serve writes: when a leader is elected or, in basic Paxos, when
+ * every node is a proposer.
+ */
+function servingNs(
+  events: readonly TraceEvent[],
+  nodes: readonly NodeId[],
+  protocol: string | undefined,
+): Nanoseconds {
+  if (protocol === undefined || !isLeaderlessProtocol(protocol))
+    return events.find((event) => event.kind === 'role' && event.to === 'leader')?.atNs ?? Infinity;
+  const since = nodes.map(
+    (node) =>
+      events.find((event) => event.kind === 'role' && event.to === 'proposer' && event.source === node)
+        ?.atNs ?? Infinity,
+  );
+  return Math.max(...since);
+}
+
+/** Returns the operator commands that the lab did not reject. */
+function acceptedCommands(events: readonly TraceEvent[]): Operator[] {
+  const asked: Operator[] = [];
+  for (const event of events) {
+    if (event.kind !== 'operator' || event.source !== 'lab') continue;
+    if (event.refused === undefined) {
+      asked.push(event);
+      continue;
+    }
+    // A rejected command is recorded twice: when it is issued and when it is rejected.
+    const text = JSON.stringify(event.command);
+    const at = asked.findLastIndex(({ command }) => JSON.stringify(command) === text);
+    if (at >= 0) asked.splice(at, 1);
+  }
+  return asked;
+}
+
+const RENAMED: Readonly<Record<string, string>> = {
+  'forget-leader': 'forgetLeader',
+  'replace-node': 'replace',
+  'remove-node': 'remove',
+  'copy-disk': 'copyDisk',
+};
+
+function askedNode({ node, only }: OperationTarget): OperationTarget {
+  return { ...(node === undefined ? {} : { node }), ...(only === true ? { only } : {}) };
+}
+
+function plainAction(command: CommandOfKind): Step[] {
+  switch (command.kind) {
+    case 'heal':
+      return [{ heal: 'all' }];
+    case 'stepping':
+      return [{ stepping: command.on === true ? 'on' : 'off' }];
+    case 'step':
+      return [{ step: 1 }];
+    case 'stable-phase':
+      return stablePhase(command);
+    case 'leave-joint':
+      return [{ leave: 'joint' }];
+    case 'workload': {
+      const { kind: _, ...workload } = command;
+      return [{ workload }];
+    }
+    case 'set-options':
+      return [{ options: command.options }];
+    case 'put':
+      return [{ put: { key: command.key, value: command.value, ...askedNode(command), awaited: false } }];
+    case 'delete':
+      return [{ delete: { key: command.key, ...askedNode(command), awaited: false } }];
+    case 'cas':
+      return [
+        {
+          cas: {
+            key: command.key,
+            from: command.expected,
+            to: command.value,
+            ...askedNode(command),
+            awaited: false,
+          },
+        },
+      ];
+    case 'get': {
+      const read = command.stale === true ? 'stale' : command.read;
+      const how = {
+        ...(read === undefined ? {} : { read }),
+        ...askedNode(command),
+      };
+      return [{ get: { key: command.key, ...how, awaited: false } }];
+    }
+    case 'resume':
+    case 'restart':
+    case 'campaign':
+    case 'snapshot':
+    case 'transfer':
+    case 'promote':
+    case 'demote':
+    case 'forget-leader':
+    case 'replace-node':
+    case 'remove-node':
+    case 'copy-disk':
+      return [{ [RENAMED[command.kind] ?? command.kind]: command.node }];
+    default:
+      // The remaining commands do not affect the cluster.
+      return [];
+  }
+}
+
+/** Converts a stable phase into a step. A phase without a time bound asserts nothing, so it is skipped. */
+function stablePhase({ healthy, boundMs, calmMs }: CommandOfKind<'stable-phase'>): Step[] {
+  if (typeof boundMs !== 'number') return [];
+  const calm = typeof calmMs === 'number' ? { noLeaderChange: formatSeconds(calmMs * 1e6) } : {};
+  return [{ stable: { healthy, commitWithin: formatSeconds(boundMs * 1e6), ...calm } }];
+}
+
+function additionOf({ node, as }: CommandOfKind<'add-node'>): RequestedMembershipChange {
+  return { kind: as === 'voter' ? 'add-voter' : 'add-learner', node };
+}
+
+/** Converts a recorded fault id such as `f3` into a fault name for the scenario. */
+function nameOf(fault: string): string {
+  return `fault-${fault.slice(1)}`;
+}
+
+function durationField(forMs: unknown): { for?: string } {
+  return typeof forMs === 'number' ? { for: formatSeconds(forMs * 1e6) } : {};
+}
+
+function formatSeconds(ns: Nanoseconds): string {
+  return `${Number((ns / 1e9).toFixed(3))}s`;
+}
+
+/** Serializes a scenario as YAML, with each step as a block and its nested values inline. */
+function toYaml(scenario: object): string {
+  const document = new Document(scenario, { aliasDuplicateObjects: false });
+  visit(document, {
+    Collection: (_, node, path) => {
+      if (path.length > 5 && isCollection(node)) node.flow = true;
+    },
+  });
+  return document.toString({ lineWidth: 0, flowCollectionPadding: true });
+}

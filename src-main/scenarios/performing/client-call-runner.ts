@@ -1,0 +1,107 @@
+/** Performs the client calls in a scenario's steps and checks their replies against the expectations. */
+import type { NodeId } from '../../consensus/replica.ts';
+import type { ClientCall } from '../../node/node-messages.ts';
+import type { Command, CommandResult } from '../../trace/model/commands.ts';
+import type { CallField, CallSpec } from '../language/calls.ts';
+import type { ScenarioStep } from '../language/step.ts';
+import type { ExpectationResult } from './expectation-result.ts';
+import type { TargetResolver } from './target-resolver.ts';
+import type { ExecuteCommand } from '../../control/command-executor.ts';
+
+type Answered = NonNullable<CommandResult['operation']>;
+
+export class ClientCallRunner {
+  readonly #cast: TargetResolver;
+  readonly #ask: ExecuteCommand;
+  readonly #met: (expectation: ExpectationResult) => void;
+  /** The value of each key after the scenario's last acknowledged write to it. */
+  readonly #written = new Map<string, string | null>();
+  readonly #inFlight = new Set<Promise<void>>();
+
+  constructor(cast: TargetResolver, ask: ExecuteCommand, met: (expectation: ExpectationResult) => void) {
+    this.#cast = cast;
+    this.#ask = ask;
+    this.#met = met;
+  }
+
+  async call(field: CallField, step: ScenarioStep): Promise<void> {
+    const form = step[field];
+    if (form === undefined) return;
+    const call = { ...callOf(field, step), ...(form.only === true ? { only: true } : {}) };
+    const node = form.node === undefined ? undefined : await this.#cast.one(form.node);
+    const written = this.#written.get(call.key);
+    const answered = this.#ask(commandOf(call, node)).then(({ operation }) => {
+      if (operation === undefined) return;
+      this.#note(call, operation);
+      this.#check(field, step, operation, written);
+    });
+    if (form.awaited !== false) {
+      await answered;
+      return;
+    }
+    const ended = answered.catch(() => undefined).finally(() => this.#inFlight.delete(ended));
+    this.#inFlight.add(ended);
+  }
+
+  /** Resolves when all calls with `awaited: false` have finished. */
+  async settled(): Promise<void> {
+    await Promise.all(this.#inFlight);
+  }
+
+  #note(call: ClientCall, { outcome }: Answered): void {
+    if (outcome !== 'ok' || call.call === 'get') return;
+    this.#written.set(call.key, call.call === 'delete' ? null : call.value);
+  }
+
+  #check(
+    field: CallField,
+    step: ScenarioStep,
+    { outcome, value, error, node }: Answered,
+    written: string | null | undefined,
+  ): void {
+    const form: Partial<CallSpec<'get'>> = { ...step[field] };
+    const actual = `${outcome}${outcome === 'ok' && field === 'get' ? `, ${shown(value)}` : ''}${error === null ? '' : ` (${error})`}${node === null ? '' : ` from ${node}`}`;
+    const what = `${field} ${form.key}${step.as === undefined ? '' : ` (${step.as})`}`;
+    if (form.outcome !== undefined)
+      this.#met({
+        text: `${what} has the outcome ${form.outcome}`,
+        met: outcome === form.outcome,
+        measured: actual,
+      });
+    if (field === 'get' && form.value !== undefined)
+      this.#met({
+        text: `${what} returns ${shown(form.value)}`,
+        met: outcome === 'ok' && value === form.value,
+        measured: actual,
+      });
+    if (form.answer !== undefined) {
+      const isCurrent = value === (written ?? null);
+      this.#met({
+        text: `${what} is ${form.answer}`,
+        met: outcome === 'ok' && isCurrent === (form.answer === 'current'),
+        measured: `${actual}; the last acknowledged write left ${shown(written ?? null)}`,
+      });
+    }
+  }
+}
+
+function shown(value: string | null): string {
+  return value === null ? 'nothing' : `"${value.length > 40 ? `${value.slice(0, 39)}…` : value}"`;
+}
+
+function callOf(field: CallField, step: ScenarioStep): ClientCall {
+  const { put, get, cas } = step;
+  if (field === 'put' && put) return { call: 'put', key: put.key, value: put.value };
+  if (field === 'cas' && cas) return { call: 'cas', key: cas.key, expected: cas.from, value: cas.to };
+  if (field === 'get' && get) {
+    const { key, read } = get;
+    if (read === 'stale') return { call: 'get', key, stale: true };
+    return read === undefined ? { call: 'get', key } : { call: 'get', key, read };
+  }
+  return { call: 'delete', key: step.delete?.key ?? '' };
+}
+
+/** Converts a client call into a command. */
+function commandOf({ call: kind, ...call }: ClientCall, node: NodeId | undefined): Command {
+  return { kind, ...call, ...(node === undefined ? {} : { node }) } as Command;
+}

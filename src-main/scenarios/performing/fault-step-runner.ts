@@ -1,0 +1,230 @@
+/** Injects and heals the faults in a scenario's steps, resolving their targets when the step runs. */
+import type { NodeId } from '../../consensus/replica.ts';
+import type { Command } from '../../trace/model/commands.ts';
+import type { FaultId } from '../../trace/model/events.ts';
+import type { Fault } from '../../trace/model/faults/fault.ts';
+import {
+  bridgePartitionLinks,
+  linksBetweenGroups,
+  majorityRingPartitionLinks,
+  linkName,
+  linksBetween,
+} from '../../trace/model/faults/links.ts';
+import { RejectedError } from '../../trace/model/rejected-error.ts';
+import type { UnresolvedFault, PartitionShape } from '../language/faults.ts';
+import { resolveLinks } from '../language/links.ts';
+import type { ReleaseSpec } from '../language/step.ts';
+import type { TargetResolver } from './target-resolver.ts';
+import type { FaultNames } from './fault-names.ts';
+import type { ClusterObserver } from '../../control/live-state.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
+import type { ExecuteCommand } from '../../control/command-executor.ts';
+
+export class FaultStepRunner {
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
+  readonly #cast: TargetResolver;
+  readonly #names: FaultNames;
+  readonly #random: () => number;
+  readonly #ask: ExecuteCommand;
+
+  constructor(
+    cluster: ControllableCluster,
+    live: ClusterObserver,
+    cast: TargetResolver,
+    names: FaultNames,
+    random: () => number,
+    ask: ExecuteCommand,
+  ) {
+    this.#cluster = cluster;
+    this.#live = live;
+    this.#cast = cast;
+    this.#names = names;
+    this.#random = random;
+    this.#ask = ask;
+  }
+
+  async begin(draft: UnresolvedFault, forMs: number | undefined, name: string | undefined): Promise<void> {
+    const ids: FaultId[] = [];
+    for (const fault of await this.faultsOf(draft)) {
+      // A paused process can still be killed, and killing a node that is already down has no effect.
+      const { fault: id } = await this.#ask(commandOf(fault, forMs));
+      if (id !== undefined) ids.push(id);
+    }
+    if (name !== undefined) this.#names.give(name, ids);
+  }
+
+  /** Heals the named faults, or all faults if `names` includes `all`. */
+  async heal(names: readonly string[]): Promise<void> {
+    if (names.includes('all')) {
+      await this.#ask({ kind: 'heal' }, { requireHealedExcept: 'nobody' });
+      return;
+    }
+    for (const name of names)
+      for (const fault of this.#names.acting(name)) await this.#ask({ kind: 'end-fault', fault });
+  }
+
+  /**
+   * Delivers, drops or duplicates held messages. Throws {@link RejectedError} if too few matching messages are
+   * held.
+   */
+  async release({ on, from, messages, count, skip = 0, newest, how }: ReleaseSpec): Promise<void> {
+    const node = await this.#cast.one(on);
+    const sender = from === undefined ? undefined : await this.#cast.one(from);
+    if (sender === undefined && messages === undefined && count === undefined && skip === 0) {
+      await this.#ask({ kind: 'release', node, which: 'all', how });
+      return;
+    }
+    const held = (this.#live.node(node)?.held ?? []).filter(
+      (message) =>
+        (sender === undefined || message.from === sender) &&
+        (messages === undefined || messages.some((type) => type === message.type)),
+    );
+    const chosen =
+      newest === true && count !== undefined
+        ? held.slice(-count)
+        : held.slice(skip, skip + (count ?? held.length));
+    const which = chosen.map(({ id }) => id);
+    if (which.length < (count ?? 1))
+      throw new RejectedError(
+        `Too few matching messages are held for ${node}: found ${which.length}${skip === 0 ? '' : ` after skipping ${skip}`}, need ${count ?? 'at least 1'}.`,
+      );
+    await this.#ask({ kind: 'release', node, which, how });
+  }
+
+  async setStepping(on: boolean): Promise<void> {
+    await this.#ask({ kind: 'stepping', on });
+  }
+
+  /** Delivers `count` messages one at a time, waiting for each to be held first. */
+  async step(count: number, msMax: number, signal?: AbortSignal): Promise<void> {
+    for (let done = 0; done < count; done++) {
+      await this.#live.until(
+        ({ state }) => state.nodes.some(({ held }) => held.length > 0) || undefined,
+        msMax,
+        signal,
+      );
+      if (signal?.aborted === true) return;
+      await this.#ask({ kind: 'step' });
+    }
+  }
+
+  /** Resolves a step's fault into concrete faults for the current state of the cluster. */
+  async faultsOf(draft: UnresolvedFault): Promise<Fault[]> {
+    switch (draft.kind) {
+      case 'whole':
+        return [draft.fault];
+      case 'node': {
+        const nodes = await this.#cast.resolve(draft.node);
+        return nodes.map((node) => ({ ...draft.fault, node }) as Fault);
+      }
+      case 'links': {
+        await this.#settle(draft.on.flatMap(({ from, to }) => [from, to]));
+        const links = resolveLinks(draft.on, this.#present, (target) => this.#cast.now(target));
+        if (links.length === 0) throw new RejectedError('No links currently match this selector.');
+        return [{ ...draft.fault, links } as Fault];
+      }
+      case 'partition':
+        return [await this.#partition(draft.shape)];
+      case 'regions':
+        return this.#between(draft.regions);
+    }
+  }
+
+  async #partition(shape: PartitionShape): Promise<Fault> {
+    const nodes = this.#present;
+    const [label, links] = await this.#cuts(shape, nodes);
+    if (links.length === 0) throw new RejectedError('This partition does not separate any nodes.');
+    return { type: 'partition', links, shape: label };
+  }
+
+  async #cuts(shape: PartitionShape, nodes: readonly NodeId[]): Promise<[shape: string, links: string[]]> {
+    if ('groups' in shape) {
+      const groups: NodeId[][] = [];
+      for (const group of shape.groups)
+        groups.push(await this.#cast.resolveAll(group.filter((target) => target !== 'rest')));
+      const rest = nodes.filter((node) => !groups.some((group) => group.includes(node)));
+      for (const [at, group] of shape.groups.entries()) if (group.includes('rest')) groups[at]?.push(...rest);
+      return [
+        `groups ${groups.map((group) => group.join(' ')).join(' | ')}`,
+        linksBetweenGroups(groups, nodes),
+      ];
+    }
+    if ('isolate' in shape) {
+      const alone = await this.#cast.resolve(shape.isolate);
+      const rest = nodes.filter((node) => !alone.includes(node));
+      return [
+        `${alone.join(' ')} isolated`,
+        linksBetweenGroups([...alone.map((node) => [node]), rest], nodes),
+      ];
+    }
+    if ('halves' in shape) {
+      const drawn = shuffled(nodes, this.#random);
+      const some = drawn.slice(0, Math.floor(nodes.length / 2));
+      return ['halves', linksBetweenGroups([some, nodes.filter((node) => !some.includes(node))], nodes)];
+    }
+    if ('ring' in shape) return ['majority ring', majorityRingPartitionLinks(nodes)];
+    if ('oneWay' in shape) {
+      const from = await this.#cast.resolve(shape.oneWay.from);
+      const to = await this.#cast.resolve(shape.oneWay.to);
+      return ['one way', linksBetween(from, to)];
+    }
+    if ('bridge' in shape) {
+      const bridge = await this.#cast.one(shape.bridge);
+      return [`bridge ${bridge}`, bridgePartitionLinks(bridge, nodes)];
+    }
+    await this.#settle(shape.links.flatMap(({ from, to }) => [from, to]));
+    return ['links', resolveLinks(shape.links, nodes, (target) => this.#cast.now(target))];
+  }
+
+  /** Returns one delay fault for each ordered pair of regions that contain nodes. */
+  #between(regions: Readonly<Record<NodeId, string>>): Fault[] {
+    const links = new Map<string, Fault & { type: 'delay' }>();
+    for (const [from, fromRegion] of Object.entries(regions))
+      for (const [to, toRegion] of Object.entries(regions)) {
+        if (from === to || fromRegion === toRegion) continue;
+        const key = `${fromRegion} ${toRegion}`;
+        const known = links.get(key);
+        if (known !== undefined) known.links.push(linkName(from, to));
+        else
+          links.set(key, {
+            type: 'delay',
+            links: [linkName(from, to)],
+            delay: { kind: 'wan', from: fromRegion, to: toRegion },
+          } as Fault & { type: 'delay' });
+      }
+    return [...links.values()];
+  }
+
+  /** Waits until all targets can be resolved. */
+  async #settle(targets: readonly (string | undefined)[]): Promise<void> {
+    for (const target of targets) if (target !== undefined) await this.#cast.resolve(target);
+  }
+
+  get #present(): NodeId[] {
+    return this.#cluster.nodes.map(({ id }) => id);
+  }
+}
+
+/**
+ * Converts a fault into a command. An untimed kill, stop or pause has a dedicated command; other faults use
+ * `inject`.
+ */
+function commandOf(fault: Fault, forMs: number | undefined): Command {
+  const { type } = fault;
+  const isPlain = type === 'stop' || type === 'pause' || (type === 'kill' && fault.point === undefined);
+  if (isPlain && forMs === undefined) return { kind: type, node: fault.node };
+  return { kind: 'inject', fault, ...(forMs === undefined ? {} : { forMs }) };
+}
+
+/** Returns a copy of the items in random order. */
+export function shuffled<T>(items: readonly T[], random: () => number): T[] {
+  const drawn = [...items];
+  for (let at = drawn.length - 1; at > 0; at--) {
+    const other = Math.floor(random() * (at + 1));
+    const held = drawn[at] as T;
+    drawn[at] = drawn[other] as T;
+    drawn[other] = held;
+  }
+  return drawn;
+}

@@ -1,0 +1,298 @@
+/** Runs a scenario's steps in order on a real or simulated cluster. */
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import { RejectedError } from '../../trace/model/rejected-error.ts';
+import type { RecordedCommand } from '../../trace/model/commands.ts';
+import type { EventId, FaultId } from '../../trace/model/events.ts';
+import { isLeaderlessProtocol } from '../../trace/model/protocols.ts';
+import type { StepDelay } from '../language/amounts.ts';
+import { appliesToProtocol, isWholeRunExpectation, type Expectation } from '../language/expectation.ts';
+import {
+  isOpenEnded,
+  getCallField,
+  hasScriptedAttempt,
+  type RepeatBlock,
+  type ScenarioStep,
+} from '../language/step.ts';
+import { currentBaseline, type ConditionBaseline } from './conditions.ts';
+import { areAllConnected, canAllPropose } from './connected.ts';
+import { describeStep } from './describe-step.ts';
+import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
+import type { ExpectationResult } from './expectation-result.ts';
+import { SoakRounds } from './soak.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
+import { pause } from '../../control/control-clock.ts';
+import { randomStreamFor, REPLACED_BY_FORK, type StepRunConfig } from './step-run-config.ts';
+import { StepExecutor, STEP_MS_MAX } from './step-executor.ts';
+import { listUnevaluated } from './unevaluated-expectations.ts';
+
+/** Thrown when a scenario cannot continue. The message names the step and the reason. */
+export class ScenarioFailedError extends Error {}
+
+/** How long to wait for the nodes to start and elect the first leader. */
+const FIRST_LEADER_MS_MAX = 60_000;
+/** The minimum pause between rounds of a `repeat` block. */
+const ROUND_MS_MIN = 1;
+
+/** The outcome of running a scenario's steps. */
+export interface StepsOutcome {
+  /** Describes the step that failed and why. Null if no step failed. */
+  readonly failure: string | null;
+  /** True if the run was stopped before its last step, or before all live expectations were evaluated. */
+  readonly interrupted: boolean;
+  /** Results of the expectations that were evaluated while the cluster was running. */
+  readonly met: readonly ExpectationResult[];
+  /**
+   * The time at which the steps finished, since the start of the run. Absent if the caller did not wait for
+   * them.
+   */
+  readonly overMs?: number;
+  /** Fault ids, keyed by the name that a step gave the fault. */
+  readonly faults: Readonly<Record<string, readonly FaultId[]>>;
+}
+
+/**
+ * Runs the steps up to `end: run`, then evaluates the final expectations that need a running cluster.
+ * `signal` aborts any wait.
+ */
+export async function runSteps(
+  play: StepRunConfig,
+  cluster: ControllableCluster,
+  live: ClusterObserver,
+): Promise<StepsOutcome> {
+  const sequencer = new StepSequencer(play, cluster, live);
+  return sequencer.perform();
+}
+
+class StepSequencer {
+  readonly #play: StepRunConfig;
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
+  readonly #actor: StepExecutor;
+  readonly #random: () => number;
+  readonly #met: ExpectationResult[] = [];
+  /** The steps and expectations that have been fully evaluated. */
+  readonly #evaluated = new Set<object>();
+  #hasEnded = false;
+  /** The time at which the first step could start. */
+  #begunMs = 0;
+
+  constructor(play: StepRunConfig, cluster: ControllableCluster, live: ClusterObserver) {
+    this.#play = play;
+    this.#cluster = cluster;
+    this.#live = live;
+    this.#random = randomStreamFor(play, 'scenario', 0);
+    this.#actor = new StepExecutor(play, cluster, live, this.#random, (met) => this.#take(met));
+  }
+
+  async perform(): Promise<StepsOutcome> {
+    const { scenario } = this.#play;
+    let failure: string | null = null;
+    try {
+      if (this.#play.isAlreadyRunning !== true) await this.#awaitStart();
+      if (!this.#isOver && scenario.workload.clients > 0) {
+        this.#actor.setWorkload(scenario.workload);
+      }
+      this.#begunMs = this.#nowMs;
+      await this.#steps(scenario.steps, '');
+      // A scripted attempt at an exercise ends with its last step, even if calls are still in flight.
+      if (!hasScriptedAttempt(scenario.steps)) await this.#actor.settled();
+    } catch (error) {
+      if (!(error instanceof ScenarioFailedError)) throw error;
+      failure = error.message;
+    }
+    const isLeft = failure === null && isOpenEnded(scenario.steps);
+    // Mark the end of the steps, so that shutdown is excluded from all metrics.
+    if (!isLeft && this.#play.signal?.reason !== REPLACED_BY_FORK) this.#record({ kind: 'end' });
+    const overMs = this.#recordedMs;
+    // Evaluate the final expectations even if a step failed, since they still describe the cluster.
+    if (!this.#isOver) await this.#expectAtEnd();
+    const left = this.#isOver ? listUnevaluated(scenario, this.#evaluated, this.#cluster.protocol) : [];
+    const interrupted = this.#isOver && (!this.#hasEnded || left.length > 0);
+    return { failure, interrupted, met: [...this.#met, ...left], overMs, faults: this.#actor.faults };
+  }
+
+  async #awaitStart(): Promise<void> {
+    const { awaitLeader } = this.#play.scenario.cluster;
+    const ready = await this.#live.until(
+      (seen) =>
+        awaitLeader
+          ? (findLeader(seen) ?? (canAllPropose(seen.state.nodes) || undefined))
+          : areAllConnected(seen.state.nodes) || undefined,
+      FIRST_LEADER_MS_MAX,
+      this.#play.signal,
+    );
+    if (ready !== undefined || this.#isOver) return;
+    const isLed = !isLeaderlessProtocol(this.#cluster.protocol);
+    const missing = awaitLeader && isLed ? 'No leader was elected' : 'Not all nodes started';
+    throw new ScenarioFailedError(`${missing} within ${FIRST_LEADER_MS_MAX / 1000} s of the start.`);
+  }
+
+  /** Runs a list of steps and returns true if the run should end. */
+  async #steps(steps: readonly ScenarioStep[], within: string): Promise<boolean> {
+    const begunMs = this.#nowMs;
+    let since = currentBaseline(this.#live);
+    for (const [at, step] of steps.entries()) {
+      const place = `${within}${at + 1}`;
+      try {
+        await this.#begin(step, begunMs, since);
+        if (this.#isOver) return true;
+        if (step.end !== undefined) {
+          this.#hasEnded = true;
+          return true;
+        }
+        // A step that only observes, or starts a call without waiting, keeps the baseline, because the
+        // previous action may still be taking effect.
+        if (!onlyObserves(step) && !isUnawaitedCall(step)) since = currentBaseline(this.#live);
+        if (await this.#step(step, place, since)) return true;
+      } catch (error) {
+        if (this.#isOver) return true;
+        if (error instanceof ScenarioFailedError) throw error;
+        const why = getErrorMessage(error);
+        throw new ScenarioFailedError(`Step ${place} (${describeStep(step)}) failed: ${why}`, {
+          cause: error,
+        });
+      }
+    }
+    return false;
+  }
+
+  /** Waits until the step is due. */
+  async #begin(step: ScenarioStep, begunMs: number, since: ConditionBaseline): Promise<void> {
+    const { signal } = this.#play;
+    if (step.at !== undefined) await pause(this.#live.clock, begunMs + step.at - this.#nowMs, signal);
+    if (step.when !== undefined)
+      await this.#actor.waitForCondition(step.when, since, step.within ?? STEP_MS_MAX);
+    if (step.after !== undefined) await pause(this.#live.clock, this.#pickDelay(step.after), signal);
+  }
+
+  /** Picks a delay in milliseconds. A fixed delay consumes no random number. */
+  #pickDelay({ min, max, unit }: StepDelay): number {
+    const drawn = min === max ? min : min + this.#random() * (max - min);
+    return unit === 'ms' ? drawn : drawn * this.#actor.options.heartbeatMs;
+  }
+
+  async #step(step: ScenarioStep, place: string, since: ConditionBaseline): Promise<boolean> {
+    if (step.repeat?.soak === true) return this.#soak(step.repeat.steps, place);
+    if (step.repeat !== undefined) return this.#repeat(step.repeat, place);
+    if (step.parallel !== undefined) {
+      const ended = await Promise.all(
+        step.parallel.map((steps, at) => this.#steps(steps, `${place}.${at + 1}.`)),
+      );
+      return ended.includes(true);
+    }
+    if (step.expect !== undefined) {
+      const number = Number.parseInt(place, 10);
+      for (const expectation of step.expect) await this.#expect(expectation, step.within, number);
+      return false;
+    }
+    await this.#attempt(step, since);
+    this.#evaluated.add(step);
+    return false;
+  }
+
+  /**
+   * Evaluates an expectation. If the run stops first, the expectation is left unevaluated instead of failing.
+   */
+  async #expect(expectation: Expectation, withinMs: number | undefined, step?: number): Promise<void> {
+    if (this.#isOver || !appliesToProtocol(expectation, this.#cluster.protocol)) return;
+    const met = await this.#actor.expect(expectation, withinMs);
+    if (this.#isOver) return;
+    this.#evaluated.add(expectation);
+    this.#take(step === undefined ? met : { ...met, step });
+  }
+
+  #take(met: ExpectationResult): void {
+    this.#met.push(met.met ? met : { ...met, atMs: this.#recordedMs });
+  }
+
+  /**
+   * Runs a step and records any rejection. A rejection fails the step unless the step's `refused` field
+   * permits it.
+   */
+  async #attempt(step: ScenarioStep, since: ConditionBaseline): Promise<void> {
+    let refusal: string | undefined;
+    try {
+      await this.#actor.act(step, since);
+    } catch (error) {
+      if (!(error instanceof RejectedError)) throw error;
+      if (!this.#actor.hasRecorded(error))
+        this.#cluster.recordOperator(
+          { kind: 'scenario-step', step: describeStep(step) },
+          'scenario',
+          error.message,
+        );
+      if (step.refused === undefined) throw error;
+      refusal = error.message;
+    }
+    if (step.refused === undefined || step.refused === 'allowed') return;
+    const isWanted =
+      step.refused === 'expected' || refusal?.toLowerCase().includes(step.refused.toLowerCase()) === true;
+    this.#take({
+      text: `${describeStep(step)} is rejected${step.refused === 'expected' ? '' : `: "${step.refused}"`}`,
+      met: refusal !== undefined && isWanted,
+      measured: refusal ?? 'it was accepted',
+    });
+  }
+
+  async #repeat(
+    { times = Infinity, for: forMs = Infinity, every, steps }: RepeatBlock,
+    place: string,
+  ): Promise<boolean> {
+    const endsMs = this.#nowMs + forMs;
+    for (let round = 1; round <= times && this.#nowMs < endsMs; round++) {
+      const begunMs = this.#nowMs;
+      if (await this.#steps(steps, `${place}.${round}.`)) return true;
+      if (round === times) break;
+      const nextMs = every === undefined ? 0 : every.min + this.#random() * (every.max - every.min);
+      const leftMs = Math.min(begunMs + nextMs, endsMs) - this.#nowMs;
+      await pause(this.#live.clock, Math.max(ROUND_MS_MIN, leftMs), this.#play.signal);
+      if (this.#isOver) return true;
+    }
+    return false;
+  }
+
+  async #soak(steps: readonly ScenarioStep[], place: string): Promise<boolean> {
+    const { forMs } = this.#play;
+    const rounds = new SoakRounds(steps, forMs === undefined ? undefined : this.#begunMs + forMs);
+    for (let round = 1; ; round++) {
+      const next = rounds.next(this.#nowMs);
+      if (next === undefined) return false;
+      if (await this.#steps(next, `${place}.${round}.`)) return true;
+    }
+  }
+
+  async #expectAtEnd(): Promise<void> {
+    const here = this.#play.scenario.expect.filter((expectation) => !isWholeRunExpectation(expectation));
+    if (here.some(({ logsIdentical }) => logsIdentical !== undefined)) {
+      this.#actor.setWorkload({ clients: 0 });
+    }
+    for (const expectation of here) await this.#expect(expectation, undefined);
+  }
+
+  get #nowMs(): number {
+    return this.#live.clock.nowMs();
+  }
+
+  /** The latest time that the recording has reached. */
+  get #recordedMs(): number {
+    return (this.#live.latest?.atNs ?? 0) / 1e6;
+  }
+
+  get #isOver(): boolean {
+    return this.#play.signal?.aborted === true;
+  }
+
+  #record(command: RecordedCommand): EventId {
+    return this.#cluster.recordOperator(command, 'scenario');
+  }
+}
+
+function onlyObserves({ wait, expect, let: names }: ScenarioStep): boolean {
+  return wait !== undefined || expect !== undefined || names !== undefined;
+}
+
+/** True if the step makes a client call with no `when` condition and does not wait for the reply. */
+function isUnawaitedCall(step: ScenarioStep): boolean {
+  const call = getCallField(step);
+  return call !== undefined && step[call]?.awaited === false && step.when === undefined;
+}

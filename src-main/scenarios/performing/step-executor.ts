@@ -1,0 +1,282 @@
+/** Executes the action of a single step. */
+import { mergeOptionChanges } from '../../consensus/protocol-definition.ts';
+import type { ProtocolOptions } from '../../consensus/protocols.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { randomStream } from '../../node/random.ts';
+import { deriveStreamSeed } from '../../node/stream-seed.ts';
+import type { Command, RecordedCommand, RequestedMembershipChange } from '../../trace/model/commands.ts';
+import type { FaultId } from '../../trace/model/events.ts';
+import type { RejectedError } from '../../trace/model/rejected-error.ts';
+import type { ParsedCondition } from '../language/condition.ts';
+import { describeCondition, describeWait } from '../language/describe-condition.ts';
+import type { Expectation } from '../language/expectation.ts';
+import type { NemesisPlan } from '../language/nemesis.ts';
+import {
+  getCallField,
+  changesMembership,
+  getStepFault,
+  type ScenarioStep,
+  type WaitFor,
+} from '../language/step.ts';
+import { toOptionChanges } from '../options.ts';
+import type { OptionOverrides } from '../options-schema.ts';
+import { CommandTimeoutError } from '../../control/command-deadline.ts';
+import { ClientCallRunner } from './client-call-runner.ts';
+import { TargetResolver } from './target-resolver.ts';
+import { ConditionEvaluator, currentBaseline, baselineAtWait, type ConditionBaseline } from './conditions.ts';
+import { StepExpectationChecker } from './step-expectation-checker.ts';
+import { FaultStepRunner } from './fault-step-runner.ts';
+import { FaultNames } from './fault-names.ts';
+import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
+import type { ExpectationResult } from './expectation-result.ts';
+import { Nemesis } from './nemesis.ts';
+import { ClusterOperator } from '../../control/operator.ts';
+import {
+  CommandExecutor,
+  type ExecuteCommand,
+  type UnrecordedParameters,
+} from '../../control/command-executor.ts';
+import { runStablePhase } from './stable-phase.ts';
+import { randomStreamFor, type StepRunConfig } from './step-run-config.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
+
+/** The default timeout of a step. */
+export const STEP_MS_MAX = 60_000;
+
+/** Step fields that send one command to each target node, paired with the command's kind. */
+const ON_ONE_NODE = [
+  ['snapshot', 'snapshot'],
+  ['campaign', 'campaign'],
+  ['forgetLeader', 'forget-leader'],
+  ['resume', 'resume'],
+  ['restart', 'restart'],
+  ['copyDisk', 'copy-disk'],
+] as const;
+
+export class StepExecutor {
+  readonly conditions: ConditionEvaluator;
+  readonly #play: StepRunConfig;
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
+  readonly #performer: CommandExecutor;
+  readonly #operator: ClusterOperator;
+  readonly #targets: TargetResolver;
+  readonly #names: FaultNames;
+  readonly #faults: FaultStepRunner;
+  readonly #caller: ClientCallRunner;
+  readonly #expectNow: StepExpectationChecker;
+  #nemeses = 0;
+  /** The options currently in effect on the nodes. */
+  options: ProtocolOptions;
+
+  constructor(
+    play: StepRunConfig,
+    cluster: ControllableCluster,
+    live: ClusterObserver,
+    random: () => number,
+    met: (expectation: ExpectationResult) => void,
+  ) {
+    this.#play = play;
+    this.options = play.options;
+    this.#cluster = cluster;
+    this.#live = live;
+    const { signal } = play;
+    this.#performer = new CommandExecutor(cluster, live);
+    this.#operator = new ClusterOperator(cluster, live);
+    this.#targets = new TargetResolver(cluster, live, this.#operator, random, signal);
+    this.#names = new FaultNames(cluster);
+    this.#faults = new FaultStepRunner(cluster, live, this.#targets, this.#names, random, this.#ask);
+    this.#caller = new ClientCallRunner(this.#targets, this.#ask, met);
+    this.conditions = new ConditionEvaluator(live, this.#targets, this.#names);
+    this.#expectNow = new StepExpectationChecker(live, cluster, this.#targets, this.conditions, signal);
+  }
+
+  /** The ids of all named faults, keyed by name. */
+  get faults(): Readonly<Record<string, readonly FaultId[]>> {
+    return this.#names.every;
+  }
+
+  /** Resolves when all calls with `awaited: false` have finished. */
+  settled(): Promise<void> {
+    return this.#caller.settled();
+  }
+
+  expect(expectation: Expectation, withinMs: number | undefined): Promise<ExpectationResult> {
+    return this.#expectNow.meet(expectation, withinMs);
+  }
+
+  /**
+   * Waits for a condition, and rejects with `CommandTimeoutError` on timeout. Events count from `position`, and
+   * operations from the start of the wait. Because the recording lags behind the run, the wait itself is
+   * recorded and only later snapshots are tested.
+   */
+  async waitForCondition(
+    condition: ParsedCondition,
+    { position }: ConditionBaseline,
+    msMax: number,
+  ): Promise<void> {
+    const since = { ...currentBaseline(this.#live), position };
+    const { signal } = this.#play;
+    const { nowNs } = this.#cluster;
+    const lookup = (alias: string): NodeId | undefined => this.#targets.now(alias)[0];
+    const until = describeCondition(condition, lookup);
+    const wait = this.#cluster.recordOperator({ kind: 'wait', until }, 'scenario');
+    const come = await this.#live.until(
+      (seen) =>
+        seen.atNs >= nowNs && this.conditions.holds(condition, baselineAtWait(since, wait, seen), seen)
+          ? true
+          : undefined,
+      msMax,
+      signal,
+    );
+    if (come === undefined && signal?.aborted !== true)
+      throw new CommandTimeoutError(
+        `Timed out after ${msMax / 1000} s waiting ${describeWait(condition, lookup)}.`,
+      );
+  }
+
+  /** Executes a step. Rejects with `RejectedError` or `CommandTimeoutError` and a user-facing message. */
+  async act(step: ScenarioStep, since: ConditionBaseline): Promise<void> {
+    const fault = getStepFault(step);
+    if (fault !== undefined) return this.#faults.begin(fault.draft, step.for, step.as);
+    const call = getCallField(step);
+    if (call !== undefined) return this.#caller.call(call, step);
+    if (step.heal !== undefined)
+      return this.#faults.heal(typeof step.heal === 'string' ? [step.heal] : step.heal);
+    if (step.release !== undefined) return this.#faults.release(step.release);
+    if (step.stepping !== undefined) return this.#faults.setStepping(step.stepping === 'on');
+    if (step.step !== undefined)
+      return this.#faults.step(step.step, step.within ?? STEP_MS_MAX, this.#play.signal);
+    if (step.nemesis !== undefined) return this.#nemesis(step.nemesis);
+    if (step.stable !== undefined)
+      return runStablePhase(step.stable, this.#cluster, this.#live, this.#targets, this.#play.signal);
+    if (step.wait !== undefined) {
+      const msMax = step.within ?? STEP_MS_MAX;
+      if ('kind' in step.wait) return this.waitForCondition(step.wait, since, msMax);
+      const { operations: atLeast } = step.wait;
+      if (atLeast === undefined) return this.#waitFor(step.wait, msMax);
+      const sentence = `${atLeast} operations acknowledged`;
+      return this.waitForCondition({ kind: 'operations', atLeast, sentence }, since, msMax);
+    }
+    if (step.workload !== undefined) return this.setWorkload(step.workload);
+    if (step.options !== undefined) return this.#setOptions(step.options, step);
+    if (step.let !== undefined) return this.#bind(step.let);
+    if (step.say !== undefined) return this.#note({ kind: 'say', text: step.say });
+    if (step.handOver !== undefined) return this.#note({ kind: 'hand-over', ...step.handOver });
+    if (step.point !== undefined) return this.#note({ kind: 'point' });
+    if (step.answer !== undefined) return this.#note({ kind: 'answer', ...step.answer });
+    if (changesMembership(step)) return this.#changeMembership(step);
+    if (step.leave !== undefined) return this.#do({ kind: 'leave-joint' }, step);
+    if (step.replace !== undefined) return this.#do({ kind: 'replace-node', node: step.replace }, step);
+    if (step.transfer !== undefined) return this.#transfer(step.transfer, step);
+    return this.#eachTarget(step);
+  }
+
+  #note(note: RecordedCommand): void {
+    this.#cluster.recordOperator(note, 'scenario');
+  }
+
+  async #eachTarget(step: ScenarioStep): Promise<void> {
+    for (const [field, kind] of ON_ONE_NODE) {
+      const target = step[field];
+      if (target === undefined) continue;
+      for (const node of await this.#targets.resolve(target)) await this.#do({ kind, node }, step);
+    }
+  }
+
+  async #bind(names: Readonly<Record<string, string>>): Promise<void> {
+    for (const [name, target] of Object.entries(names))
+      this.#targets.bind(name, await this.#targets.one(target));
+  }
+
+  /** Changes the workload. Omitted fields default to the scenario's top-level workload. */
+  setWorkload({ clients, ...changes }: NonNullable<ScenarioStep['workload']>): void {
+    const own = this.#play.scenario.workload;
+    const { perSecond = own.perSecond, keys = own.keys } = changes;
+    const { valueBytes = own.valueBytes, readRatio = own.readRatio } = changes;
+    const rate = perSecond === undefined ? {} : { perSecond };
+    const workload = { clients, ...rate, keys, valueBytes, readRatio };
+    void this.#ask({ kind: 'workload', ...(clients === 0 ? { clients } : workload) }, { workload });
+  }
+
+  async #setOptions(overrides: OptionOverrides, step: ScenarioStep): Promise<void> {
+    const options = toOptionChanges(overrides);
+    await this.#do({ kind: 'set-options', options }, step);
+    this.options = mergeOptionChanges(this.options, options);
+  }
+
+  async #nemesis(plan: NemesisPlan): Promise<void> {
+    const { signal } = this.#play;
+    const number = ++this.#nemeses;
+    const random =
+      plan.seed === undefined
+        ? randomStreamFor(this.#play, 'nemesis', number)
+        : randomStream(deriveStreamSeed(plan.seed, 'nemesis', number));
+    const nemesis = new Nemesis(this.#cluster, this.#live, this.options, this.#ask, signal);
+    await nemesis.perform(plan, random);
+  }
+
+  /**
+   * Sends all of a step's membership fields as a single change. Other multi-node steps record one operator
+   * event per node.
+   */
+  async #changeMembership(step: ScenarioStep): Promise<void> {
+    const { add = [], promote = [], transition = 'auto' } = step;
+    const demote = await this.#targets.resolveAll(step.demote ?? []);
+    const remove = await this.#targets.resolveAll(step.remove ?? []);
+    const changes: RequestedMembershipChange[] = [
+      ...add.map(({ node, as }) => ({ kind: as === 'voter' ? 'add-voter' : 'add-learner', node }) as const),
+      ...promote.map((node) => ({ kind: 'add-voter', node }) as const),
+      ...demote.map((node) => ({ kind: 'add-learner', node }) as const),
+      ...remove.map((node) => ({ kind: 'remove', node }) as const),
+    ];
+    const starts = add.map(({ node }) => node);
+    const awaited = step.awaited === false ? { awaited: false as const } : {};
+    await this.#do({ kind: 'change-membership', changes, transition, ...awaited }, step, { starts });
+  }
+
+  async #transfer(target: string, step: ScenarioStep): Promise<void> {
+    const to = await this.#targets.one(target);
+    if (to === findLeader(this.#live.latest)) return;
+    await this.#do({ kind: 'transfer', node: to }, step);
+  }
+
+  async #waitFor({ leader, caughtUp, compacted }: WaitFor, msMax: number): Promise<void> {
+    if (caughtUp !== undefined) {
+      const order = { cause: '', msMax, ...this.#ending };
+      for (const node of await this.#targets.resolve(caughtUp)) await this.#operator.caughtUp(node, order);
+      return;
+    }
+    const waited: readonly NodeId[] = compacted === undefined ? [] : await this.#targets.resolve(compacted);
+    const seen = await this.#live.until(
+      (snapshot) => {
+        if (leader !== undefined) {
+          const found = findLeader(snapshot);
+          return found !== undefined && (leader === 'any' || leader === found) ? true : undefined;
+        }
+        const { nodes } = snapshot.state;
+        return waited.every((id) => nodes.some((node) => node.id === id && node.compacted > 0)) || undefined;
+      },
+      msMax,
+      this.#play.signal,
+    );
+    if (seen === undefined) throw new CommandTimeoutError(`Timed out after ${msMax / 1000} s.`);
+  }
+
+  get #ending(): { signal?: AbortSignal } {
+    const { signal } = this.#play;
+    return signal === undefined ? {} : { signal };
+  }
+
+  /** True if this rejection has already been recorded in the trace. */
+  hasRecorded(refusal: RejectedError): boolean {
+    return this.#performer.hasRecorded(refusal);
+  }
+
+  async #do(command: Command, step: ScenarioStep, unrecorded?: UnrecordedParameters): Promise<void> {
+    await this.#ask(command, unrecorded, step.within);
+  }
+
+  readonly #ask: ExecuteCommand = (command, unrecorded = {}, msMax = STEP_MS_MAX) =>
+    this.#performer.execute(command, { origin: 'scenario', unrecorded, msMax, ...this.#ending });
+}

@@ -1,0 +1,354 @@
+/** Evaluates a step's expectations, either immediately or over an interval that starts at the step. */
+import { isMember } from '../../consensus/members.ts';
+import type { NodeId, Term } from '../../consensus/replica.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
+import { describeMembers } from '../../trace/model/members.ts';
+import type { NodeState } from '../../trace/model/state.ts';
+import { formatMilliseconds } from '../../trace/model/time-format.ts';
+import { parseWriteExpectation, IN_FLIGHT_MS, type WriteExpectation } from '../expected-writes.ts';
+import { describeCondition } from '../language/describe-condition.ts';
+import type { Expectation } from '../language/expectation.ts';
+import type { TargetResolver } from './target-resolver.ts';
+import { committedConfiguration } from '../../control/committed-configuration.ts';
+import { currentBaseline, type ConditionEvaluator } from './conditions.ts';
+import { findLeader, type ClusterObserver, type ObservedSnapshot } from '../../control/live-state.ts';
+import type { ExpectationResult } from './expectation-result.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
+import { pause } from '../../control/control-clock.ts';
+
+/** The default timeout for expectations that have no time limit of their own. */
+const DEFAULT_TIMEOUT_MS = 10_000;
+/** The longest time to wait for a recording that lags behind the run. */
+const BEHIND_MS_MAX = 60_000;
+
+/** What was recorded during an interval. */
+interface ObservedInterval {
+  readonly untilNs: Nanoseconds;
+  /** The number of acknowledged writes. */
+  readonly writes: number;
+}
+
+export class StepExpectationChecker {
+  readonly #live: ClusterObserver;
+  readonly #cluster: ControllableCluster;
+  readonly #cast: TargetResolver;
+  readonly #conditions: ConditionEvaluator;
+  readonly #signal: AbortSignal | undefined;
+
+  constructor(
+    live: ClusterObserver,
+    cluster: ControllableCluster,
+    cast: TargetResolver,
+    conditions: ConditionEvaluator,
+    signal: AbortSignal | undefined,
+  ) {
+    this.#live = live;
+    this.#cluster = cluster;
+    this.#cast = cast;
+    this.#conditions = conditions;
+    this.#signal = signal;
+  }
+
+  async meet(expectation: Expectation, withinMs: number | undefined): Promise<ExpectationResult> {
+    const { leader, leaderWithin, noLeader, logsIdentical, log } = expectation;
+    const { commitWithin, noLeaderChange, nodeDown, that, configuration } = expectation;
+    if (leader !== undefined) return this.#leader(leader, withinMs ?? DEFAULT_TIMEOUT_MS);
+    if (leaderWithin !== undefined) return this.#leaderWithin(leaderWithin);
+    if (noLeader !== undefined) return this.#noLeader(noLeader.for, noLeader.among);
+    const writes = parseWriteExpectation(expectation);
+    if (writes?.forMs !== undefined) return this.#writes(writes, writes.forMs);
+    if (logsIdentical !== undefined) return this.#logsIdentical(withinMs ?? DEFAULT_TIMEOUT_MS);
+    if (log !== undefined) return this.#log(log.node, log.terms, withinMs ?? DEFAULT_TIMEOUT_MS);
+    if (commitWithin !== undefined) return this.#commitWithin(commitWithin);
+    if (noLeaderChange?.for !== undefined) return this.#noLeaderChange(noLeaderChange.for);
+    if (nodeDown !== undefined)
+      return this.#nodeDown(nodeDown.node, nodeDown.saying, withinMs ?? DEFAULT_TIMEOUT_MS);
+    if (configuration !== undefined)
+      return this.#configuration(configuration, withinMs ?? DEFAULT_TIMEOUT_MS);
+    if (that !== undefined) {
+      const since = currentBaseline(this.#live);
+      const met = await this.#becomesTrue(
+        (seen) => this.#conditions.holds(that, since, seen),
+        withinMs ?? DEFAULT_TIMEOUT_MS,
+      );
+      return {
+        text: describeCondition(that, (alias) => this.#cast.now(alias)[0]),
+        met,
+        measured: met ? 'true' : 'never became true',
+      };
+    }
+    throw new Error('This expectation can only be evaluated after the run.');
+  }
+
+  async #leader(expected: string, withinMs: number): Promise<ExpectationResult> {
+    const is = (found: NodeId | undefined): boolean =>
+      found !== undefined && (expected === 'any' || found === expected);
+    const met = await this.#becomesTrue((seen) => is(findLeader(seen)), withinMs);
+    const found = findLeader(this.#live.latest);
+    const text = expected === 'any' ? 'there is a leader' : `${expected} is the leader`;
+    return { text, met, measured: found === undefined ? 'no leader' : `${found} is the leader` };
+  }
+
+  async #leaderWithin(withinMs: number): Promise<ExpectationResult> {
+    const text = `a leader within ${withinMs} ms`;
+    const seen = await this.#findWithin(withinMs, text, (shown, elected) => findLeader(shown) ?? elected[0]);
+    if (seen === undefined) return notRecorded(text);
+    const { found, afterMs } = seen;
+    const measured = found === undefined ? 'no leader' : `${found} after ${formatMilliseconds(afterMs)}`;
+    return { text, met: found !== undefined, measured };
+  }
+
+  async #noLeader(forMs: number, among: readonly string[] | undefined): Promise<ExpectationResult> {
+    const nodes = among === undefined ? undefined : await this.#cast.resolveAll(among);
+    const whom = nodes === undefined ? 'no node' : `none of ${nodes.join(', ')}`;
+    const text = `${whom} is leader for ${forMs} ms`;
+    const isMeant = (id: NodeId): boolean => nodes === undefined || nodes.includes(id);
+    const leads = ({ id, role, status }: NodeState): boolean =>
+      role === 'leader' && status === 'running' && isMeant(id);
+    const seen = await this.#findWithin(
+      forMs,
+      text,
+      ({ state }, elected) => elected.find(isMeant) ?? state.nodes.find(leads)?.id,
+    );
+    if (seen === undefined) return notRecorded(text);
+    const { found } = seen;
+    return { text, met: found === undefined, measured: found === undefined ? whom : `${found} was leader` };
+  }
+
+  async #writes(writes: WriteExpectation, forMs: number): Promise<ExpectationResult> {
+    if (writes.mustStop) await this.#pause(writes.graceMs);
+    const seen = await this.#observeInterval(forMs, writes.text);
+    return seen === undefined ? notRecorded(writes.text) : writes.meet(seen.writes);
+  }
+
+  /** Compares the logs of all running members. */
+  async #logsIdentical(withinMs: number): Promise<ExpectationResult> {
+    const met = await this.#becomesTrue(({ state }) => {
+      const members = this.#members(state.nodes);
+      const [first] = members;
+      return first !== undefined && members.every((node) => isSameLog(first, node));
+    }, withinMs);
+    const members = this.#members(this.#live.latest?.state.nodes ?? []);
+    const measured = members
+      .map((node) => `${node.id} ${node.lastIndex}@${lastTerm(node) ?? '–'}`)
+      .join(', ');
+    return { text: 'all running members have identical logs', met, measured };
+  }
+
+  #members(nodes: readonly NodeState[]): readonly NodeState[] {
+    const known = committedConfiguration(this.#live.latest);
+    return nodes.filter(
+      ({ id, status }) => status === 'running' && (known === undefined || isMember(known, id)),
+    );
+  }
+
+  async #log(target: string, terms: readonly number[], withinMs: number): Promise<ExpectationResult> {
+    const id = await this.#cast.one(target);
+    const termsOf = (node: NodeState | undefined): string =>
+      (node?.log ?? [])
+        .flatMap(({ first, last, term }) => Array.from({ length: last - first + 1 }, () => term))
+        .join(' ');
+    const wanted = terms.join(' ');
+    const met = await this.#becomesTrue(
+      ({ state }) => termsOf(state.nodes.find((node) => node.id === id)) === wanted,
+      withinMs,
+    );
+    const found = termsOf(this.#live.node(id)) || 'nothing';
+    return { text: `the log of ${id} has entries with terms ${wanted || '–'}`, met, measured: found };
+  }
+
+  /** Waits for a new commit and acknowledgement, ignoring operations that were already in flight. */
+  async #commitWithin(withinMs: number): Promise<ExpectationResult> {
+    const text = `a commit within ${withinMs} ms`;
+    const begunNs = this.#cluster.nowNs;
+    const fromNs = begunNs + IN_FLIGHT_MS * 1e6;
+    const endNs = begunNs + withinMs * 1e6;
+    let before: { readonly acknowledged: number; readonly commit: number } | undefined;
+    const seen = await this.#findWithin(withinMs, text, ({ atNs, state }) => {
+      const commit = Math.max(0, ...state.nodes.map((node) => node.commit));
+      const { acknowledged } = state.operations;
+      if (atNs > endNs) return undefined;
+      if (before === undefined && atNs >= fromNs) before = { acknowledged, commit };
+      const isNew = before !== undefined && acknowledged > before.acknowledged && commit > before.commit;
+      return isNew ? true : undefined;
+    });
+    if (seen === undefined) return notRecorded(text);
+    const met = seen.found === true;
+    return { text, met, measured: met ? `after ${formatMilliseconds(seen.afterMs)}` : 'none' };
+  }
+
+  async #noLeaderChange(forMs: number): Promise<ExpectationResult> {
+    const text = `no leader change for ${forMs} ms`;
+    const { position } = currentBaseline(this.#live);
+    const begunNs = this.#cluster.nowNs;
+    const seen = await this.#observeInterval(forMs, text);
+    if (seen === undefined) return notRecorded(text);
+    const elected = this.#electedSince(position, begunNs, seen.untilNs);
+    return {
+      text,
+      met: elected.length === 0,
+      measured: elected.length === 0 ? 'none' : `${elected.join(', ')} elected`,
+    };
+  }
+
+  async #nodeDown(target: string, saying: string | undefined, withinMs: number): Promise<ExpectationResult> {
+    const id = await this.#cast.one(target);
+    const matches = (node: NodeState | undefined): boolean =>
+      node !== undefined &&
+      ['failed', 'killed', 'stopped'].includes(node.status) &&
+      (saying === undefined || (node.error ?? '').toLowerCase().includes(saying.toLowerCase()));
+    const met = await this.#becomesTrue(
+      ({ state }) => matches(state.nodes.find((node) => node.id === id)),
+      withinMs,
+    );
+    const node = this.#live.node(id);
+    const text = `${id} is down${saying === undefined ? '' : ` with the error "${saying}"`}`;
+    return { text, met, measured: `${node?.status ?? 'unknown'}: ${node?.error ?? 'no error message'}` };
+  }
+
+  async #configuration(
+    { voters, learners }: { readonly voters: readonly NodeId[]; readonly learners: readonly NodeId[] },
+    withinMs: number,
+  ): Promise<ExpectationResult> {
+    const described = (some: readonly NodeId[], others: readonly NodeId[]): string =>
+      describeMembers({
+        voters: [...some].sort(),
+        learners: [...others].sort(),
+        outgoing: [],
+        learnersNext: [],
+        autoLeave: false,
+        storage: {},
+      });
+    const wanted = described(voters, learners);
+    const found = (seen: Pick<ObservedSnapshot, 'state'> | undefined): string => {
+      const known = committedConfiguration(seen);
+      if (known === undefined) return 'unknown';
+      return known.outgoing.length > 0 ? describeMembers(known) : described(known.voters, known.learners);
+    };
+    const met = await this.#becomesTrue((seen) => found(seen) === wanted, withinMs);
+    return { text: `the voters are ${wanted}`, met, measured: found(this.#live.latest) };
+  }
+
+  /** Returns the nodes that were elected between `fromNs` and `toNs`, looking at events after `position`. */
+  #electedSince(position: number, fromNs: Nanoseconds, toNs = Infinity): NodeId[] {
+    return this.#live
+      .eventsSince(position)
+      .filter(({ atNs }) => atNs >= fromNs && atNs <= toNs)
+      .filter((event) => event.kind === 'role' && event.to === 'leader')
+      .map(({ source }) => source);
+  }
+
+  /**
+   * Waits for `forMs` and resolves once that interval has been recorded. The recording lags behind the run,
+   * so both ends must be awaited. Resolves to undefined if the recording does not catch up.
+   */
+  async #observeInterval(forMs: number, text: string): Promise<ObservedInterval | undefined> {
+    const begun = await this.#recorded(this.#cluster.nowNs, text);
+    if (begun === undefined) return undefined;
+    const endNs = begun.atNs + forMs * 1e6;
+    await this.#pause((endNs - this.#cluster.nowNs) / 1e6);
+    // Timers may fire a little early.
+    const untilNs = Math.min(endNs, this.#cluster.nowNs);
+    const ended = await this.#recorded(untilNs, text);
+    return ended && { untilNs, writes: ended.writes - begun.writes };
+  }
+
+  /**
+   * Returns the first result of `look` within the next `forMs` and the time until it appeared, even if the
+   * recording delivers it late. `look` also receives the nodes elected so far. Resolves to undefined if the
+   * recording does not catch up.
+   */
+  async #findWithin<T>(
+    forMs: number,
+    text: string,
+    look: (seen: ObservedSnapshot, elected: readonly NodeId[]) => T | undefined,
+  ): Promise<{ readonly found: T | undefined; readonly afterMs: number } | undefined> {
+    const { position } = currentBaseline(this.#live);
+    const begunNs = this.#cluster.nowNs;
+    const endNs = begunNs + forMs * 1e6;
+    const find = (seen: ObservedSnapshot) => {
+      if (seen.atNs < begunNs) return undefined;
+      const elected = this.#electedSince(position, begunNs, endNs);
+      // Ignore nodes that were elected after the interval ended.
+      const later = this.#electedSince(position, endNs);
+      const nodes = seen.state.nodes.filter(({ id }) => !later.includes(id));
+      const found = look({ ...seen, state: { ...seen.state, nodes } }, elected);
+      return found === undefined ? undefined : { found, afterMs: (seen.atNs - begunNs) / 1e6 };
+    };
+    const none = { found: undefined, afterMs: forMs };
+    const soon = await this.#live.until(find, forMs, this.#signal);
+    if (soon !== undefined || this.#isEnding()) return soon ?? none;
+    // Timers may fire a little early.
+    const untilNs = Math.min(endNs, this.#cluster.nowNs);
+    const late = await this.#awaitRecording(
+      text,
+      (seen) => find(seen) ?? (seen.atNs >= untilNs ? none : undefined),
+    );
+    return late ?? (this.#isEnding() ? none : undefined);
+  }
+
+  /**
+   * Waits until the recording reaches `fromNs` and returns its time and write count. If the run is stopping,
+   * returns the latest values instead.
+   */
+  async #recorded(
+    fromNs: Nanoseconds,
+    text: string,
+  ): Promise<{ readonly atNs: Nanoseconds; readonly writes: number } | undefined> {
+    const counts = ({ atNs, state }: ObservedSnapshot) => ({
+      atNs,
+      writes: state.operations.acknowledged - (state.acknowledgedReads ?? 0),
+    });
+    const seen = await this.#awaitRecording(text, (shown) =>
+      shown.atNs >= fromNs ? counts(shown) : undefined,
+    );
+    const { latest } = this.#live;
+    return seen ?? (this.#isEnding() && latest !== undefined ? counts(latest) : undefined);
+  }
+
+  /** Returns the first result of `look` while the recording catches up with the run. */
+  #awaitRecording<T>(text: string, look: (seen: ObservedSnapshot) => T | undefined): Promise<T | undefined> {
+    // Record an event so that the recording advances even if the cluster is idle.
+    this.#cluster.recordOperator({ kind: 'wait', until: text }, 'scenario');
+    return this.#live.until(look, BEHIND_MS_MAX, this.#signal);
+  }
+
+  async #becomesTrue(is: (seen: ObservedSnapshot) => boolean, withinMs: number): Promise<boolean> {
+    const seen = await this.#live.until((latest) => (is(latest) ? true : undefined), withinMs, this.#signal);
+    return seen === true;
+  }
+
+  /** True if the run is stopping. */
+  #isEnding(): boolean {
+    return this.#signal?.aborted === true;
+  }
+
+  async #pause(ms: number): Promise<void> {
+    await pause(this.#live.clock, ms, this.#signal);
+  }
+}
+
+/** Fails an expectation that could not be observed. An unknown result never counts as a pass. */
+function notRecorded(text: string): ExpectationResult {
+  const measured = `unknown: the recording is more than ${BEHIND_MS_MAX / 1000} s behind the run`;
+  return { text, met: false, measured };
+}
+
+/** Returns the term of the last entry. For a fully compacted log, that is the snapshot's term. */
+function lastTerm({ log, snapshot }: NodeState): Term | undefined {
+  return log.at(-1)?.term ?? snapshot?.term;
+}
+
+/**
+ * Compares two logs. Hashes are compared only if both are known, because a restarted node reports its hash
+ * with its first append.
+ */
+function isSameLog(one: NodeState, other: NodeState): boolean {
+  const sameHash = one.lastHash === 0 || other.lastHash === 0 || one.lastHash === other.lastHash;
+  return (
+    one.lastIndex === other.lastIndex &&
+    lastTerm(one) === lastTerm(other) &&
+    one.commit === other.commit &&
+    sameHash
+  );
+}

@@ -1,0 +1,89 @@
+/** Resolves a scenario's node references, such as `leader` or `$old`, while it runs. */
+import { RejectedError } from '../../trace/model/rejected-error.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import type { NodeTarget } from '../language/names.ts';
+import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
+import type { ClusterOperator } from '../../control/operator.ts';
+import type { ControllableCluster } from '../../cluster/running-cluster.ts';
+
+/** How long a step that refers to the leader waits for one to be elected. */
+const LEADER_MS_MAX = 60_000;
+
+export class TargetResolver {
+  readonly #cluster: ControllableCluster;
+  readonly #live: ClusterObserver;
+  readonly #operator: ClusterOperator;
+  readonly #random: () => number;
+  readonly #signal: AbortSignal | undefined;
+  /** The aliases defined by `let` steps. */
+  readonly #bound = new Map<string, NodeId>();
+
+  constructor(
+    cluster: ControllableCluster,
+    live: ClusterObserver,
+    operator: ClusterOperator,
+    random: () => number,
+    signal: AbortSignal | undefined,
+  ) {
+    this.#cluster = cluster;
+    this.#live = live;
+    this.#operator = operator;
+    this.#random = random;
+    this.#signal = signal;
+  }
+
+  bind(name: string, node: NodeId): void {
+    this.#bound.set(name, node);
+  }
+
+  /** The nodes that are running and not paused. */
+  get up(): NodeId[] {
+    return this.#cluster.nodes.filter(({ alive, paused }) => alive && !paused).map(({ id }) => id);
+  }
+
+  /**
+   * Resolves a target to at least one node, waiting for a leader if the target depends on one. Rejects with
+   * {@link RejectedError} if no node matches.
+   */
+  async resolve(target: NodeTarget): Promise<NodeId[]> {
+    const found = await this.#find(target);
+    if (found.length === 0) throw new RejectedError(`No node currently matches "${target}".`);
+    return found;
+  }
+
+  async resolveAll(targets: readonly NodeTarget[]): Promise<NodeId[]> {
+    const found: NodeId[] = [];
+    for (const target of targets) found.push(...(await this.resolve(target)));
+    return found;
+  }
+
+  async one(target: NodeTarget): Promise<NodeId> {
+    const [first = ''] = await this.resolve(target);
+    return first;
+  }
+
+  /** Returns the nodes that match the target right now, without waiting for a leader. */
+  now(target: NodeTarget): NodeId[] {
+    const { nodes } = this.#cluster;
+    if (target === 'all') return nodes.filter(({ alive }) => alive).map(({ id }) => id);
+    if (target === 'killed') return nodes.filter(({ alive }) => !alive).map(({ id }) => id);
+    if (target === 'paused') return nodes.filter(({ paused }) => paused).map(({ id }) => id);
+    if (target === 'random') {
+      const { up } = this;
+      return up.length === 0 ? [] : [up[Math.floor(this.#random() * up.length)] ?? ''];
+    }
+    if (target.startsWith('$')) return [this.#bound.get(target)].filter((node) => node !== undefined);
+    if (target !== 'leader' && target !== 'follower' && target !== 'followers') return [target];
+    const leader = findLeader(this.#live.latest);
+    if (target === 'leader') return leader === undefined ? [] : [leader];
+    const followers = this.up.filter((id) => id !== leader && this.#live.node(id)?.role !== 'learner');
+    return target === 'follower' ? followers.slice(0, 1) : followers;
+  }
+
+  async #find(target: NodeTarget): Promise<NodeId[]> {
+    if (target !== 'leader' && target !== 'follower' && target !== 'followers') return this.now(target);
+    const ending = this.#signal === undefined ? {} : { signal: this.#signal };
+    const leader = await this.#operator.leader({ cause: '', msMax: LEADER_MS_MAX, ...ending });
+    return target === 'leader' ? [leader] : this.now(target);
+  }
+}

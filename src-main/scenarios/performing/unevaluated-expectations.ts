@@ -1,0 +1,65 @@
+/** Lists the expectations that were not evaluated because the run stopped early. They never count as met. */
+import type { ProtocolId } from '../../consensus/protocols.ts';
+import { appliesToProtocol, isWholeRunExpectation, type Expectation } from '../language/expectation.ts';
+import { getCallField, type ScenarioStep } from '../language/step.ts';
+import type { Scenario } from '../scenario.ts';
+import { describeStep, formatStepField } from './describe-step.ts';
+import type { ExpectationResult } from './expectation-result.ts';
+
+export function unevaluatedResult(text: string): ExpectationResult {
+  return { text, met: false, measured: 'not evaluated: the run was stopped first', judged: false };
+}
+
+/**
+ * Returns a result for each expectation that has not been evaluated.
+ *
+ * @param judged The steps and expectations that were evaluated.
+ */
+export function listUnevaluated(
+  { steps, expect }: Scenario,
+  evaluated: ReadonlySet<object>,
+  protocol: ProtocolId,
+): ExpectationResult[] {
+  const isLeft = (expectation: Expectation): boolean =>
+    appliesToProtocol(expectation, protocol) && !evaluated.has(expectation);
+  const inSteps = steps.flatMap((step, at) =>
+    ofStep(step, evaluated, isLeft).map((text) => ({ ...unevaluatedResult(text), step: at + 1 })),
+  );
+  const atEnd = expect.filter((expectation) => !isWholeRunExpectation(expectation) && isLeft(expectation));
+  return [...inSteps, ...atEnd.map((expectation) => unevaluatedResult(nameOf(expectation)))];
+}
+
+function ofStep(
+  step: ScenarioStep,
+  evaluated: ReadonlySet<object>,
+  isLeft: (expectation: Expectation) => boolean,
+): string[] {
+  const { expect = [], refused, repeat, parallel = [] } = step;
+  const inner = [...(repeat?.steps ?? []), ...parallel.flat()];
+  const within = inner.flatMap((each) => ofStep(each, evaluated, isLeft));
+  const expected = expect.filter(isLeft).map(nameOf);
+  if (evaluated.has(step)) return [...expected, ...within];
+  const isRefused = refused !== undefined && refused !== 'allowed';
+  const own = isRefused
+    ? [`${describeStep(step)} is rejected`]
+    : checksReply(step)
+      ? [describeStep(step)]
+      : [];
+  return [...own, ...expected, ...within];
+}
+
+function checksReply(step: ScenarioStep): boolean {
+  const field = getCallField(step);
+  const form: object = (field === undefined ? undefined : step[field]) ?? {};
+  return ['outcome', 'value', 'answer'].some(
+    (name) => (name !== 'value' || field === 'get') && (form as Record<string, unknown>)[name] !== undefined,
+  );
+}
+
+/** Formats an expectation in nearly the same syntax as the file. */
+function nameOf({ under: _, ...expectation }: Expectation): string {
+  return Object.entries(expectation)
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value]) => formatStepField(name, value))
+    .join(', ');
+}

@@ -1,0 +1,103 @@
+/** Tracks the leader and the held messages while the events of a recorded run are replayed. */
+import type { NodeId } from '../consensus/replica.ts';
+import type { EventKind, FaultId, TraceEvent } from '../trace/model/events.ts';
+import { linksBetweenGroups, parseLinkName, linkName } from '../trace/model/faults/links.ts';
+import { blocksMessages } from '../trace/model/faults/blocking.ts';
+
+/** The event kinds that {@link RunStateTracker} needs. */
+export const TRACKED_EVENT_KINDS = [
+  'role',
+  'process-exited',
+  'process-paused',
+  'hold',
+  'release',
+  'fault-started',
+  'fault-ended',
+] as const satisfies readonly EventKind[];
+
+type Hold = Extract<TraceEvent, { kind: 'hold' }>;
+
+/** Whether the fault can block a leadership transfer. A partition into groups leaves a majority's leader connected to its group; a bridge or a ring may not. */
+function blocksTransfer(fault: Extract<TraceEvent, { kind: 'fault-started' }>): boolean {
+  const { type, targets } = fault;
+  if (type !== 'partition') return type === 'clock-freeze' || blocksMessages(fault);
+  const nodes = targets.flatMap((link) => Object.values(parseLinkName(link)) as NodeId[]);
+  return findPartitionGroups(targets, [...new Set(nodes)]) === undefined;
+}
+
+export class RunStateTracker {
+  #leader: { readonly node: NodeId; readonly term: number } | undefined;
+  readonly #held = new Map<NodeId, Hold[]>();
+  readonly #stopping = new Set<FaultId>();
+
+  /** The most recently elected leader, unless it has since stepped down, exited or been paused. */
+  get leader(): { readonly node: NodeId; readonly term: number } | undefined {
+    return this.#leader;
+  }
+
+  get canTransfer(): boolean {
+    return this.#stopping.size === 0;
+  }
+
+  /** Returns the messages held for this node, oldest first. */
+  heldBy(node: NodeId): readonly Hold[] {
+    return this.#held.get(node) ?? [];
+  }
+
+  /** Applies an event. Events must be passed in time order. */
+  take(event: TraceEvent): void {
+    switch (event.kind) {
+      case 'role':
+        if (event.to === 'leader') this.#leader = { node: event.source, term: event.term };
+        else this.#leaves(event.source);
+        return;
+      case 'process-exited':
+        this.#held.delete(event.node);
+        this.#leaves(event.node);
+        return;
+      case 'process-paused':
+        this.#leaves(event.node);
+        return;
+      case 'hold':
+        this.#held.set(event.source, [...this.heldBy(event.source), event]);
+        return;
+      case 'release':
+        if (event.how !== 'twice')
+          this.#held.set(
+            event.source,
+            this.heldBy(event.source).filter(({ message }) => message !== event.message),
+          );
+        return;
+      case 'fault-started':
+        if (blocksTransfer(event)) this.#stopping.add(event.fault);
+        return;
+      case 'fault-ended':
+        this.#stopping.delete(event.fault);
+        return;
+      default:
+    }
+  }
+
+  #leaves(node: NodeId): void {
+    if (this.#leader?.node === node) this.#leader = undefined;
+  }
+}
+
+/**
+ * Returns the groups that the blocked links divide the nodes into, or undefined if the links do not form a
+ * clean partition.
+ */
+export function findPartitionGroups(
+  links: readonly string[],
+  nodes: readonly NodeId[],
+): NodeId[][] | undefined {
+  const groups = new Map<string, NodeId[]>();
+  for (const node of nodes) {
+    const cutFrom = nodes.filter((other) => links.includes(linkName(node, other))).join(' ');
+    groups.set(cutFrom, [...(groups.get(cutFrom) ?? []), node]);
+  }
+  const found = [...groups.values()];
+  const cuts = linksBetweenGroups(found, nodes);
+  const isSame = cuts.length === links.length && cuts.every((cut) => links.includes(cut));
+  return isSame ? found : undefined;
+}

@@ -1,0 +1,227 @@
+/** Runs a scenario in virtual time and passes each event to a callback as it happens. */
+import type { OptionChanges, ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
+import type { NodeId } from '../consensus/replica.ts';
+import type { PlantedBug } from '../node/planted-bugs.ts';
+import { getErrorMessage } from '../runtime/error-message.ts';
+import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
+import type { SimulatedEnvironment, ForkOrigin } from '../simulation/schedule/schedule.ts';
+import { eventId, type TraceEvent } from '../trace/model/events.ts';
+import { isNotable, NOTABLE_KINDS } from '../trace/model/notable.ts';
+import { initialState, reduce, STATE_KINDS } from '../trace/model/reducer.ts';
+import { LiveState, type ObservedSnapshot } from '../control/live-state.ts';
+import { formatTimestamp } from '../trace/model/time-format.ts';
+import { runSteps, type StepsOutcome } from './performing/run-steps.ts';
+import { REPLACED_BY_FORK } from './performing/step-run-config.ts';
+import { isSoak } from './performing/soak.ts';
+import { operationTimeoutMs } from './run-scenario.ts';
+import { readStoredScenario, type Scenario } from './scenario.ts';
+import { withBug } from './with-bug.ts';
+import { SimulatedCluster } from '../control/simulated/simulated-cluster.ts';
+
+export interface VirtualRunPlan {
+  readonly scenario: Scenario;
+  readonly nodes: readonly NodeId[];
+  /** Defaults to Raft. */
+  readonly protocol?: ProtocolId;
+  readonly options: ProtocolOptions;
+  readonly seed: number;
+  readonly bug?: PlantedBug;
+  /** Network and disk latencies while no fault is active. Defaults to loopback speed and a fast disk. */
+  readonly environment?: SimulatedEnvironment;
+  readonly signal?: AbortSignal;
+  /** The virtual time after which the run is stopped, or the duration of a soak test. */
+  readonly forMs?: number;
+  /** The forks to apply, in time order. Each one changes the run from its time onwards. */
+  readonly forks?: readonly VirtualFork[];
+}
+
+/** The changes that a fork makes to a run. Recorded as the command of an operator event. */
+export interface VirtualFork {
+  readonly kind: 'fork';
+  readonly from: ForkOrigin;
+  readonly options?: OptionChanges;
+  /** The seed for all random choices after the fork. */
+  readonly seed?: number;
+  /** The text of a scenario that replaces the remaining steps. */
+  readonly scenario?: string;
+  /** The maximum duration after the fork. */
+  readonly forMs?: number;
+}
+
+/** Thrown if the scenario ends before the time of a fork. */
+export class EndedBeforeForkError extends RangeError {}
+
+/** The scenario that is currently running. A fork can replace it. */
+interface ActiveScenario {
+  readonly scenario: Scenario;
+  readonly ended: AbortController;
+  readonly signal: AbortSignal;
+  readonly performing: Promise<StepsOutcome>;
+  isOver: boolean;
+}
+
+const ORIGIN = 'fork';
+const YIELD_INTERVAL_MS = 50;
+/** How many simulation steps run between reads of the real clock, which are slow compared with a step. */
+const STEPS_PER_CLOCK_READ = 100;
+
+export class VirtualRun {
+  readonly cluster: SimulatedCluster;
+  readonly #plan: VirtualRunPlan;
+  readonly #onEvent: (event: TraceEvent) => void;
+  readonly #live: LiveState;
+  readonly #seen: ObservedSnapshot & { notable: ObservedSnapshot['notable'] };
+  /** True if a waiting step may be affected by events since the last snapshot was published. */
+  #hasChanges = false;
+  #isWoken = true;
+  #failure: string | undefined;
+  #part: ActiveScenario | undefined;
+  #forked = 0;
+  /** Cancels the timer that ends the run. */
+  #cancelEnd: () => void = () => undefined;
+
+  /** @param onEvent Receives every event, in order. */
+  constructor(plan: VirtualRunPlan, onEvent: (event: TraceEvent) => void) {
+    this.#plan = plan;
+    this.#onEvent = onEvent;
+    const { nodes, protocol = 'raft', options, seed, environment } = plan;
+    const bug = SIMULATED_BUGS.find((known) => known === plan.bug);
+    this.#seen = { atNs: 0, state: initialState(nodes), notable: [] };
+    this.cluster = new SimulatedCluster(
+      {
+        ...{ nodes, protocol, options, seed, operationTimeoutMs: operationTimeoutMs(options, plan.scenario) },
+        ...(bug === undefined ? {} : { bug }),
+        ...(environment === undefined ? {} : { environment }),
+      },
+      {
+        event: (event) => this.#take(event),
+        woken: () => (this.#isWoken = true),
+        failed: (node, error) => {
+          // Failures are expected with a planted bug. The node stays down, as a real process would.
+          if (bug !== undefined) return;
+          this.#failure ??= `${node} violated an internal invariant: ${getErrorMessage(error)}`;
+        },
+      },
+    );
+    this.#live = new LiveState(this.cluster.clock);
+  }
+
+  /**
+   * Runs the scenario. Virtual time advances only while every step is waiting. Rejects with a RangeError if
+   * the run ends before a fork.
+   *
+   * @returns The outcome and the last scenario that ran.
+   */
+  async perform(): Promise<{ scenario: Scenario; performed: StepsOutcome; reason: string }> {
+    const { scenario, forMs, forks = [] } = this.#plan;
+    this.cluster.start(forMs === undefined ? {} : { forMs });
+    // Fork 1 ns later, so that events exactly at the fork time belong to the original run.
+    for (const fork of forks) this.cluster.at(fork.from.atNs + 1, () => this.#applyFork(fork));
+    this.#begin(scenario, forMs);
+    this.#publish();
+    for (;;) {
+      await drained();
+      if (this.#part?.isOver !== false) break;
+      this.#advance();
+    }
+    const part = this.#part;
+    if (part === undefined) throw new Error('no scenario is running');
+    if (this.#forked < forks.length)
+      throw new EndedBeforeForkError(
+        `The scenario finished at ${formatTimestamp(this.cluster.nowNs)}. Fork the run at an earlier time.`,
+      );
+    const performed = await part.performing;
+    const failure = performed.failure ?? this.#failure ?? null;
+    const reason = failure ?? (part.signal.aborted ? 'stopped by the user' : 'the scenario finished');
+    this.cluster.stop(reason);
+    return { scenario: part.scenario, performed: { ...performed, failure }, reason };
+  }
+
+  #begin(scenario: Scenario, forMs: number | undefined): void {
+    const { seed, signal: given } = this.#plan;
+    const before = this.#part;
+    const ended = new AbortController();
+    const signal = given === undefined ? ended.signal : AbortSignal.any([ended.signal, given]);
+    // A scenario started by a fork gets its own random streams.
+    const of = before === undefined ? '' : ` ${this.#forked}`;
+    const play = {
+      ...{ scenario, seed, signal, options: this.cluster.options },
+      stream: (purpose: string, number: number) => this.cluster.stream(`${purpose}${of}`, number),
+      ...(forMs === undefined ? {} : { forMs }),
+      ...(before === undefined ? {} : { isAlreadyRunning: true as const }),
+    };
+    const performing =
+      before === undefined
+        ? runSteps(play, this.cluster, this.#live)
+        : // Start after the events so far have been published.
+          Promise.resolve().then(() => runSteps(play, this.cluster, this.#live));
+    const part: ActiveScenario = { scenario, ended, signal, performing, isOver: false };
+    this.#part = part;
+    // A rejection is reported by `perform`, which awaits this promise.
+    performing.then(
+      () => (part.isOver = true),
+      () => (part.isOver = true),
+    );
+    if (!isSoak(scenario.steps)) this.#endAfter(forMs);
+    before?.ended.abort(REPLACED_BY_FORK);
+  }
+
+  #endAfter(ms: number | undefined): void {
+    this.#cancelEnd();
+    const { ended } = this.#part ?? {};
+    this.#cancelEnd = ms === undefined ? () => undefined : this.cluster.clock.after(ms, () => ended?.abort());
+  }
+
+  /** Applies a fork at the current time. Throws a RangeError if its options are invalid. */
+  #applyFork(fork: VirtualFork): void {
+    if (this.#part?.isOver !== false) return;
+    this.#isWoken = true;
+    this.#forked++;
+    const { options, seed, scenario, forMs } = fork;
+    const flaw = options === undefined ? undefined : this.cluster.validateOptionChanges(options);
+    if (flaw !== undefined) throw new RangeError(`The option ${flaw}.`);
+    this.cluster.recordOperator(fork, ORIGIN);
+    if (seed !== undefined) this.cluster.reseed(seed);
+    if (options !== undefined)
+      this.cluster.setOptions(options, this.cluster.recordOperator({ kind: 'set-options', options }, ORIGIN));
+    if (scenario !== undefined)
+      this.#begin(withBug(readStoredScenario('fork', scenario), this.#plan.bug ?? 'none'), forMs);
+    else if (forMs !== undefined) this.#endAfter(forMs);
+  }
+
+  /**
+   * Advances virtual time until a waiting step can continue, or until it is time to yield. The loop blocks
+   * the event loop, including Ctrl-C.
+   */
+  #advance(): void {
+    this.#isWoken = false;
+    const untilMs = performance.now() + YIELD_INTERVAL_MS;
+    for (let advanced = 1; !this.#isWoken; advanced++) {
+      this.cluster.advance();
+      if (this.#hasChanges && this.#live.waited) this.#publish();
+      if (advanced % STEPS_PER_CLOCK_READ === 0 && performance.now() > untilMs) return;
+    }
+    if (this.#hasChanges) this.#publish();
+  }
+
+  #publish(): void {
+    this.#hasChanges = false;
+    this.#seen.atNs = this.cluster.nowNs;
+    if (this.#live.take(this.#seen)) this.#isWoken = true;
+    this.#seen.notable = [];
+  }
+
+  #take(event: TraceEvent): void {
+    this.#onEvent(event);
+    const isNotableEvent = NOTABLE_KINDS.has(event.kind) && isNotable(event);
+    if (isNotableEvent) this.#seen.notable.push({ id: eventId(event), event, text: '' });
+    if (!isNotableEvent && !STATE_KINDS.has(event.kind)) return;
+    reduce(this.#seen.state, event);
+    this.#hasChanges = true;
+  }
+}
+
+/** Resolves after all pending microtasks have run. */
+function drained(): Promise<void> {
+  return new Promise((resolve) => setImmediate(resolve));
+}

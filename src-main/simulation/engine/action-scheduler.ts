@@ -1,0 +1,157 @@
+/**
+ * Executes a schedule's actions at their planned times, by injecting faults and sending operator commands.
+ */
+import type { OptionChanges } from '../../consensus/protocols.ts';
+import type { NodeId, OperatorInput } from '../../consensus/replica.ts';
+import type { EventId, EventPayload } from '../../trace/model/events.ts';
+import type { Fault } from '../../trace/model/faults/fault.ts';
+import type {
+  ScheduleAction,
+  PlannedMembershipChange,
+  PlannedCommand,
+  NodeRef,
+} from '../schedule/schedule.ts';
+import { isLegacyFault } from '../version-1/actions.ts';
+import type { LegacyFaults } from '../version-1/faults.ts';
+import type { SimulatedFaults } from './simulated-faults.ts';
+import { resolveFaultTargets } from './resolve-fault-targets.ts';
+import type { SimNode } from './sim-node.ts';
+import type { VirtualTimeline } from './timeline.ts';
+
+export interface ActionEnvironment {
+  readonly timeline: VirtualTimeline;
+  readonly book: SimulatedFaults;
+  readonly oldFaults: LegacyFaults;
+  readonly nodes: ReadonlyMap<NodeId, SimNode>;
+  readonly resolve: (node: NodeRef) => NodeId;
+  /** Returns the current leader as an operator would see it, or undefined if there is none. */
+  readonly leader: () => SimNode | undefined;
+  /** True if a quorum with intact disks remains without this node's disk. */
+  readonly mayLose: (node: SimNode) => boolean;
+  /** Starts a node that is not in any configuration. */
+  readonly join: (id: NodeId, cause: EventId) => void;
+  /** Changes the options of all nodes. */
+  readonly setOptions: (changes: OptionChanges, cause: EventId) => void;
+  /** Switches all randomness to a new seed. */
+  readonly reseed: (seed: number) => void;
+  readonly record: (payload: EventPayload, cause?: EventId) => EventId;
+}
+
+type Of<K extends ScheduleAction['kind']> = ScheduleAction & { readonly kind: K };
+
+/** How many times, and at what interval, an operator command is tried while its target is unavailable. */
+const ATTEMPTS_MAX = 8;
+const RETRY_NS = 40e6;
+
+export class ActionScheduler {
+  readonly #world: ActionEnvironment;
+  #isClosed = false;
+
+  constructor(world: ActionEnvironment) {
+    this.#world = world;
+  }
+
+  schedule(actions: readonly ScheduleAction[]): void {
+    for (const action of actions) this.#world.timeline.at(action.atNs, () => this.#act(action));
+  }
+
+  /** Stops executing actions, unless a fork resumes them. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
+  #act(action: ScheduleAction): void {
+    if (action.kind === 'fork' && action.endsStablePhase) this.#isClosed = false;
+    if (this.#isClosed && action.kind !== 'fork') return;
+    if (isLegacyFault(action)) {
+      this.#world.oldFaults.begin(action);
+      return;
+    }
+    switch (action.kind) {
+      case 'fault':
+        this.#inject(action);
+        return;
+      case 'join':
+        this.#world.join(action.node, this.#ask({ kind: 'join', node: action.node }));
+        return;
+      case 'operator':
+        this.#operate(action.command, ATTEMPTS_MAX);
+        return;
+      case 'options':
+        this.#world.setOptions(action.options, this.#ask({ kind: 'set-options', options: action.options }));
+        return;
+      case 'fork':
+        this.#ask({
+          kind: 'fork',
+          from: action.from,
+          ...(action.seed !== undefined && { seed: action.seed }),
+        });
+        if (action.seed !== undefined) this.#world.reseed(action.seed);
+    }
+  }
+
+  #inject({ fault: planned, forNs }: Of<'fault'>): void {
+    const { book, resolve } = this.#world;
+    const fault = resolveFaultTargets(planned, resolve);
+    const refused = this.#checkDiskWipe(fault) ?? book.refusalOf(fault);
+    const command = { kind: 'inject', fault, ...(forNs !== undefined && { forMs: forNs / 1e6 }) };
+    const cause = this.#ask(command, refused);
+    if (refused === undefined) book.inject(fault, cause, forNs, 'death');
+  }
+
+  /** Rejects a disk wipe that would leave no quorum with intact disks, which no protocol can survive. */
+  #checkDiskWipe(fault: Fault): string | undefined {
+    if (fault.type !== 'wiped-disk') return undefined;
+    const node = this.#world.nodes.get(fault.node);
+    if (node === undefined || this.#world.mayLose(node)) return undefined;
+    return `The disk of ${fault.node} is needed for a quorum.`;
+  }
+
+  #operate(command: PlannedCommand, attempts: number): void {
+    if (this.#isClosed) return;
+    const node = 'node' in command ? this.#node(command.node) : this.#world.leader();
+    if (node === undefined || !node.running) {
+      if (attempts > 1) this.#world.timeline.after(RETRY_NS, () => this.#operate(command, attempts - 1));
+      return;
+    }
+    const input = this.#input(command);
+    node.operator(input, this.#ask({ ...input, node: node.id }));
+  }
+
+  #input(command: PlannedCommand): OperatorInput {
+    switch (command.kind) {
+      case 'change-membership':
+        return { ...command, changes: command.changes.map((change) => this.#change(change)) };
+      case 'transfer-leadership':
+        return { kind: command.kind, to: this.#world.resolve(command.to) };
+      case 'leave-joint':
+        return command;
+      default:
+        return { kind: command.kind };
+    }
+  }
+
+  /** Resolves a membership change. An added node is registered with its current disk. */
+  #change({
+    kind,
+    node: ref,
+  }: PlannedMembershipChange): Extract<OperatorInput, { kind: 'change-membership' }>['changes'][number] {
+    const node = this.#world.resolve(ref);
+    if (kind === 'remove') return { kind, node };
+    const storage = this.#world.nodes.get(node)?.storageId;
+    return storage === undefined ? { kind, node } : { kind, node, storage };
+  }
+
+  #ask(command: object, refused?: string): EventId {
+    return this.#world.record({
+      kind: 'operator',
+      command,
+      origin: 'schedule',
+      ...(refused !== undefined && { refused }),
+    });
+  }
+
+  #node(ref: NodeRef): SimNode | undefined {
+    return this.#world.nodes.get(this.#world.resolve(ref));
+  }
+}

@@ -1,0 +1,191 @@
+import { withLeaderDefaults } from '../../consensus/log-options.ts';
+import {
+  getProtocol,
+  type AnyProtocol,
+  type ProtocolId,
+  type ProtocolOptions,
+} from '../../consensus/protocols.ts';
+import { listCrashPoints } from '../../node/faults/crash-points.ts';
+import { RandomStreams } from '../engine/streams.ts';
+import { getScheduleBias, type ScheduleBias, type SimulatedBug } from './bias.ts';
+import { RandomChoices } from './random-choices.ts';
+import {
+  generateClockFault,
+  generateKill,
+  generateLinkFaults,
+  generatePartition,
+  generatePause,
+  generateSlowApply,
+  generateSlowDisk,
+  type FaultKind,
+  type FaultGenerationContext,
+} from './generate-faults.ts';
+import {
+  generateOperatorCommand,
+  generateMembershipChanges,
+  generateDiskWipe,
+} from './generate-operator-actions.ts';
+import { OPTION_GENERATORS } from './generate-options.ts';
+import { generateClients, generateEnvironment } from './generate-environment.ts';
+import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule.ts';
+import type { ScheduleAction, MinorityNodeFate, Schedule, StablePhase } from './schedule.ts';
+
+/** The fixed parameters of a generated schedule. Everything else is random. */
+export interface ScheduleRequest {
+  /** Defaults to Raft. */
+  readonly protocol?: ProtocolId;
+  /** The number of initial voters. Defaults to a random number from 2 to 7. */
+  readonly nodes?: number;
+  readonly options?: Partial<ProtocolOptions>;
+  readonly bug?: SimulatedBug;
+}
+
+const MS = 1e6;
+
+/** The cluster sizes to pick from by default. Repeated sizes are more likely. */
+export const RANDOM_CLUSTER_SIZES: readonly number[] = [2, 3, 3, 3, 4, 5, 5, 5, 6, 7];
+
+const DEFAULT_WEIGHTS: Readonly<Record<FaultKind, number>> = {
+  partition: 3,
+  links: 2,
+  kill: 4,
+  pause: 1.5,
+  'slow-apply': 1,
+  'slow-disk': 1,
+  clock: 1,
+  wipe: 0.7,
+  membership: 2,
+  operator: 2,
+};
+
+/** Generates the schedule for a seed. The same seed and request always give the same schedule. */
+export function generateSchedule(
+  seed: number,
+  { protocol = 'raft', nodes, options: given = {}, bug }: ScheduleRequest = {},
+): Schedule {
+  const streams = new RandomStreams(seed);
+  const bias: ScheduleBias = bug === undefined ? {} : getScheduleBias(protocol, bug);
+  const dice = new RandomChoices(streams.of('draw options'));
+  const count = nodes ?? dice.pick(bias.nodes ?? RANDOM_CLUSTER_SIZES);
+  const voters = Array.from({ length: count }, (_, at) => `n${at + 1}`);
+  const options = OPTION_GENERATORS[protocol](dice, voters, { ...bias.options, ...given });
+  const environment = { ...generateEnvironment(dice, options), ...bias.environment };
+  const timeoutNs = options.electionTimeoutMs.max * MS;
+  const chaosNs = Math.round(timeoutNs * (bias.timeouts ?? dice.between(5, 9)));
+  const setting: FaultGenerationContext = {
+    dice: new RandomChoices(streams.of('draw actions')),
+    options,
+    nodeRefs: voters.map((_, at) => `@${at}`),
+    deathPoints: listCrashPoints(protocol),
+    timeoutNs,
+  };
+  const stable = generateStablePhase(
+    new RandomChoices(streams.of('draw stable')),
+    options,
+    count,
+    chaosNs,
+    bias,
+  );
+  return {
+    format: SCHEDULE_FORMAT,
+    version: SCHEDULE_VERSION,
+    seed,
+    protocol,
+    bug: bug ?? null,
+    options,
+    voters,
+    environment,
+    clients: generateClients(new RandomChoices(streams.of('draw clients')), options, chaosNs, bias),
+    actions: generateActions(setting, chaosNs, bias, getProtocol(protocol).refuses),
+    stable,
+    untilNs: chaosNs + stable.settleWithinNs + stable.calmNs,
+  };
+}
+
+function generateActions(
+  setting: FaultGenerationContext,
+  chaosNs: number,
+  bias: ScheduleBias,
+  refused: AnyProtocol['refuses'] = {},
+): ScheduleAction[] {
+  const { dice, timeoutNs } = setting;
+  // Randomize the weights and disable some fault kinds, so that schedules differ in character.
+  const weights = { ...DEFAULT_WEIGHTS };
+  for (const kind of Object.keys(weights) as FaultKind[]) {
+    const usual = bias.weights?.[kind] ?? weights[kind];
+    const isBiased = bias.weights?.[kind] !== undefined;
+    weights[kind] = isBiased ? usual : dice.chance(0.25) ? 0 : usual * dice.between(0.3, 1.7);
+  }
+  if ('change-membership' in refused) weights.membership = 0;
+  // Ensure that at least one weight is positive.
+  weights.kill += 0.1;
+  const count = dice.integer(Math.min(2, bias.actionsMax ?? 2), bias.actionsMax ?? 8);
+  const latest = Math.max(timeoutNs, chaosNs - timeoutNs);
+  let spare = setting.nodeRefs.length;
+  const actions: ScheduleAction[] = [...(bias.pattern?.(setting, chaosNs) ?? [])];
+  for (let drawn = 0; drawn < count; drawn++) {
+    const atNs = Math.round(dice.between(0.5 * timeoutNs, latest));
+    const kind = dice.weighted(weights);
+    if (kind === 'membership') spare++;
+    actions.push(...generateAction(setting, kind, atNs, `n${spare}`));
+  }
+  return actions
+    .filter(
+      (action) => action.atNs < chaosNs && !(action.kind === 'operator' && action.command.kind in refused),
+    )
+    .sort((left, right) => left.atNs - right.atNs);
+}
+
+function generateAction(
+  setting: FaultGenerationContext,
+  kind: FaultKind,
+  atNs: number,
+  spare: string,
+): ScheduleAction[] {
+  switch (kind) {
+    case 'partition':
+      return generatePartition(setting, atNs);
+    case 'links':
+      return generateLinkFaults(setting, atNs);
+    case 'kill':
+      return generateKill(setting, atNs);
+    case 'pause':
+      return generatePause(setting, atNs);
+    case 'slow-apply':
+      return generateSlowApply(setting, atNs);
+    case 'slow-disk':
+      return generateSlowDisk(setting, atNs);
+    case 'clock':
+      return generateClockFault(setting, atNs);
+    case 'wipe':
+      return generateDiskWipe(setting, atNs, `n${setting.dice.integer(1, setting.nodeRefs.length)}`);
+    case 'membership':
+      return generateMembershipChanges(setting, atNs, spare);
+    case 'operator':
+      return [generateOperatorCommand(setting, atNs)];
+  }
+}
+
+/**
+ * Generates the stable phase. Its bounds assume that a failed election costs one timeout, and that ten do not
+ * fail in a row.
+ */
+function generateStablePhase(
+  dice: RandomChoices,
+  options: ProtocolOptions,
+  nodes: number,
+  atNs: number,
+  bias: ScheduleBias,
+): StablePhase {
+  const timeoutNs = options.electionTimeoutMs.max * MS;
+  const bridges = withLeaderDefaults(options).checkQuorum;
+  const kinds: MinorityNodeFate[] = bridges ? ['crash', 'cut', 'bridge', 'bridge'] : ['crash', 'cut'];
+  return {
+    atNs,
+    rest: Array.from({ length: nodes }, () => bias.rest ?? dice.pick(kinds)),
+    commitWithinNs: 20 * timeoutNs,
+    settleWithinNs: 30 * timeoutNs,
+    calmNs: 3 * timeoutNs,
+    probeNs: Math.round(timeoutNs * 0.7),
+  };
+}

@@ -1,0 +1,105 @@
+/** The input of every importer, and the step that builds a trace from its events. */
+import { mkdirSync, rmSync } from 'node:fs';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import type { RunHeader } from '../trace-messages.ts';
+import { TraceRecording } from '../recorder/recording.ts';
+import { openDatabase } from '../sqlite.ts';
+import type { SqliteDatabase } from '../sqlite.ts';
+import { ExchangeError } from './output-file.ts';
+import type { AnnotationRow, AnnotationTable } from './native-format.ts';
+import { ReplayedSpools } from './replayed-spools.ts';
+import { spoolFolderOf } from './partial-output.ts';
+
+export interface ImportJob {
+  readonly file: string;
+  /** The file name without its folder, for use in titles. */
+  readonly name: string;
+  /** The additional files, for formats that accept several. */
+  readonly more: readonly { readonly file: string; readonly name: string }[];
+  readonly spools: ReplayedSpools;
+  /** The run id to use if the file has none. */
+  readonly freshId: string;
+  readonly labVersion: string;
+  /** The time of the import, in ISO 8601 format. */
+  readonly now: string;
+  readonly progress: (done: number, total: number) => void;
+}
+
+export interface ImportedRun {
+  readonly header: RunHeader;
+  readonly status: 'complete' | 'truncated';
+  readonly reason: string | null;
+  readonly noted: readonly { readonly table: AnnotationTable; readonly row: AnnotationRow }[];
+  /** Notes for the user. */
+  readonly notes?: readonly string[];
+}
+
+/**
+ * Creates the trace file `part` from the events that `read` writes to the spools.
+ *
+ * @throws Any error from `read`, and ExchangeRefused if the trace cannot be created.
+ */
+export async function recordImportedTrace(
+  part: string,
+  read: (spools: ReplayedSpools) => ImportedRun,
+  recorded: (done: number, total: number) => void,
+): Promise<{ run: ImportedRun; events: number; gaps: number }> {
+  const spoolFolder = spoolFolderOf(part);
+  makeFolder(spoolFolder);
+  try {
+    const spools = new ReplayedSpools(spoolFolder);
+    const run = read(spools);
+    const total = spools.taken;
+    // Record on this thread, because the process has a memory limit.
+    const options = { gapsSpooled: true, eventsApart: false };
+    const recording = TraceRecording.make(part, spoolFolder, run.header, options);
+    try {
+      while (!recording.round(true).caughtUp) recorded(recording.events, total);
+    } catch (error) {
+      recording.abandon();
+      throw error;
+    }
+    await recording.close(run.status, run.reason);
+    if (run.noted.length > 0) insertNoted(part, run);
+    return { run, events: recording.events, gaps: recording.gaps };
+  } finally {
+    rmSync(spoolFolder, { recursive: true, force: true });
+  }
+}
+
+function makeFolder(folder: string): void {
+  try {
+    mkdirSync(folder);
+  } catch (error) {
+    const why = getErrorMessage(error);
+    throw new ExchangeError(`Cannot create the trace (${why}). Choose a writable folder with free space.`, {
+      cause: error,
+    });
+  }
+}
+
+function insertNoted(file: string, { noted }: ImportedRun): void {
+  const database = openDatabase(file);
+  try {
+    database.transaction(() => {
+      for (const { table, row } of noted) insertRow(database, table, row);
+    })();
+  } finally {
+    database.close();
+  }
+}
+
+function insertRow(database: SqliteDatabase, table: AnnotationTable, row: AnnotationRow): void {
+  const known = database.prepare(`SELECT name FROM pragma_table_info('${table}')`).pluck().all() as string[];
+  const columns = known.filter((column) => column !== 'key' && row[column] !== undefined);
+  try {
+    database
+      .prepare(`INSERT INTO ${table} (${columns.join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`)
+      .run(columns.map((column) => row[column]));
+  } catch (error) {
+    const why = getErrorMessage(error);
+    throw new ExchangeError(`Cannot import a ${table} (${why}). Export the original trace again.`, {
+      cause: error,
+    });
+  }
+}

@@ -1,0 +1,48 @@
+/** Pages through the outline of a run, which is used to compare two runs. */
+import { OutlineDigest, outlineKey, outlineEventKinds } from '../../model/run-outline.ts';
+import type { OutlineStep } from '../../model/run-outline.ts';
+import { describeEvent } from '../../model/describe.ts';
+import { eventId } from '../../model/events.ts';
+import type { EventId } from '../../model/events.ts';
+import type { QueryResult, QueryParams } from '../../model/queries.ts';
+import type { TraceConnection } from '../connection.ts';
+import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
+import type { EventRow } from '../rows.ts';
+import { parseEventId } from './event-rows.ts';
+
+/**
+ * Implements the `course` query. It streams the source's events in sequence order, so memory use does not
+ * depend on the length of the range.
+ */
+export function queryOutline(trace: TraceConnection, params: QueryParams<'course'>): QueryResult<'course'> {
+  const { source, scope, fromNs, limit } = params;
+  const after = params.after === undefined ? undefined : parseEventId(params.after);
+  const kinds = outlineEventKinds(scope);
+  const rows = trace.database
+    .prepare(
+      `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_id
+      WHERE source = ? AND (incarnation, seq) > (?, ?) AND at_ns >= ?
+        AND kind IN (${kinds.map(() => '?').join(', ')}) ORDER BY incarnation, seq`,
+    )
+    .iterate(source, after?.incarnation ?? 0, after?.seq ?? 0, fromNs, ...kinds) as Iterable<EventRow>;
+  const digest = new OutlineDigest();
+  const steps: OutlineStep[] = [];
+  let count = 0;
+  let last: EventId | null = null;
+  let more = false;
+  for (const row of rows) {
+    const event = parseEventRow(row);
+    const key = outlineKey(event, scope);
+    if (key === undefined) continue;
+    if (count === limit) {
+      more = true;
+      break;
+    }
+    count++;
+    digest.add(key);
+    last = eventId(event);
+    if (params.steps)
+      steps.push({ id: last, atNs: event.atNs, key, text: describeEvent(event, trace.protocol) });
+  }
+  return { count, digest: digest.text, last, more, steps };
+}

@@ -1,0 +1,61 @@
+/** Computes summary metrics for the whole run, for reports and run comparisons. */
+import type { Term } from '../../../consensus/replica.ts';
+import { percentileMs } from '../../model/latency.ts';
+import type { MessageMetrics, OperationMetrics, RunMetrics } from '../../model/run-metrics.ts';
+import { isLeaderlessProtocol } from '../../model/protocols.ts';
+import type { OperationRow } from '../../model/rows.ts';
+import type { TraceConnection } from '../connection.ts';
+
+export function queryRunMetrics(trace: TraceConnection): RunMetrics {
+  return { termMax: termMax(trace), messages: messages(trace), operations: operations(trace) };
+}
+
+function termMax(trace: TraceConnection): Term {
+  const [kind, field] = isLeaderlessProtocol(trace.protocol) ? ['ballot', 'ballot'] : ['term', 'to'];
+  const max = trace
+    .statement(`SELECT max(body ->> '$.${field}') FROM event INDEXED BY event_by_kind WHERE kind = '${kind}'`)
+    .pluck()
+    .get() as Term | null;
+  return max ?? 0;
+}
+
+/** Counts messages by type, most frequent first. Messages whose `send` event is missing are excluded. */
+function messages(trace: TraceConnection): MessageMetrics[] {
+  return trace
+    .statement(
+      `SELECT type, count(*) AS sent, count(delivered_ns) AS delivered, coalesce(sum(bytes), 0) AS bytes
+      FROM message WHERE sent_ns IS NOT NULL AND type IS NOT NULL GROUP BY type ORDER BY sent DESC, type`,
+    )
+    .all() as MessageMetrics[];
+}
+
+const OUTCOMES = ['ok', 'fail', 'unknown', 'open'] as const satisfies readonly OperationRow['outcome'][];
+
+function operations(trace: TraceConnection): OperationMetrics[] {
+  const counts = new Map(
+    trace.statement('SELECT outcome, count(*) FROM operation GROUP BY outcome').raw().all() as [
+      string,
+      number,
+    ][],
+  );
+  const tookNs = new Map<string, number[]>(OUTCOMES.map((outcome) => [outcome, []]));
+  const completed = trace
+    .statement(
+      `SELECT outcome, completed_ns - invoked_ns FROM operation
+      WHERE completed_ns IS NOT NULL AND invoked_ns IS NOT NULL`,
+    )
+    .raw();
+  for (const row of completed.iterate()) {
+    const [outcome, ns] = row as [string, number];
+    tookNs.get(outcome)?.push(ns);
+  }
+  return OUTCOMES.map((outcome) => {
+    const ascending = Float64Array.from(tookNs.get(outcome) ?? []).sort();
+    return {
+      outcome,
+      count: counts.get(outcome) ?? 0,
+      p50Ms: percentileMs(ascending, 0.5),
+      p99Ms: percentileMs(ascending, 0.99),
+    };
+  });
+}

@@ -1,0 +1,44 @@
+/** Summary statistics and axis ranges for the charts of a run. */
+import { sortAscending, quantile } from '../../../src-main/api/index.ts';
+import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
+import { leaderlessTimes } from './distribution-metrics.ts';
+
+export interface ElectionSummary {
+  readonly elections: number;
+  /** The median length of all leaderless periods that have ended, with or without an election. */
+  readonly medianLeaderlessMs: number | null;
+  readonly downtimeMaxMs: number | null;
+  readonly splitVotes: number;
+}
+
+export function summarizeElections(
+  elections: readonly ElectionRow[],
+  leaderless: readonly LeaderlessRow[],
+): ElectionSummary {
+  const downtimes = elections.flatMap((row) => (row.downtimeMs === null ? [] : [row.downtimeMs]));
+  return {
+    elections: elections.length,
+    medianLeaderlessMs: median(leaderlessTimes(leaderless)),
+    downtimeMaxMs: downtimes.length > 0 ? Math.max(...downtimes) : null,
+    splitVotes: elections.reduce((sum, row) => sum + row.splitVotes, 0),
+  };
+}
+
+/** Returns the median, by the same definition as experiments use, or null if there are no values. */
+export function median(values: readonly number[]): number | null {
+  return values.length === 0 ? null : quantile(sortAscending(values), 0.5);
+}
+
+/** Returns a logarithmic axis range that contains the values and ends at powers of ten. */
+export function decadeRange(values: readonly (number | null)[]): { min: number; max: number } {
+  let low = Infinity;
+  let high = 0;
+  for (const value of values) {
+    if (value === null || value <= 0) continue;
+    low = Math.min(low, value);
+    high = Math.max(high, value);
+  }
+  if (high === 0) return { min: 0.1, max: 100 };
+  const min = 10 ** Math.floor(Math.log10(low));
+  return { min, max: Math.max(10 ** Math.ceil(Math.log10(high)), min * 10) };
+}

@@ -1,0 +1,337 @@
+/** Builds the table that compares the metrics of two runs. */
+import {
+  measureCertainty,
+  COST_MEASURES,
+  formatMillisecondsValue,
+  leaderlessMs,
+  getVocabulary,
+} from '../../../src-main/api/index.ts';
+import type {
+  BallotCount,
+  Certainty,
+  ElectionRow,
+  LeaderlessRow,
+  OperationMetrics,
+  ProtocolVocabulary,
+  RunCosts,
+  RunMetrics,
+  RunMeasure,
+  TraceInfo,
+} from '../../../src-main/api/index.ts';
+import { median } from '../../components/charts/statistics.ts';
+import { leaderlessTimes } from '../../components/charts/distribution-metrics.ts';
+import { electionTermName } from '../../wording/election-times.ts';
+import { formatCount } from '../../wording/format.ts';
+
+export interface RunMetricsInput {
+  readonly info: TraceInfo;
+  readonly elections: readonly ElectionRow[];
+  readonly leaderless: readonly LeaderlessRow[];
+  readonly figures: RunMetrics;
+  /** The ballot counts. Only present for basic Paxos. */
+  readonly ballots?: readonly BallotCount[] | undefined;
+  /** Null until the cost metrics have loaded. */
+  readonly costs: RunCosts | null;
+}
+
+export interface MetricRow {
+  readonly name: string;
+  readonly a: number | null;
+  readonly b: number | null;
+  /** `mean` is an average per command or per write. */
+  readonly unit: 'count' | 'mean' | 'ms' | 's';
+  /** Absent if both values are exact. An unknown value is null. */
+  readonly certainty?: Readonly<Record<'a' | 'b', Certainty>>;
+}
+
+export interface MetricGroup {
+  readonly title: string;
+  readonly rows: readonly MetricRow[];
+}
+
+/** The maximum number of elections listed individually, since a run may have thousands. */
+const ELECTIONS_SHOWN = 12;
+
+/** Marks each value of a row as a lower bound or as unknown, according to what its trace records. */
+type Qualify = (measure: RunMeasure, row: MetricRow) => MetricRow;
+
+function qualifier(runA: RunMetricsInput, runB: RunMetricsInput): Qualify {
+  return (measure, row) => {
+    const a = measureCertainty(measure, runA.info.coverage, row.a);
+    const b = measureCertainty(measure, runB.info.coverage, row.b);
+    if (a === 'exact' && b === 'exact') return row;
+    return {
+      ...row,
+      a: a === 'unknown' ? null : row.a,
+      b: b === 'unknown' ? null : row.b,
+      certainty: { a, b },
+    };
+  };
+}
+
+export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): MetricGroup[] {
+  const qualify = qualifier(a, b);
+  const row = (
+    name: string,
+    of: (run: RunMetricsInput) => number | null,
+    unit: MetricRow['unit'] = 'count',
+    measure?: RunMeasure,
+  ): MetricRow => {
+    const plain = { name, a: of(a), b: of(b), unit };
+    return measure === undefined ? plain : qualify(measure, plain);
+  };
+  const [inA, inB] = [getVocabulary(a.info.protocol), getVocabulary(b.info.protocol)];
+  const led = [inA, inB].filter(({ isLed }) => isLed);
+  const splitVotes = [...new Set(led.map((words) => words.splitVotes))].join(' or ');
+  return [
+    {
+      title: 'Cost',
+      rows: COSTS.map(([name, of, unit]) =>
+        row(name, ({ costs }) => costs?.[of] ?? null, unit, COST_MEASURES[of]),
+      ),
+    },
+    {
+      title: 'Run',
+      rows: [
+        row('duration', ({ info }) => info.durationNs / 1e9, 's', 'duration'),
+        row('nodes', ({ info }) => info.nodes.length, 'count', 'nodes'),
+        // Terms and ballots are not comparable across protocols.
+        ...(inA === inB ? [qualify('highestTerm', termRow(a, b, inA))] : []),
+        row('faults', ({ info }) => info.faults, 'count', 'faults'),
+        row('findings', ({ info }) => info.findings),
+        row('gaps', ({ info }) => info.gaps),
+      ],
+    },
+    ...(inA.isLed && inB.isLed ? [] : [ballotRows(a, b)]),
+    ...(inA.isLed || inB.isLed
+      ? [
+          {
+            title: 'Elections',
+            rows: [
+              row(
+                'elections',
+                ifLeaderBased(({ elections }) => elections.length),
+                'count',
+                'elections',
+              ),
+              row(
+                splitVotes,
+                ifLeaderBased(({ elections }) => sum(elections.map(({ splitVotes }) => splitVotes))),
+                'count',
+                'splitVotes',
+              ),
+              row(
+                'median leaderless time',
+                ({ leaderless }) => median(leaderlessTimes(leaderless)),
+                'ms',
+                'leaderless',
+              ),
+              row(
+                'longest leaderless time',
+                ({ leaderless }) => maximum(leaderlessTimes(leaderless)),
+                'ms',
+                'leaderless',
+              ),
+              row('median detection', medianPhase('detectionMs'), 'ms', 'detection'),
+              row('median campaign', medianPhase('campaignMs'), 'ms', 'campaign'),
+              row('median first commit', medianPhase('firstCommitMs'), 'ms', 'firstCommit'),
+              row(
+                'longest client downtime',
+                ({ elections }) => maximum(elections.map((one) => one.downtimeMs)),
+                'ms',
+                'downtime',
+              ),
+            ],
+          },
+        ]
+      : []),
+    ...electionGroups(a, b),
+    {
+      title: 'Operations',
+      rows: operationRows(a, b).map((one) => qualify(one.unit === 'ms' ? 'latency' : 'operations', one)),
+    },
+    { title: 'Messages sent', rows: messageRows(a, b).map((one) => qualify('messages', one)) },
+  ];
+}
+
+/** Wraps a metric so that it is null for basic Paxos, which has no elections. */
+function ifLeaderBased(of: (run: RunMetricsInput) => number): (run: RunMetricsInput) => number | null {
+  return (run) => (getVocabulary(run.info.protocol).isLed ? of(run) : null);
+}
+
+/** Returns the ballot counts of basic Paxos. They are null for a run of a leader-based protocol. */
+function ballotRows(a: RunMetricsInput, b: RunMetricsInput): MetricGroup {
+  const row = (name: string, of: 'chosen' | 'outbid'): MetricRow => {
+    const [inA, inB] = [a, b].map(({ ballots }) => (ballots ? sum(ballots.map((one) => one[of])) : null));
+    return { name, a: inA ?? null, b: inB ?? null, unit: 'count' };
+  };
+  return { title: 'Ballots', rows: [row('ballots chosen', 'chosen'), row('ballots preempted', 'outbid')] };
+}
+
+/**
+ * Returns a function that computes the median of an election phase. Only elections that replaced a leader
+ * count, because the first one includes node startup.
+ */
+function medianPhase(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
+  return ({ elections }: RunMetricsInput): number | null =>
+    median(
+      elections.flatMap((election) => {
+        const ms = election[what];
+        return election.previousLeader === null || ms === null ? [] : [ms];
+      }),
+    );
+}
+
+/** The cost metrics: label, key in `RunCosts`, and unit. */
+const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: MetricRow['unit']])[] = [
+  ['messages per command', 'messages', 'mean'],
+  ['bytes per command', 'bytes', 'mean'],
+  ['round trips per write', 'roundTrips', 'mean'],
+  ['fsyncs per command', 'syncs', 'mean'],
+  ['client downtime after the fault', 'downtimeMs', 'ms'],
+  ['leader change, messages', 'changeMessages', 'count'],
+  ['leader change, bytes', 'changeBytes', 'count'],
+  ['slots recovered', 'slotsRecovered', 'count'],
+  ['no-ops', 'noOps', 'count'],
+];
+
+/**
+ * Returns the row for the highest term. A ballot consists of a round and a node, and only its round is
+ * compared.
+ */
+function termRow(a: RunMetricsInput, b: RunMetricsInput, { term, number }: ProtocolVocabulary): MetricRow {
+  const [inA, inB] = [a, b].map(({ figures }) => parseInt(number(figures.termMax), 10));
+  return {
+    name: term === 'ballot' ? 'highest round' : `highest ${term}`,
+    a: inA ?? null,
+    b: inB ?? null,
+    unit: 'count',
+  };
+}
+
+/** Returns one group per election, pairing the nth election of run A with the nth election of run B. */
+function electionGroups(runA: RunMetricsInput, runB: RunMetricsInput): MetricGroup[] {
+  const [a, b] = [runA.elections, runB.elections];
+  const qualify = qualifier(runA, runB);
+  const who = ({ info }: RunMetricsInput, row: ElectionRow | undefined): string => {
+    const words = getVocabulary(info.protocol);
+    return row ? `${row.leader} in ${electionTermName(row, words)}` : 'none';
+  };
+  const shown = Math.min(Math.max(a.length, b.length), ELECTIONS_SHOWN);
+  return Array.from({ length: shown }, (_, at) => {
+    const [inA, inB] = [a[at], b[at]];
+    const row = (
+      name: string,
+      of: (election: ElectionRow) => number | null,
+      measure: RunMeasure,
+    ): MetricRow => qualify(measure, { name, a: inA ? of(inA) : null, b: inB ? of(inB) : null, unit: 'ms' });
+    return {
+      title: `Election ${at + 1}: ${who(runA, inA)} / ${who(runB, inB)}`,
+      rows: [
+        row('leaderless time', leaderlessMs, 'leaderless'),
+        row('detection', ({ detectionMs }) => detectionMs, 'detection'),
+        row('campaign', ({ campaignMs }) => campaignMs, 'campaign'),
+        row('first commit', ({ firstCommitMs }) => firstCommitMs, 'firstCommit'),
+        row('client downtime', ({ downtimeMs }) => downtimeMs, 'downtime'),
+      ],
+    };
+  });
+}
+
+const OUTCOMES: [OperationMetrics['outcome'], string][] = [
+  ['ok', 'acknowledged'],
+  ['fail', 'failed'],
+  ['unknown', 'unknown'],
+  ['open', 'never completed'],
+];
+
+function operationRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {
+  return OUTCOMES.flatMap(([outcome, name]): MetricRow[] => {
+    const of = (run: RunMetricsInput): OperationMetrics | undefined =>
+      run.figures.operations.find((row) => row.outcome === outcome);
+    const [inA, inB] = [of(a), of(b)];
+    const counted: MetricRow = { name, a: inA?.count ?? 0, b: inB?.count ?? 0, unit: 'count' };
+    if (outcome === 'open' || (counted.a === 0 && counted.b === 0)) return [counted];
+    return [
+      counted,
+      { name: `${name}, p50`, a: inA?.p50Ms ?? null, b: inB?.p50Ms ?? null, unit: 'ms' },
+      { name: `${name}, p99`, a: inA?.p99Ms ?? null, b: inB?.p99Ms ?? null, unit: 'ms' },
+    ];
+  });
+}
+
+function messageRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {
+  const sent = (run: RunMetricsInput): Map<string, number> =>
+    new Map(run.figures.messages.map((row) => [row.type, row.sent]));
+  const [inA, inB] = [sent(a), sent(b)];
+  const types = [...new Set([...inA.keys(), ...inB.keys()])];
+  return [
+    { name: 'all', a: sum([...inA.values()]), b: sum([...inB.values()]), unit: 'count' },
+    ...types.map((type): MetricRow => ({
+      name: type,
+      a: inA.get(type) ?? 0,
+      b: inB.get(type) ?? 0,
+      unit: 'count',
+    })),
+  ];
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}
+
+function maximum(values: readonly (number | null)[]): number | null {
+  return values.reduce(
+    (high, value) => (value !== null && (high === null || value > high) ? value : high),
+    null,
+  );
+}
+
+/** Formats a value without its unit. The unit is in the row label, which makes the column easier to scan. */
+export function formatMetricValue(value: number | null, unit: MetricRow['unit']): string {
+  if (value === null) return '–';
+  if (unit === 'count') return formatCount(value);
+  if (unit === 'mean') return formatCount(value < 100 ? Number(value.toFixed(2)) : Math.round(value));
+  return unit === 's' ? value.toFixed(3) : formatMillisecondsValue(value);
+}
+
+/** Formats the value of one run as `12.3`, `≥ 12.3` or `unknown`. */
+export function formatSideValue(row: MetricRow, side: 'a' | 'b'): string {
+  const certainty = row.certainty?.[side] ?? 'exact';
+  if (certainty === 'unknown') return 'unknown';
+  const text = formatMetricValue(row[side], row.unit);
+  return certainty === 'at-least' && row[side] !== null ? `≥ ${text}` : text;
+}
+
+/** Returns the row label with its unit, such as `detection, ms`. */
+export function metricRowLabel({ name, unit }: MetricRow): string {
+  return unit === 'count' || unit === 'mean' ? name : `${name}, ${unit}`;
+}
+
+/**
+ * Formats B − A, such as `+12.3` or `−4`. Returns a dash unless both values are exact, and `same` if they are
+ * displayed identically.
+ */
+export function formatDifference({ a, b, unit, certainty }: MetricRow): string {
+  if (a === null || b === null || certainty !== undefined) return '–';
+  if (formatMetricValue(a, unit) === formatMetricValue(b, unit)) return 'same';
+  // Use the same precision for the difference as for the values.
+  const isWhole = unit === 'mean' && Math.max(a, b) >= 100;
+  const text = formatMetricValue(isWhole ? Math.round(Math.abs(b - a)) : Math.abs(b - a), unit);
+  return `${b > a ? '+' : '−'}${text}`;
+}
+
+/** Formats B ÷ A, such as `×1.25`. Returns an empty string if the ratio is not meaningful. */
+export function formatRatio({ a, b, unit, certainty }: MetricRow): string {
+  if (certainty !== undefined) return '';
+  if (
+    a === null ||
+    b === null ||
+    a <= 0 ||
+    b < 0 ||
+    formatMetricValue(a, unit) === formatMetricValue(b, unit)
+  )
+    return '';
+  const ratio = b / a;
+  return `×${ratio >= 100 ? Math.round(ratio) : Number(ratio.toPrecision(3))}`;
+}

@@ -1,0 +1,54 @@
+import { defineStore } from 'pinia';
+import { computed, watch } from 'vue';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
+import { useAnnouncer } from '../../stores/announcer.ts';
+import { useTraceQuery } from '../../stores/trace-query.ts';
+import { useCursorStore } from '../../stores/cursor.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { useSelectionStore } from '../../stores/selection.ts';
+import { describeKeyMoments, type LabelledMoment } from './describe-key-moments.ts';
+
+/**
+ * The outcome and key moments of the open run, once it has ended. The cursor starts at the first key moment
+ * unless the user has moved it.
+ */
+export const useRunOutcomeStore = defineStore('ending', () => {
+  const run = useRunStore();
+  const cursor = useCursorStore();
+  const selection = useSelectionStore();
+  const announcer = useAnnouncer();
+  const isOver = computed(
+    () => run.info !== null && run.summary !== null && !run.live && run.snapshot === null,
+  );
+  const verdict = computed(() => (isOver.value ? run.summary?.verdict : undefined));
+  const { answer } = useTraceQuery('keyMoments', () => (isOver.value ? {} : null));
+  // Imported server logs have no client data, and an incident often involves several leader losses, so list
+  // the later ones too.
+  const { answer: leaderlessAnswer } = useTraceQuery('leaderless', () =>
+    isOver.value && !run.hasClients ? {} : null,
+  );
+  const moments = computed(() =>
+    answer.value === null
+      ? []
+      : describeKeyMoments(
+          answer.value,
+          verdict.value,
+          run.words,
+          leaderlessAnswer.value?.leaderless.slice(1),
+        ),
+  );
+
+  watch(answer, (found) => {
+    if (found !== null) cursor.suggest(moments.value[0]?.atNs ?? found.upNs);
+  });
+
+  function show({ atNs, text, item }: LabelledMoment): void {
+    cursor.pause();
+    cursor.seek(atNs);
+    if (item === undefined) selection.clear();
+    else selection.select(item.kind, item.id);
+    announcer.announce(`${formatTimestamp(atNs)}: ${text}`);
+  }
+
+  return { isOver, verdict, moments, show };
+});

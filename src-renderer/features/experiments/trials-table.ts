@@ -1,0 +1,55 @@
+import type { ResultsOutcome } from '../../../src-main/api/index.ts';
+import type { ChartTable } from '../../components/charts/chart-table.ts';
+import type { useBridge } from '../../stores/bridge.ts';
+import { formatCount } from '../../wording/format.ts';
+
+/** The maximum number of measures per request. */
+const MEASURES_MAX = 8;
+
+/**
+ * Builds an export table with one row per trial and all of its measures. Throws a user-facing error if a
+ * point has more trials than the lab lists.
+ */
+export async function buildTrialsTable(
+  bridge: ReturnType<typeof useBridge>,
+  outcome: ResultsOutcome | null,
+): Promise<ChartTable> {
+  const parameters = Object.keys(outcome?.points[0]?.labels ?? {});
+  const measures = outcome?.measures ?? [];
+  const rows = new Map<string, { cells: (string | number | null)[] }>();
+  for (let from = 0; from < measures.length; from += MEASURES_MAX) {
+    const asked = measures.slice(from, from + MEASURES_MAX).map(({ id }) => id);
+    const { points } = await bridge.call('experimentTrials', {
+      resultsId: outcome?.id ?? '',
+      measures: asked,
+    });
+    for (const { point, trials, values, open, total } of points) {
+      if (total > trials.length)
+        throw new Error(
+          `Only the first ${formatCount(trials.length)} of ${formatCount(total)} trials can be exported here. Use the SQL option in the same menu to query all of them.`,
+        );
+      const labels = outcome?.points.find((one) => one.point === point)?.labels ?? {};
+      const givenUp = new Set(open);
+      for (const [at, trial] of trials.entries()) {
+        const key = `${point} ${trial}`;
+        const row = rows.get(key) ?? {
+          cells: [
+            ...parameters.map((name) => String(labels[name] ?? '')),
+            trial,
+            givenUp.has(at) ? 'yes' : 'no',
+          ],
+        };
+        row.cells.push(...asked.map((measure) => values[measure]?.[at] ?? null));
+        rows.set(key, row);
+      }
+    }
+  }
+  // Other tools read these CSV headers, so they keep their released spelling.
+  const names = measures.map(({ id, unit }) =>
+    unit === 'count' ? id : `${id} ${unit.replace('per second', 'a second')}`,
+  );
+  return {
+    columns: [...parameters, 'trial', 'given up', ...names].map((name) => ({ name })),
+    rows: [...rows.values()],
+  };
+}

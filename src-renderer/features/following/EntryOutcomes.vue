@@ -1,0 +1,62 @@
+<script setup lang="ts">
+import { useRunStore } from '../../stores/run.ts';
+import { formatCount } from '../../wording/format.ts';
+import type { EntryOutcome, EntryPresence, NodeEntryStatus } from './entry-outcome.ts';
+import type { StepTone } from './followed-story.ts';
+import { useFollowingStore } from './following-store.ts';
+
+/**
+ * Shows the outcome of a write: each log entry that it became, whether that was committed, and which nodes
+ * have it. Clicking a node moves the cursor to its event.
+ */
+defineProps<{ fates: readonly EntryOutcome[] }>();
+const run = useRunStore();
+const following = useFollowingStore();
+
+const TONES: Record<StepTone, string> = {
+  begun: 'text-t1',
+  plain: 'text-t1',
+  ok: 'text-ok',
+  fault: 'text-fault',
+};
+const HOLDINGS: Record<EntryPresence, { look: string; words: string }> = {
+  has: { look: 'border-ok text-t1', words: 'has it' },
+  removed: { look: 'border-fault text-fault line-through', words: 'removed it' },
+  lost: { look: 'border-fault text-fault line-through', words: 'lost it' },
+  never: { look: 'border-dashed border-line text-t2', words: 'never had it' },
+};
+
+function goTo({ node, event }: NodeEntryStatus): void {
+  const moment = following.followed?.moments.find((one) => one.event === event && one.node === node);
+  if (moment) following.goTo(moment);
+}
+</script>
+
+<template>
+  <ul class="mb-2 grid gap-2" aria-label="Outcome" data-testid="fates">
+    <li v-for="fate in fates" :key="`${fate.index}@${fate.term}`">
+      <p :class="TONES[fate.tone]">
+        <span v-if="fates.length > 1" class="font-semibold"
+          >{{ run.words.entry }} {{ formatCount(fate.index) }} of {{ run.words.named(fate.term) }}:</span
+        >
+        {{ fate.sentence }}
+      </p>
+      <ul class="mt-1 flex flex-wrap items-center gap-1" aria-label="Nodes that have it">
+        <li class="text-t2" aria-hidden="true">Stored on:</li>
+        <li v-for="one in fate.nodes" :key="one.node">
+          <button
+            type="button"
+            class="chip mono !min-h-6 border"
+            :class="HOLDINGS[one.holding].look"
+            :title="`${one.node} ${HOLDINGS[one.holding].words}`"
+            :aria-label="`${one.node} ${HOLDINGS[one.holding].words}`"
+            :disabled="one.event === null"
+            @click="goTo(one)"
+          >
+            {{ one.node }}
+          </button>
+        </li>
+      </ul>
+    </li>
+  </ul>
+</template>

@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { RunMeasure } from '../../../src-main/api/index.ts';
+import {
+  measureCertainty,
+  formatMillisecondsValue,
+  formatMeasure,
+  qualifyValue,
+} from '../../../src-main/api/index.ts';
+import { summarizeElections } from '../../components/charts/statistics.ts';
+import type { DistributionMetric } from '../../components/charts/distribution-metrics.ts';
+import MetricStrip from '../../components/MetricStrip.vue';
+import { useRunStore } from '../../stores/run.ts';
+import { formatCount } from '../../wording/format.ts';
+import type { LatencyData } from './latency-data.ts';
+import { useShowLatencySample } from './latency-samples.ts';
+
+/** The key metrics of a run. Each time value links to the operation or election behind it. */
+const props = defineProps<{ data: LatencyData | null }>();
+const run = useRunStore();
+const show = useShowLatencySample(() => props.data);
+const figures = computed(() => {
+  const found = summarizeElections(props.data?.elections ?? [], props.data?.leaderless ?? []);
+  const whole = props.data?.whole;
+  const answers = (...counts: readonly (number | undefined)[]): string =>
+    counts.map((one) => formatCount(one ?? 0)).join(' · ');
+  const ms = (value: number | null | undefined, subject: DistributionMetric, measure: RunMeasure) => {
+    const certainty = measureCertainty(measure, run.coverage, value);
+    if (certainty === 'unknown') return { value: 'unknown', unit: '' };
+    if (value === null || value === undefined) return { value: '–', unit: '' };
+    return {
+      value: qualifyValue(formatMillisecondsValue(value), certainty),
+      unit: 'ms',
+      go: () => show(subject, value),
+    };
+  };
+  const sum = (of: 'chosen' | 'outbid'): string =>
+    formatCount((props.data?.ballots ?? []).reduce((total, ballots) => total + ballots[of], 0));
+  const ballots = [
+    { name: 'ballots chosen', value: sum('chosen'), unit: '' },
+    { name: 'ballots preempted', value: sum('outbid'), unit: '' },
+  ];
+  const elections = [
+    {
+      name: 'elections',
+      value: formatMeasure('elections', run.coverage, found.elections, formatCount),
+      unit: found.splitVotes > 0 ? `${formatCount(found.splitVotes)} ${run.words.split}` : '',
+    },
+    { name: 'median leaderless time', ...ms(found.medianLeaderlessMs, 'leaderless', 'leaderless') },
+    { name: 'longest client downtime', ...ms(found.downtimeMaxMs, 'downtime', 'downtime') },
+  ];
+  const contests = run.words.isLed ? elections : ballots;
+  if (!run.hasClients) return contests;
+  return [
+    ...contests,
+    { name: 'operation p50', ...ms(whole?.p50Ms, 'operation', 'latency') },
+    { name: 'operation p99', ...ms(whole?.p99Ms, 'operation', 'latency') },
+    { name: 'acknowledged', value: answers(whole?.acknowledged), unit: '' },
+    { name: 'failed · unknown', value: answers(whole?.failed, whole?.unknown), unit: '' },
+  ];
+});
+</script>
+
+<template>
+  <MetricStrip
+    :figures="data === null ? figures.map(({ name }) => ({ name, value: '…', unit: '' })) : figures"
+  />
+</template>

@@ -1,0 +1,109 @@
+import type { ElectionRow, LeaderlessRow } from '../../../src-main/api/index.ts';
+import { findNearestIndex } from '../../components/charts/curves.ts';
+import type { ElectionMetric, DistributionMetric } from '../../components/charts/distribution-metrics.ts';
+import { leaderlessTimes, getElectionMetric } from '../../components/charts/distribution-metrics.ts';
+import { useAnnouncer } from '../../stores/announcer.ts';
+import { useCursorStore } from '../../stores/cursor.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { useSelectionStore } from '../../stores/selection.ts';
+import { useTimelineStore } from '../../stores/timeline.ts';
+import { useViewStore } from '../../stores/view.ts';
+import { getErrorMessage } from '../../wording/format.ts';
+import type { LatencyData } from './latency-data.ts';
+
+/** Returns the election whose metric `part` is closest to `ms`. */
+function findElectionByDuration(
+  elections: readonly ElectionRow[],
+  part: ElectionMetric,
+  ms: number,
+): ElectionRow | undefined {
+  const values = elections.map((row) => getElectionMetric(row, part));
+  return elections[findNearestIndex(values, ms)];
+}
+
+/** Returns the leaderless period whose length is closest to `ms`. */
+function findLeaderlessByDuration(
+  leaderless: readonly LeaderlessRow[],
+  ms: number,
+): LeaderlessRow | undefined {
+  const over = leaderless.filter(({ toNs }) => toNs !== null);
+  return over[findNearestIndex(leaderlessTimes(over), ms)];
+}
+
+/**
+ * Finds the location in another run at which a metric was closest to `ms`. Returns undefined for operation
+ * latency, which can be looked up only in the open run.
+ */
+export function locateLatencySample(
+  { elections, leaderless }: Pick<LatencyData, 'elections' | 'leaderless'>,
+  subject: DistributionMetric,
+  ms: number,
+): { readonly atNs: number; readonly select?: string } | undefined {
+  if (subject === 'operation') return undefined;
+  if (subject === 'leaderless') {
+    const period = findLeaderlessByDuration(leaderless, ms);
+    if (period === undefined) return undefined;
+    const { fromNs: atNs, election } = period;
+    return election === null ? { atNs } : { atNs, select: `election:${election}` };
+  }
+  const election = findElectionByDuration(elections, subject, ms);
+  return election && { atNs: election.startedNs, select: `election:${election.number}` };
+}
+
+/**
+ * Returns a function that shows, in the Timeline, the election or operation of the open run that took about
+ * `ms`.
+ */
+export function useShowLatencySample(
+  data: () => LatencyData | null,
+): (subject: DistributionMetric, ms: number) => Promise<void> {
+  const run = useRunStore();
+  const cursor = useCursorStore();
+  const selection = useSelectionStore();
+  const timeline = useTimelineStore();
+  const view = useViewStore();
+  const announcer = useAnnouncer();
+
+  async function showOperation(ms: number): Promise<void> {
+    const classes = data()?.classes ?? [];
+    const ends = classes.map(({ toMs }) => toMs);
+    const toNs = (ends[findNearestIndex(ends, ms)] ?? ms) * 1e6;
+    // Search slightly beyond the histogram bucket, because its upper bound is rounded.
+    const { operation } = await run.query('operationTaking', { fromNs: toNs * 0.95, toNs: toNs * 1.001 });
+    const { id, invokedNs, completedNs } = operation ?? {};
+    if (id === undefined || invokedNs === undefined || invokedNs === null) return;
+    const endNs = completedNs ?? invokedNs;
+    const aroundNs = Math.max(endNs - invokedNs, 1e5);
+    cursor.pause();
+    timeline.showExactly(Math.max(0, invokedNs - aroundNs), endNs + aroundNs);
+    cursor.seek(invokedNs);
+    selection.select('operation', id);
+    view.show('timeline');
+  }
+
+  function showLeaderlessPeriod({ fromNs, toNs, election }: LeaderlessRow): void {
+    const row = data()?.elections.find(({ number }) => number === election);
+    if (row) {
+      timeline.showElection(row);
+      return;
+    }
+    cursor.pause();
+    timeline.show(fromNs, toNs ?? fromNs);
+    cursor.seek(fromNs);
+    view.show('timeline');
+  }
+
+  return async (subject, ms) => {
+    if (subject === 'operation') {
+      await showOperation(ms).catch((cause: unknown) => announcer.announce(getErrorMessage(cause)));
+      return;
+    }
+    if (subject === 'leaderless') {
+      const period = findLeaderlessByDuration(data()?.leaderless ?? [], ms);
+      if (period) showLeaderlessPeriod(period);
+      return;
+    }
+    const election = findElectionByDuration(data()?.elections ?? [], subject, ms);
+    if (election) timeline.showElection(election);
+  };
+}

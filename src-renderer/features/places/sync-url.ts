@@ -1,0 +1,51 @@
+import { watch } from 'vue';
+import { useBridge } from '../../stores/bridge.ts';
+import { parseLocationQuery, useLocationStore, formatLocationQuery } from './location-store.ts';
+
+const URL_UPDATE_MS = 400;
+
+/**
+ * Keeps the window's URL in sync with what it shows, navigates on load and on Back and Forward, and follows
+ * `quorum-lab://` links. Returns a function that stops all this.
+ */
+export function syncUrl(): () => void {
+  const place = useLocationStore();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function write(push: boolean): void {
+    const url = `${window.location.pathname}${formatLocationQuery(place.here)}`;
+    if (url === window.location.pathname + window.location.search) return;
+    if (push) window.history.pushState(null, '', url);
+    else window.history.replaceState(null, '', url);
+  }
+
+  /** Schedules a throttled URL update. It is postponed while a navigation is in progress. */
+  function scheduleUpdate(): void {
+    timer ??= setTimeout(() => {
+      timer = undefined;
+      if (place.going) scheduleUpdate();
+      else write(false);
+    }, URL_UPDATE_MS);
+  }
+
+  const stops = [
+    watch(
+      [() => place.here.runId, () => place.here.view],
+      () => {
+        if (!place.going) write(true);
+      },
+      { flush: 'post' },
+    ),
+    watch(() => place.here, scheduleUpdate),
+    useBridge().onOpenLink((text) => void place.goToLink(text)),
+  ];
+  const onPop = (): void => void place.go(parseLocationQuery(window.location.search));
+  window.addEventListener('popstate', onPop);
+  if (window.location.search) void place.go(parseLocationQuery(window.location.search));
+
+  return () => {
+    clearTimeout(timer);
+    window.removeEventListener('popstate', onPop);
+    for (const stop of stops) stop();
+  };
+}

@@ -1,0 +1,124 @@
+<script setup lang="ts">
+import { Pause, Play, SkipBack, SkipForward, StepBack, StepForward } from '@lucide/vue';
+import {
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuSeparator,
+  DropdownMenuTrigger,
+} from 'reka-ui';
+import { computed, useTemplateRef } from 'vue';
+import { formatEventTimestamp, formatTimestamp } from '../../../src-main/api/index.ts';
+import { keyLabel } from '../../commands/keys.ts';
+import { commandKey, runCommand } from '../../commands/registry.ts';
+import { useCursorStore } from '../../stores/cursor.ts';
+import { useDisplayedStateStore } from '../../stores/displayed.ts';
+import { PLAYBACK_SPEEDS, formatSpeed, describeSpeed } from '../../stores/playback.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { decimalsForSpeed } from '../../wording/format.ts';
+import { usePlayFocus } from './play-focus.ts';
+
+const run = useRunStore();
+const cursor = useCursorStore();
+const displayed = useDisplayedStateStore();
+
+const running = computed(() => cursor.playing || cursor.atEdge);
+const digits = computed(() => (cursor.playing || cursor.atEdge ? decimalsForSpeed(cursor.rate) : 6));
+const time = computed(() => formatTimestamp(displayed.atNs, digits.value));
+const longest = computed(() => Math.max(formatEventTimestamp(run.endNs).length, 10));
+const label = computed(() => formatSpeed(cursor.rate));
+const backwardsKey = computed(() => commandKey('playback.backwards'));
+usePlayFocus(useTemplateRef<HTMLElement>('play'));
+const BUTTON = 'button button-bare h-7 w-7 !px-0 text-t2 hover:text-t1';
+</script>
+
+<template>
+  <div class="flex shrink-0 items-center gap-1">
+    <span class="mono mr-1.5 whitespace-nowrap text-t2" title="Cursor time">
+      <!-- Reserve the maximum width, so that the neighbouring controls do not move during playback. -->
+      <span data-testid="cursor" class="inline-block" :style="{ minWidth: `${longest}ch` }">{{ time }}</span>
+      <!-- For a live run, `PastBanner` shows the distance to the present instead. -->
+      <span v-if="!run.live" class="hidden text-t3 min-[1100px]:inline">
+        of {{ formatTimestamp(run.endNs) }}</span
+      >
+    </span>
+    <button
+      type="button"
+      :class="BUTTON"
+      class="group-data-compact/bar:!hidden"
+      aria-label="Go to start"
+      title="Go to start (Home)"
+      @click="runCommand('playback.start')"
+    >
+      <SkipBack class="size-4" :stroke-width="1.5" aria-hidden="true" />
+    </button>
+    <button
+      type="button"
+      :class="BUTTON"
+      aria-label="Previous event"
+      title="Previous event (←)"
+      @click="runCommand('playback.previous-event')"
+    >
+      <StepBack class="size-4" :stroke-width="1.5" aria-hidden="true" />
+    </button>
+    <button
+      ref="play"
+      type="button"
+      :class="BUTTON"
+      aria-keyshortcuts="Space"
+      :aria-label="running ? 'Pause the view' : 'Play'"
+      :title="running ? 'Pause the view (Space). The cluster keeps running.' : 'Play (Space)'"
+      @click="runCommand('playback.toggle')"
+    >
+      <component :is="running ? Pause : Play" class="size-4" :stroke-width="1.5" aria-hidden="true" />
+    </button>
+    <button
+      type="button"
+      :class="BUTTON"
+      aria-label="Next event"
+      title="Next event (→)"
+      @click="runCommand('playback.next-event')"
+    >
+      <StepForward class="size-4" :stroke-width="1.5" aria-hidden="true" />
+    </button>
+    <button
+      type="button"
+      :class="BUTTON"
+      class="group-data-compact/bar:!hidden"
+      :aria-label="run.live ? 'Follow live' : 'Go to end'"
+      :title="run.live ? 'Follow live (End)' : 'Go to end (End)'"
+      @click="runCommand('playback.end')"
+    >
+      <SkipForward class="size-4" :stroke-width="1.5" aria-hidden="true" />
+    </button>
+    <DropdownMenuRoot>
+      <DropdownMenuTrigger
+        class="button mono"
+        :aria-label="`Speed ${label}: ${describeSpeed(cursor.rate)}`"
+        title="Playback speed (press , for slower or . for faster)"
+      >
+        <span v-if="run.live" class="group-data-compact/bar:hidden">Speed</span> {{ label }}
+      </DropdownMenuTrigger>
+      <DropdownMenuPortal>
+        <DropdownMenuContent class="menu" align="start" :side-offset="4">
+          <DropdownMenuItem
+            v-for="rate in PLAYBACK_SPEEDS"
+            :key="rate"
+            class="menu-item"
+            :aria-current="rate === cursor.rate || undefined"
+            @select="cursor.setRate(rate)"
+          >
+            <span class="mono">{{ formatSpeed(rate) }}</span>
+            <span class="text-t2">{{ describeSpeed(rate) }}</span>
+          </DropdownMenuItem>
+          <DropdownMenuSeparator class="my-1 h-px bg-line" />
+          <DropdownMenuItem class="menu-item" @select="runCommand('playback.backwards')">
+            Play backwards
+            <kbd v-if="backwardsKey" class="key" aria-hidden="true">{{ keyLabel(backwardsKey) }}</kbd>
+          </DropdownMenuItem>
+        </DropdownMenuContent>
+      </DropdownMenuPortal>
+    </DropdownMenuRoot>
+  </div>
+</template>

@@ -1,0 +1,112 @@
+/**
+ * Renders the Timeline around a point in time as an image for the report, in the light theme and at double
+ * resolution.
+ */
+import type { TraceInfo } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
+import type { Palette } from '../../drawing/palette.ts';
+import { RUN_TIME_SCALE, formatTimeAtZoom } from '../../drawing/ruler.ts';
+import { stackSpans } from '../../drawing/spans.ts';
+import type { Viewport } from '../../drawing/viewport.ts';
+import { clampViewport, viewportSpan } from '../../drawing/viewport.ts';
+import { drawGutter, buildGutterLabels } from '../timeline/picture/draw-gutter.ts';
+import { drawCursor } from '../timeline/picture/draw-overlay.ts';
+import { GUTTER_PX, layoutTimeline } from '../timeline/picture/layout.ts';
+import { loadRunWideData, loadTimelineData } from '../timeline/picture/load-timeline.ts';
+import { paintTimeline, layOutPicture } from '../timeline/picture/paint.ts';
+import type { RunQueryFunction, ReportImage, TimelineImageRange } from './report-data.ts';
+
+const WIDTH_PX = 896;
+const SCALE = 2;
+const LANE_PX = 62;
+/** The height of everything except the node lanes: the ruler, elections, one row of faults, and clients. */
+const AROUND_LANES_PX = 132;
+/** The time shown on each side of a bookmark that has no usable saved range. */
+const AROUND_NS = 1e9;
+/** A saved range wider than this is too coarse to show what happened at the bookmark. */
+const CLOSE_NS_MAX = 4e9;
+
+export async function renderTimelineImage(
+  ask: RunQueryFunction,
+  palette: Palette,
+  moment: TimelineImageRange,
+  info: TraceInfo,
+): Promise<ReportImage | null> {
+  const { nodes, durationNs: edgeNs } = info;
+  const { atNs } = moment;
+  const view = viewAround(moment, info);
+  const facts = await loadRunWideData(ask);
+  const wish = {
+    view,
+    plotPx: WIDTH_PX - GUTTER_PX,
+    nodes,
+    edgeNs,
+    heartbeats: false,
+    isLed: palette.words.isLed,
+  };
+  const data = await loadTimelineData(ask, facts, wish);
+  const state = await ask('stateAt', { atNs });
+  const faults = stackSpans(
+    data.faults,
+    ({ fromNs }) => fromNs,
+    ({ toNs }) => toNs ?? Infinity,
+  );
+  const layout = layoutTimeline({
+    widthPx: WIDTH_PX,
+    heightPx: AROUND_LANES_PX + nodes.length * LANE_PX,
+    nodes,
+    faultRows: faults.reduce((rows, { row }) => Math.max(rows, row + 1), 1),
+  });
+  const canvas = document.createElement('canvas');
+  canvas.width = layout.widthPx * SCALE;
+  canvas.height = layout.heightPx * SCALE;
+  const context = canvas.getContext('2d', { alpha: false });
+  if (!context) return null;
+  await document.fonts.ready;
+  context.scale(SCALE, SCALE);
+  context.fillStyle = palette.s0;
+  context.fillRect(0, 0, layout.widthPx, layout.heightPx);
+  const picture = layOutPicture({
+    layout,
+    view,
+    data,
+    edgeNs,
+    scale: RUN_TIME_SCALE,
+    clocks: null,
+    cursorNs: atNs,
+    faults,
+  });
+  const names = {
+    ...buildGutterLabels(state.nodes, state.clients, palette.words),
+    ruler: RUN_TIME_SCALE.name,
+  };
+  drawGutter(context, layout, names, palette);
+  paintTimeline(context, picture, palette);
+  context.translate(layout.gutterPx, 0);
+  const text = formatTimeAtZoom(RUN_TIME_SCALE, atNs, viewportSpan(view) / layout.plotPx);
+  drawCursor(context, layout, picture.axis, { atNs, text, ticks: picture.ticks }, palette);
+  return {
+    dataUrl: canvas.toDataURL('image/png'),
+    widthPx: layout.widthPx,
+    heightPx: layout.heightPx,
+    text: `The Timeline from ${formatTimestamp(view.fromNs)} to ${formatTimestamp(view.toNs)}, with the cursor at ${formatTimestamp(atNs)}.`,
+  };
+}
+
+/**
+ * Returns the range saved with the bookmark if it contains the time and is narrow enough. Otherwise returns
+ * one second on each side.
+ */
+function viewAround(
+  { atNs, fromNs, toNs, isWhole = false }: TimelineImageRange,
+  { durationNs }: TraceInfo,
+): Viewport {
+  const shown =
+    fromNs !== null &&
+    toNs !== null &&
+    fromNs <= atNs &&
+    atNs <= toNs &&
+    (isWhole || toNs - fromNs <= CLOSE_NS_MAX);
+  const wanted = shown ? { fromNs, toNs } : { fromNs: atNs - AROUND_NS, toNs: atNs + AROUND_NS };
+  return clampViewport(wanted, durationNs);
+}

@@ -1,0 +1,103 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { PROTOCOL_IDS, PROTOCOL_INFO } from '../../../src-main/api/index.ts';
+import ModalDialog from '../../components/ModalDialog.vue';
+import { useRunsStore } from '../../stores/runs.ts';
+import { pluralize } from '../../wording/format.ts';
+import { useRerunStore } from './rerun-store.ts';
+
+/** The dialog for choosing what to change when a run is repeated. */
+const again = useRerunStore();
+const runs = useRunsStore();
+const draft = computed(() => again.draft);
+const first = computed(() => runs.byId.get(draft.value?.runId ?? ''));
+/** A run from a random schedule has its own options instead of a profile. */
+const hasProfile = computed(() => first.value?.profile !== 'simulation');
+const profileTitle = computed(
+  () => runs.profiles.find(({ name }) => name === first.value?.profile)?.title ?? first.value?.profile,
+);
+const status = computed(() => {
+  if (!again.busy) return again.plan || again.problem ? '' : 'Reading the original run…';
+  return again.plan?.simulated ? 'Simulating…' : 'Starting…';
+});
+</script>
+
+<template>
+  <ModalDialog
+    :open="draft !== null"
+    title="Run again with…"
+    class="top-[12vh] max-h-[80vh] w-[min(32rem,92vw)] overflow-y-auto"
+    data-testid="again"
+    @close="again.close()"
+  >
+    <template #description>
+      Repeats the steps of “{{ draft?.title }}” at the same times, with the same seed, timers and number of
+      nodes. When the new run ends, the two are compared.
+      <template v-if="draft?.live"
+        >The original run is stopped first, because two clusters on one machine affect each other’s
+        timing.</template
+      >
+    </template>
+    <form v-if="draft" class="grid gap-3" @submit.prevent="again.start()">
+      <label class="grid gap-1">
+        <span class="text-t2">Protocol</span>
+        <select v-model="draft.protocol" class="field" aria-describedby="again-protocol">
+          <option v-for="id in PROTOCOL_IDS" :key="id" :value="id">
+            {{ PROTOCOL_INFO[id].name }}{{ id === first?.protocol ? ' (unchanged)' : '' }}
+          </option>
+        </select>
+        <span id="again-protocol" class="min-h-9 text-small text-t2">{{
+          PROTOCOL_INFO[draft.protocol].about
+        }}</span>
+      </label>
+      <div class="grid grid-cols-2 gap-3">
+        <label v-if="hasProfile" class="grid gap-1">
+          <span class="text-t2">Profile</span>
+          <select v-model="draft.profile" class="field">
+            <option value="">{{ profileTitle }} (unchanged)</option>
+            <option
+              v-for="it in runs.profiles.filter(({ name }) => name !== first?.profile)"
+              :key="it.name"
+              :value="it.name"
+            >
+              {{ it.title }}
+            </option>
+          </select>
+        </label>
+        <label class="grid gap-1">
+          <span class="text-t2">Seed</span>
+          <input
+            v-model.number="draft.seed"
+            class="field mono"
+            type="number"
+            min="0"
+            placeholder="unchanged"
+          />
+        </label>
+      </div>
+      <div class="min-h-10" aria-live="polite">
+        <p v-if="again.problem" class="border-l-2 border-fault pl-3 text-fault wrap-anywhere" role="alert">
+          {{ again.problem }}
+        </p>
+        <template v-else-if="again.plan">
+          <p>
+            {{ pluralize(again.plan.nodes, 'node') }}, seed <span class="mono">{{ again.plan.seed }}</span
+            >{{ again.plan.simulated ? ', simulated to the end immediately' : '' }}.
+          </p>
+          <p v-for="note in again.plan.notes" :key="note" class="text-t2 wrap-anywhere">{{ note }}</p>
+        </template>
+      </div>
+      <div class="flex items-center justify-end gap-2">
+        <span class="mr-auto text-t2" role="status">{{ status }}</span>
+        <button type="button" class="button" @click="again.close()">Cancel</button>
+        <button
+          type="submit"
+          class="button button-primary"
+          :aria-disabled="again.busy || !again.plan || undefined"
+        >
+          Run again
+        </button>
+      </div>
+    </form>
+  </ModalDialog>
+</template>

@@ -1,0 +1,24 @@
+import type { CommandDefinition } from '../../commands/registry.ts';
+import { useConnectionStore } from '../../stores/bridge.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { useRerunStore } from './rerun-store.ts';
+
+/** Returns the command that repeats the open run with different settings. */
+export function rerunCommands(): CommandDefinition[] {
+  const run = useRunStore();
+  const again = useRerunStore();
+  const connection = useConnectionStore();
+  return [
+    {
+      id: 'run.again',
+      title: 'Run again with another protocol, profile or seed…',
+      group: 'Run',
+      keys: ['Alt+P'],
+      when: () => {
+        if (!run.runId || !run.summary) return false;
+        return connection.state === 'lost' ? 'the connection to the lab is lost.' : true;
+      },
+      run: () => run.runId && again.begin(run.runId),
+    },
+  ];
+}

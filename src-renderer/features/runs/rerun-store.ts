@@ -1,0 +1,168 @@
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef, watch } from 'vue';
+import { PROTOCOL_IDS } from '../../../src-main/api/index.ts';
+import type { RerunRequest, RerunPlan, ProtocolId, RunId } from '../../../src-main/api/index.ts';
+import { useAnnouncer } from '../../stores/announcer.ts';
+import { useBridge } from '../../stores/bridge.ts';
+import { useCursorStore } from '../../stores/cursor.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { useRunsStore } from '../../stores/runs.ts';
+import { useSettingsStore } from '../../stores/settings.ts';
+import { useViewStore } from '../../stores/view.ts';
+import { getErrorMessage } from '../../wording/format.ts';
+import { useCompareStore } from '../compare/compare-store.ts';
+import { useLocationStore } from '../places/location-store.ts';
+import { useNoticesStore } from './notices-store.ts';
+
+/** The fields of the "Run again" dialog. An empty field keeps the value of the original run. */
+export interface RerunDraft {
+  readonly runId: RunId;
+  readonly title: string;
+  /** True if the original run is still live, in which case it is stopped first. */
+  readonly live: boolean;
+  protocol: ProtocolId;
+  profile: string;
+  seed: number | '';
+}
+
+/** Two runs to compare once the second one has ended. */
+interface Pair {
+  readonly first: RunId;
+  readonly second: RunId;
+}
+
+/** The user counts as still watching a run if the cursor is within this distance of its end. */
+const NEWEST_NS = 1e9;
+
+/** Repeats a run with another protocol, profile or seed, and then compares the two runs. */
+export const useRerunStore = defineStore('again', () => {
+  const bridge = useBridge();
+  const runs = useRunsStore();
+  const run = useRunStore();
+  const view = useViewStore();
+  const cursor = useCursorStore();
+  const compare = useCompareStore();
+  const place = useLocationStore();
+  const settings = useSettingsStore();
+  const announcer = useAnnouncer();
+  const notices = useNoticesStore();
+  const draft = ref<RerunDraft | null>(null);
+  /** The lab's plan for the new run. Null while it is loading, or if the run cannot be repeated. */
+  const plan = shallowRef<RerunPlan | null>(null);
+  /** Why the run cannot be repeated, or why it failed to start. */
+  const problem = ref<string | null>(null);
+  /** The draft whose run is being started or simulated. */
+  const starting = shallowRef<RerunDraft | null>(null);
+  const busy = computed(() => draft.value !== null && starting.value === draft.value);
+  const awaited = shallowRef<Pair | null>(null);
+  /**
+   * Set if the second run ended while the user was looking elsewhere, so that the comparison is offered
+   * instead of opened.
+   */
+  const offered = shallowRef<Pair | null>(null);
+  let planGeneration = 0;
+
+  /** Opens the dialog for a run, with a different protocol preselected. */
+  function begin(runId: RunId): void {
+    const summary = runs.byId.get(runId);
+    if (!summary) return;
+    // Home normally loads the profiles, but a window opened from a link skips Home. If loading fails, the run
+    // keeps its own profile.
+    if (runs.profiles.length === 0) runs.loadChoices().catch(() => undefined);
+    draft.value = {
+      runId,
+      title: summary.title,
+      live: summary.status === 'live',
+      protocol: PROTOCOL_IDS.find((id) => id !== summary.protocol) ?? 'raft',
+      profile: '',
+      seed: '',
+    };
+  }
+
+  const asked = computed<RerunRequest | null>(() => {
+    if (!draft.value) return null;
+    const { runId, protocol, profile, seed } = draft.value;
+    return { runId, protocol, ...(profile === '' ? {} : { profile }), ...(seed === '' ? {} : { seed }) };
+  });
+
+  async function loadPlan(): Promise<void> {
+    const number = ++planGeneration;
+    plan.value = null;
+    problem.value = null;
+    if (!asked.value) return;
+    try {
+      const answer = await bridge.call('planAgain', asked.value);
+      if (number === planGeneration) plan.value = answer;
+    } catch (cause) {
+      if (number === planGeneration) problem.value = getErrorMessage(cause);
+    }
+  }
+  watch(() => JSON.stringify(asked.value), loadPlan);
+
+  async function start(): Promise<void> {
+    const [started, wanted] = [draft.value, asked.value];
+    if (!started || !wanted || !plan.value || busy.value) return;
+    /** The dialog may be closed while the run starts, or even reopened for another run. */
+    const isOpen = (): boolean => draft.value === started;
+    starting.value = started;
+    problem.value = null;
+    try {
+      const {
+        runId: second,
+        live,
+        notes,
+      } = await bridge.call('runAgain', { ...wanted, ...settings.recording });
+      if (notes.length > 0) notices.tell(second, notes.join(' '));
+      const pair = { first: wanted.runId, second };
+      if (live) awaited.value = pair;
+      if (!isOpen()) {
+        if (!live) offer(pair);
+        return;
+      }
+      draft.value = null;
+      offered.value = null;
+      await (live ? place.go({ runId: second, view: 'cluster' }) : show(pair));
+    } catch (cause) {
+      if (!isOpen()) return;
+      problem.value = getErrorMessage(cause);
+      announcer.announce(problem.value);
+    } finally {
+      if (starting.value === started) starting.value = null;
+    }
+  }
+
+  function offer(pair: Pair): void {
+    offered.value = pair;
+    const title = runs.byId.get(pair.second)?.title;
+    announcer.announce(`${title === undefined ? 'The new run' : `“${title}”`} has ended. Compare both runs?`);
+  }
+
+  async function show({ first, second }: Pair): Promise<void> {
+    offered.value = null;
+    await compare.start(first, second);
+  }
+
+  const isWatched = (runId: RunId): boolean =>
+    run.runId === runId && view.needsRun && view.name !== 'compare' && run.endNs - cursor.atNs < NEWEST_NS;
+
+  watch(
+    () => awaited.value && runs.byId.get(awaited.value.second)?.status,
+    (status) => {
+      const pair = awaited.value;
+      if (!pair || status === undefined || status === null || status === 'live') return;
+      awaited.value = null;
+      if (!runs.byId.has(pair.first)) return;
+      if (isWatched(pair.second)) void show(pair);
+      else offer(pair);
+    },
+  );
+
+  /** Closes the dialog and cancels its simulation, if one is running. */
+  function close(): void {
+    if (busy.value && draft.value)
+      bridge.call('cancelAgain', { runId: draft.value.runId }).catch(() => undefined);
+    draft.value = null;
+  }
+
+  return { draft, plan, problem, busy, offered, begin, start, show, close };
+});

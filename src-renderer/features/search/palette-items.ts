@@ -1,0 +1,138 @@
+/**
+ * The items that the command palette can find: commands, runs, scenarios, nodes, findings, settings and Help
+ * pages.
+ */
+import type { ComputedRef } from 'vue';
+import { computed } from 'vue';
+import { rankMatches } from '../../commands/match.ts';
+import { COMMAND_GROUPS, commandState, listedCommands, runCommand } from '../../commands/registry.ts';
+import { useClusterState } from '../../stores/cluster-state.ts';
+import { useConnectionStore } from '../../stores/bridge.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { useRunsStore } from '../../stores/runs.ts';
+import { useSelectionStore } from '../../stores/selection.ts';
+import { useViewStore } from '../../stores/view.ts';
+import { formatDateTime } from '../../wording/format.ts';
+import { useChecksStore } from '../checks/checks-store.ts';
+import { useFindingOnTimeline } from '../checks/finding-on-timeline.ts';
+import { useHelpStore } from '../help/help-store.ts';
+import { useLibraryStore } from '../runs/library-store.ts';
+
+export interface PaletteItem {
+  readonly id: string;
+  readonly title: string;
+  readonly kind: string;
+  /** Secondary text, shown in a smaller font. */
+  readonly more?: string;
+  readonly keys?: readonly string[];
+  /** Why the item is currently unavailable. */
+  readonly notNow?: string;
+  choose(): unknown;
+}
+
+const ROWS_MAX = 60;
+const HELP_MAX = 8;
+const SETTINGS = ['Theme: dark or light', 'Density: projector', 'Motion: reduced', 'Largest recording'];
+
+/** Returns the items that match the query, best match first. Unavailable items come last. */
+export function usePaletteItems(typed: () => string): ComputedRef<PaletteItem[]> {
+  const help = useHelpStore();
+  const view = useViewStore();
+  const named = useNamedItems();
+  return computed(() => {
+    const wanted = typed();
+    const commands = currentCommandItems();
+    // With an empty query, list only the commands.
+    const items = wanted.trim() === '' ? commands : [...commands, ...named.value];
+    const fitting = rankMatches(wanted, items, ({ title, kind }) => `${title} ${kind}`);
+    const pages = help
+      .find(wanted, HELP_MAX)
+      .map(({ id, title, pageTitle, page, section, around }): PaletteItem => ({
+        id: `help:${id}`,
+        title: section === undefined ? pageTitle : `${title}, in ${pageTitle}`,
+        kind: 'Help',
+        more: around,
+        choose: () => view.showHelp(page, section),
+      }));
+    const now = fitting.filter(({ notNow }) => notNow === undefined);
+    const later = fitting.filter(({ notNow }) => notNow !== undefined);
+    return [...now, ...pages, ...later].slice(0, ROWS_MAX);
+  });
+}
+
+function currentCommandItems(): PaletteItem[] {
+  return [...listedCommands.value]
+    .sort((a, b) => COMMAND_GROUPS.indexOf(a.group) - COMMAND_GROUPS.indexOf(b.group))
+    .filter(({ id }) => id !== 'window.palette')
+    .flatMap(({ id, title, group, keys }): PaletteItem[] => {
+      const state = commandState(id);
+      if (state === false) return [];
+      const command = { id: `command:${id}`, title, kind: group, keys, choose: () => runCommand(id) };
+      return [state === true ? command : { ...command, notNow: state }];
+    });
+}
+
+function useNamedItems(): ComputedRef<PaletteItem[]> {
+  const runs = useRunsStore();
+  const run = useRunStore();
+  const library = useLibraryStore();
+  const connection = useConnectionStore();
+  const cluster = useClusterState();
+  const selection = useSelectionStore();
+  const checks = useChecksStore();
+  const view = useViewStore();
+  const showFinding = useFindingOnTimeline();
+  const openRuns = computed(() =>
+    runs.runs
+      .filter(({ status, runId }) => status !== 'refused' && runId !== run.runId)
+      .map(({ runId, title, startedAt }): PaletteItem => {
+        const more = `started ${formatDateTime(startedAt)}`;
+        return { id: `run:${runId}`, title, kind: 'Run', more, choose: () => library.open(runId) };
+      }),
+  );
+  const scenarios = computed(() =>
+    runs.scenarios.map(({ name, title, description }): PaletteItem => {
+      const scenario = {
+        id: `scenario:${name}`,
+        title: `Run “${title}”`,
+        kind: 'Scenario',
+        more: description,
+      };
+      const choose = (): unknown => library.startScenario(name, false);
+      return connection.state === 'lost'
+        ? { ...scenario, choose, notNow: 'the connection to the lab is lost.' }
+        : { ...scenario, choose };
+    }),
+  );
+  const nodes = computed(() =>
+    cluster.nodes.map(({ id }): PaletteItem => ({
+      id: `node:${id}`,
+      title: id,
+      kind: 'Node',
+      choose: () => {
+        if (!view.needsRun) view.show('cluster');
+        selection.select('node', id);
+      },
+    })),
+  );
+  const findings = computed(() =>
+    checks.findings.map((finding, at): PaletteItem => ({
+      id: `finding:${at}`,
+      title: finding.text,
+      kind: 'Finding',
+      choose: () => showFinding(finding),
+    })),
+  );
+  const settings = SETTINGS.map((title): PaletteItem => ({
+    id: `setting:${title}`,
+    title,
+    kind: 'Settings',
+    choose: () => (view.settingsOpen = true),
+  }));
+  return computed(() => [
+    ...(run.runId === null ? [] : [...nodes.value, ...findings.value]),
+    ...openRuns.value,
+    ...scenarios.value,
+    ...settings,
+  ]);
+}

@@ -1,0 +1,83 @@
+/** Highlights the hovered and the selected item on top of the Timeline. */
+import type { Palette } from '../../drawing/palette.ts';
+import { electionEndNs, findElection, findFault } from '../../drawing/spans.ts';
+import type { SelectedItem } from '../../stores/selection.ts';
+import { placeOperations } from './picture/clients.ts';
+import { drawArrowHighlight, drawBoxHighlight, spanBox } from './picture/draw-overlay.ts';
+import { ballotBox } from './picture/ballots.ts';
+import type { TimelineHit } from './picture/hit-test.ts';
+import { drawMark } from './picture/lane-marks.ts';
+import { FAULT_ROWS_MAX, SPAN_ROW_PX } from './picture/layout.ts';
+import type { TimelinePicture } from './picture/paint.ts';
+
+/** Finds the selected item in the picture. Returns undefined if it is not drawn. */
+export function findSelectedHit(
+  picture: TimelinePicture,
+  item: SelectedItem | null,
+): TimelineHit | undefined {
+  const { data } = picture;
+  if (!item || !data) return undefined;
+  if (item.kind === 'message') {
+    const arrow = picture.arrows.find(({ row }) => row.id === item.id);
+    return arrow && { kind: 'message', message: arrow.row, arrow };
+  }
+  if (item.kind === 'event') {
+    const placed = picture.marks.find(({ mark: { id } }) => id === item.id);
+    return placed && { kind: 'mark', placed };
+  }
+  if (item.kind === 'election') {
+    const election = findElection(data.elections, item.id);
+    return election && { kind: 'election', election };
+  }
+  if (item.kind === 'ballot') {
+    const ballot = data.ballots.find((row) => String(row.ballot) === item.id);
+    return ballot && { kind: 'ballot', ballot };
+  }
+  if (item.kind === 'fault') {
+    const fault = findFault(data.faults, item.id);
+    return fault && { kind: 'fault', fault };
+  }
+  if (item.kind === 'operation') {
+    const operation = data.operations?.find(({ id }) => id === item.id);
+    return operation && { kind: 'operation', operation };
+  }
+  return undefined;
+}
+
+export function drawHighlight(
+  context: CanvasRenderingContext2D,
+  picture: TimelinePicture,
+  hit: TimelineHit,
+  selected: boolean,
+  palette: Palette,
+): void {
+  const { layout, axis } = picture;
+  if (hit.kind === 'message') {
+    drawArrowHighlight(context, hit.arrow, selected, palette);
+  } else if (hit.kind === 'mark') {
+    const { mark, x, y } = hit.placed;
+    drawMark(context, mark.kind, x, y, selected ? 8 : 7, palette);
+  } else if (hit.kind === 'election') {
+    const { startedNs } = hit.election;
+    const box = spanBox(axis, startedNs, electionEndNs(hit.election), layout.electionsPx);
+    drawBoxHighlight(context, box, selected, palette);
+  } else if (hit.kind === 'interruption') {
+    const { fromNs, toNs } = hit.stretch;
+    drawBoxHighlight(context, spanBox(axis, fromNs, toNs ?? fromNs, layout.electionsPx), selected, palette);
+  } else if (hit.kind === 'contest') {
+    const { fromNs, toNs } = hit.contest;
+    drawBoxHighlight(context, spanBox(axis, fromNs, toNs ?? Infinity, layout.electionsPx), selected, palette);
+  } else if (hit.kind === 'ballot') {
+    const placed = picture.ballots.single.find(({ row }) => row.ballot === hit.ballot.ballot);
+    if (placed) drawBoxHighlight(context, ballotBox(placed), selected, palette);
+  } else if (hit.kind === 'fault') {
+    const row = picture.faults.find(({ item }) => item === hit.fault)?.row ?? 0;
+    const y = layout.faultsPx + Math.min(row, FAULT_ROWS_MAX - 1, layout.faultRows - 1) * SPAN_ROW_PX;
+    const box = spanBox(axis, hit.fault.fromNs, hit.fault.toNs ?? Infinity, y);
+    drawBoxHighlight(context, box, selected, palette);
+  } else if (hit.kind === 'operation') {
+    const placed = placeOperations(picture.data?.operations ?? [], layout, axis);
+    const box = placed.find(({ row }) => row.id === hit.operation.id);
+    if (box) drawBoxHighlight(context, box, selected, palette);
+  }
+}

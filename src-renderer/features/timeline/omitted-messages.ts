@@ -1,0 +1,45 @@
+import type { ProtocolVocabulary } from '../../../src-main/api/index.ts';
+import { formatTimestamp } from '../../../src-main/api/index.ts';
+import type { Viewport } from '../../drawing/viewport.ts';
+import { formatCount } from '../../wording/format.ts';
+import type { TimelineData } from './picture/load-timeline.ts';
+
+type Words = Pick<ProtocolVocabulary, 'values' | 'contest'>;
+type Crowded = TimelineData['crowded'][number];
+
+function crowdedWords(of: Crowded, { values, contest }: Words): string {
+  if (of === 'heartbeats') return of;
+  return of === 'elections' ? `${contest} messages` : `messages with ${values}`;
+}
+
+/** Describes how the messages are drawn, for screen readers. */
+export function describeMessageDrawing(
+  { messages, crowded }: Pick<TimelineData, 'messages' | 'crowded'>,
+  { values, contest }: Words,
+): string {
+  const words = { entries: values, elections: `${contest}s`, heartbeats: 'heartbeats' };
+  const dense = crowded.map((of) => words[of]).join(' and ');
+  return `${messages.length} messages drawn individually${dense === '' ? '' : `, ${dense} drawn as density`}`;
+}
+
+/** Describes which messages in the view are not drawn as arrows. Returns null if all of them are. */
+export function describeOmittedMessages(
+  { crowded, passing, loaded }: Pick<TimelineData, 'crowded' | 'passing' | 'loaded'>,
+  view: Viewport,
+  arrangement: 'time' | 'causal',
+  protocol: Words,
+): string | null {
+  if (passing) {
+    const { searched, drawn, total } = passing;
+    if (Math.max(view.fromNs, 0) < searched.fromNs || Math.min(view.toNs, loaded.edgeNs) > searched.toNs)
+      return `searched from ${formatTimestamp(searched.fromNs)} to ${formatTimestamp(searched.toNs)}; zoom in for the rest`;
+    return drawn < total
+      ? `${formatCount(drawn)} of ${formatCount(total)} arrows drawn; zoom in to see all`
+      : null;
+  }
+  if (crowded.length === 0) return null;
+  const words = crowded.map((of) => crowdedWords(of, protocol)).join(' and ');
+  return arrangement === 'causal'
+    ? `too many ${words} to order here; zoom in`
+    : `${words} drawn as density; zoom in to see arrows`;
+}

@@ -1,0 +1,256 @@
+/** Loads everything that is needed to draw one view of the Timeline. */
+import type {
+  BallotBucket,
+  BallotRow,
+  ElectionRow,
+  EventDetail,
+  FaultRow,
+  FindingRow,
+  LaneMark,
+  LaneSegment,
+  LeaderlessRow,
+  LeasePeriod,
+  MessageClass,
+  MessageRow,
+  NodeId,
+  OperationBucket,
+  OperationRow,
+  QueryResult,
+  QueryName,
+  QueryParams,
+  TimelineFilter,
+} from '../../../../src-main/api/index.ts';
+import { columnsToRows } from '../../../../src-main/api/index.ts';
+import { isInterruption } from '../../../drawing/spans.ts';
+import { alignBuckets } from '../../../drawing/ticks.ts';
+import type { Viewport } from '../../../drawing/viewport.ts';
+import { groupBallotsBySlot, type SlotContest } from '../../../wording/ballots.ts';
+import { viewportSpan } from '../../../drawing/viewport.ts';
+import { medianTransitNs } from './arrows.ts';
+import type { LoadedRange } from './loaded-ranges.ts';
+import { columnDurationFor, messageLimit, rangeToLoad } from './loaded-ranges.ts';
+import type { DowntimePeriod } from './clients.ts';
+import { findDowntimePeriods } from './clients.ts';
+import type { MessageHeatMap } from './message-heat-map.ts';
+import { buildMessageHeatMap } from './message-heat-map.ts';
+import type { LogActivity } from './log-strip.ts';
+import { buildLogActivity } from './log-strip.ts';
+
+/** The data of a run that does not depend on the visible range. */
+export interface RunWideData {
+  readonly elections: readonly ElectionRow[];
+  /** The periods in which a leader could not commit and then recovered without an election. */
+  readonly interruptions: readonly LeaderlessRow[];
+  readonly faults: readonly FaultRow[];
+  readonly findings: readonly FindingRow[];
+  /** The operator commands that were rejected. */
+  readonly refused: readonly EventDetail[];
+}
+
+/** The counts of the messages that match the filter. */
+export interface FilterMatchCounts {
+  /** The number of messages in the view, matching or not. */
+  readonly all: number;
+  /** The number of matching messages in the view. */
+  readonly total: number;
+  /** The number of matching messages that are drawn. If there are too many, they are sampled evenly. */
+  readonly drawn: number;
+  /** The range that was searched. It may be incomplete, because searching a whole run can take too long. */
+  readonly searched: Viewport;
+}
+
+/** The result of one load: everything that the Timeline draws. */
+export interface TimelineData extends RunWideData {
+  readonly loaded: LoadedRange;
+  readonly segments: readonly LaneSegment[];
+  readonly leases: readonly LeasePeriod[];
+  /** The messages that are drawn as individual arrows. */
+  readonly messages: readonly MessageRow[];
+  /** The median transit time of those messages. */
+  readonly flightNs: number;
+  /** The message classes that are too dense for arrows and appear in the heat map instead. */
+  readonly crowded: readonly MessageClass[];
+  readonly haze: MessageHeatMap | null;
+  /** Null if no filter is active. */
+  readonly passing: FilterMatchCounts | null;
+  readonly buckets: readonly OperationBucket[];
+  /** The periods in which clients waited and no operation was acknowledged. */
+  readonly silences: readonly DowntimePeriod[];
+  /** The individual client operations, or null if there are too many. */
+  readonly operations: readonly OperationRow[] | null;
+  readonly marks: readonly LaneMark[];
+  /**
+   * The individual ballots of basic Paxos. If there are too many, `crowds` has their counts by outcome
+   * instead.
+   */
+  readonly ballots: readonly BallotRow[];
+  readonly crowds: readonly BallotBucket[];
+  /** The slots that those ballots competed for. */
+  readonly contests: readonly SlotContest[];
+  readonly logs: LogActivity;
+}
+
+export type TraceQueryFunction = <Q extends QueryName>(
+  name: Q,
+  params: QueryParams<Q>,
+) => Promise<QueryResult<Q>>;
+
+export interface TimelineRequest {
+  readonly view: Viewport;
+  readonly plotPx: number;
+  readonly nodes: readonly NodeId[];
+  readonly edgeNs: number;
+  readonly heartbeats: boolean;
+  /** True for leader-based protocols, for which ballots are not loaded. */
+  readonly isLed: boolean;
+  /**
+   * Limits the messages to those that match. They are then always drawn as arrows, sampled evenly if there
+   * are too many.
+   */
+  readonly filter?: TimelineFilter | undefined;
+}
+
+/** The bucket width, in columns, for the bars of the clients row and for lane markers. */
+const BAR_COLUMNS = 3;
+/**
+ * Operations are drawn individually only if both the view's width and their number are within these limits.
+ */
+const OPERATIONS_NS_MAX = 1_000_000_000;
+const OPERATIONS_MAX = 500;
+/** The maximum number of individual ballots across three viewports, which leaves a few pixels for each. */
+const BALLOTS_MAX = 900;
+const NO_BALLOTS = { ballots: [], crowds: [] } as const;
+
+export async function loadRunWideData(query: TraceQueryFunction): Promise<RunWideData> {
+  const [elections, leaderless, faults, findings, refused] = await Promise.all([
+    query('elections', {}),
+    query('leaderless', {}),
+    query('faults', {}),
+    query('findings', {}),
+    loadRejectedCommands(query),
+  ]);
+  return {
+    elections: elections.elections,
+    interruptions: leaderless.leaderless.filter(isInterruption),
+    faults: faults.faults,
+    findings: findings.findings,
+    refused,
+  };
+}
+
+/** Far more commands than a manually controlled run has. */
+const COMMANDS_MAX = 2_000;
+
+async function loadRejectedCommands(query: TraceQueryFunction): Promise<EventDetail[]> {
+  const { events } = await query('events', {
+    fromNs: 0,
+    toNs: Number.MAX_SAFE_INTEGER,
+    limit: COMMANDS_MAX,
+    filter: { kinds: ['operator'] },
+  });
+  return events.filter(({ event }) => event.kind === 'operator' && event.refused !== undefined);
+}
+
+/**
+ * Loads the data for a view.
+ * @throws The reader's error if a query fails.
+ */
+export async function loadTimelineData(
+  query: TraceQueryFunction,
+  facts: RunWideData,
+  request: TimelineRequest,
+): Promise<TimelineData> {
+  const { view, plotPx, nodes, edgeNs } = request;
+  const columnNs = columnDurationFor(view, plotPx);
+  const columns = rangeToLoad(view, columnNs, edgeNs);
+  const { fromNs, toNs } = columns;
+  const window = { fromNs, toNs };
+  const bars = alignBuckets(window, columnNs * BAR_COLUMNS);
+  const [lanes, traffic, clients, commits, marks, ballots, operations] = await Promise.all([
+    query('lanes', window),
+    loadMessages(query, request, columns),
+    query('operationBuckets', bars),
+    query('commits', columns),
+    query('marks', bars),
+    request.isLed ? NO_BALLOTS : query('ballots', { ...bars, limit: BALLOTS_MAX }),
+    viewportSpan(view) <= OPERATIONS_NS_MAX
+      ? query('operations', { ...window, limit: OPERATIONS_MAX, allOrNone: true })
+      : null,
+  ]);
+  return {
+    ...facts,
+    loaded: { window, columnNs, edgeNs },
+    segments: lanes.segments,
+    leases: lanes.leases,
+    messages: traffic.rows,
+    flightNs: medianTransitNs(traffic.rows),
+    crowded: traffic.crowded,
+    passing: traffic.passing,
+    haze: traffic.haze.length > 0 ? buildMessageHeatMap(traffic, nodes, columns) : null,
+    buckets: clients.buckets,
+    silences: findDowntimePeriods(clients.buckets, facts.elections),
+    operations: operations && operations.total <= OPERATIONS_MAX ? operations.operations : null,
+    marks: marks.marks,
+    ballots: ballots.ballots,
+    crowds: ballots.crowds,
+    contests: groupBallotsBySlot(ballots.ballots),
+    logs: buildLogActivity(commits, columns),
+  };
+}
+
+/** The messages to draw as arrows, and the counts of the rest. */
+interface Traffic extends Omit<QueryResult<'traffic'>, 'rows'> {
+  rows: MessageRow[];
+  passing: FilterMatchCounts | null;
+}
+
+async function loadMessages(
+  query: TraceQueryFunction,
+  request: TimelineRequest,
+  columns: { fromNs: number; toNs: number; buckets: number },
+): Promise<Traffic> {
+  const { plotPx, heartbeats, filter } = request;
+  const limit = 3 * messageLimit(plotPx);
+  if (filter)
+    return {
+      crowded: [],
+      haze: [],
+      ...(await loadMatchingMessages(query, request, columns, { limit, filter })),
+    };
+  const { rows, crowded, haze } = await query('traffic', { ...columns, limit, heartbeats });
+  return { rows: columnsToRows(rows), crowded, haze, passing: null };
+}
+
+/**
+ * Loads the matching messages in the view and, if the search is fast enough, those on either side for
+ * panning.
+ */
+async function loadMatchingMessages(
+  query: TraceQueryFunction,
+  { view, edgeNs, heartbeats }: TimelineRequest,
+  { fromNs, toNs }: Viewport,
+  asked: { limit: number; filter: TimelineFilter },
+): Promise<{ rows: MessageRow[]; passing: FilterMatchCounts }> {
+  const viewFromNs = Math.max(Math.floor(view.fromNs), 0);
+  const viewToNs = Math.max(Math.ceil(Math.min(view.toNs, edgeNs + 1)), viewFromNs + 1);
+  const { rows, total, all, goOnNs } = await query('messages', {
+    fromNs: viewFromNs,
+    toNs: viewToNs,
+    heartbeats,
+    ...asked,
+  });
+  const counts = { total, all: all ?? total, drawn: rows.length };
+  const inView = {
+    rows,
+    passing: { ...counts, searched: { fromNs: viewFromNs, toNs: goOnNs ?? viewToNs } },
+  };
+  const isWhole = fromNs >= viewFromNs && Math.min(toNs, edgeNs) < viewToNs;
+  if (goOnNs !== undefined || isWhole) return inView;
+  const around = await query('messages', { fromNs, toNs, heartbeats, ...asked });
+  if (around.goOnNs !== undefined) return inView;
+  const ids = new Set(rows.map(({ id }) => id));
+  const beside = around.rows.filter(
+    ({ id, sentNs }) => !ids.has(id) && (sentNs < viewFromNs || sentNs >= viewToNs),
+  );
+  return { rows: [...rows, ...beside], passing: { ...counts, searched: { fromNs, toNs } } };
+}

@@ -1,0 +1,30 @@
+import { ref, type Ref } from 'vue';
+import { getErrorMessage } from '../wording/format.ts';
+import { useAnnouncer } from './announcer.ts';
+
+export interface AttemptState {
+  /** The error message of the last attempt. It is announced, and remains until the next attempt. */
+  readonly error: Ref<string | null>;
+  /** Runs `work` and returns true if it succeeded. */
+  attempt(work: () => Promise<unknown>): Promise<boolean>;
+}
+
+/** Runs user actions that the lab may reject, and keeps the last error. */
+export function useAttempt(): AttemptState {
+  const announcer = useAnnouncer();
+  const error = ref<string | null>(null);
+
+  async function attempt(work: () => Promise<unknown>): Promise<boolean> {
+    error.value = null;
+    try {
+      await work();
+      return true;
+    } catch (cause) {
+      error.value = getErrorMessage(cause);
+      announcer.announce(error.value);
+      return false;
+    }
+  }
+
+  return { error, attempt };
+}
