@@ -68,28 +68,24 @@ function captionsOf(story: Story): [atNs: number, title: string, note: string][]
     [
       0,
       'Five nodes start',
-      'None of them leads yet. The first whose timer runs out asks the others for their votes.',
+      'There is no leader yet. The first node whose election timeout expires asks the others for their votes.',
     ],
     [
       first.electedNs,
       `${first.leader} leads five nodes`,
-      'Each is a process of its own. In a moment the leader is killed.',
+      'Each node is a separate process. The leader is about to be killed.',
     ],
     [
       killedNs,
       `${first.leader} is killed`,
-      'Nobody tells the others: they only hear nothing from it any more.',
+      'The other nodes are not notified. They just stop receiving its heartbeats.',
     ],
     [
       second.electedNs,
       `${second.leader} is the new leader`,
       `Its election timeout expired first. It asked for votes and got ${second.votes} of 5.`,
     ],
-    [
-      restartedNs,
-      `${first.leader} is started again`,
-      'It hears of the new leader, follows it and catches up.',
-    ],
+    [restartedNs, `${first.leader} restarts`, 'It sees the newer term, becomes a follower and catches up.'],
   ];
 }
 
