@@ -1,8 +1,8 @@
-/** What a check says of a small trace. */
+/** Fixtures for the result of checking a small trace. */
 import type { Explanation, RuleVerdict, TraceCheck } from '../../../src-main/api/index.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 
-/** On, off, and then on again for a client that should have seen off. */
+/** A stale read: the key is set to "on" and then to "off", after which a client still reads "on". */
 export function staleRead(changes: Partial<Explanation> = {}): Explanation {
   const write = { id: 'c1/5', process: 'c1', text: 'write off', invoked: 5e9, completed: 6e9 };
   const read = { id: 'c2/7', process: 'c2', text: 'read on', invoked: 7e9, completed: 8e9 };

@@ -1,4 +1,4 @@
-/** Ballots on the Timeline where nobody leads: what is drawn, and what is said of it. */
+/** Tests how the Timeline draws and describes ballots in basic Paxos. */
 import { describe, expect, it } from 'vitest';
 import { getVocabulary } from '../../../src-main/api/index.ts';
 import type { BallotRow, NodeBallot } from '../../../src-main/api/index.ts';
@@ -24,7 +24,7 @@ const WORDS = getVocabulary('basic-paxos');
 const hueOf = (hue: number): string => (hue === 1 ? '#0000a0' : '#a0a000');
 const palette = makePalette({ colour, term: hueOf, curve: hueOf, rem: 16 }, WORDS);
 const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: ['n1', 'n2', 'n3'], faultRows: 1 });
-/** A pixel is a millisecond. */
+/** One pixel is one millisecond. */
 const axis = createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
 
 function ballot(given: Partial<BallotRow>): BallotRow {

@@ -1,4 +1,7 @@
-/** The tokens as the style sheet has them: what can be read on them, and how far apart they stay, for colour-blind people too. */
+/**
+ * Tests the colour tokens in the style sheet: text must be readable on them, and they must be
+ * distinguishable, including for colour-blind users.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
@@ -22,7 +25,10 @@ const terms = (theme: 'dark' | 'light'): Rgb[] =>
   [1, 2, 3, 4, 5, 6].map((term) => token(theme, `term-${term}`));
 
 type Matrix = readonly (readonly [number, number, number])[];
-/** Machado, Oliveira and Fernandes 2009, at full severity, on linear light. */
+/**
+ * Colour vision deficiency matrices from Machado, Oliveira and Fernandes (2009), at full severity, for linear
+ * RGB.
+ */
 const SIGHTS: Record<string, Matrix> = {
   'full colour sight': [
     [1, 0, 0],
@@ -67,7 +73,9 @@ function seen(colour: Rgb, sight: Matrix): number[] {
   const light = times(sight, linear).map((part) => Math.max(0, part));
   return times(OKLAB, times(OKLAB_CONES, light).map(Math.cbrt));
 }
-/** In Oklab, where 0.02 is about the least difference that people notice side by side. */
+/**
+ * Returns the distance in Oklab, where about 0.02 is the smallest difference that people notice side by side.
+ */
 function distance(a: Rgb, b: Rgb, sight: Matrix): number {
   const [x, y] = [seen(a, sight), seen(b, sight)];
   return Math.hypot(...x.map((part, at) => part - (y[at] ?? 0)));

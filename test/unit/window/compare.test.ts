@@ -250,7 +250,7 @@ describe('two timelines that are linked', () => {
     expect(both.b.timeline.view).toEqual({ fromNs: 50, toNs: 150 });
     expect(both.b.cursor.atNs).toBe(110);
 
-    // The other does not pull the leading one back where its own run is over.
+    // When the inactive side reaches the end of its run, it must not pull the active side back.
     both.a.cursor.seek(900);
     both.b.timeline.view = { fromNs: 0, toNs: 100 };
     expect(both.b.cursor.atNs).toBe(500);
@@ -323,7 +323,7 @@ describe('a comparison in the address', () => {
     expect(other.wanted).toEqual({ a: null, b: 'at:12' });
     expect(place.here).toMatchObject({ runId: RUN, view: 'compare', with: OTHER_RUN, alignB: 'at:12' });
 
-    // Another run is opened: the comparison was of the one before.
+    // Opening another run ends the comparison, which belonged to the previous run.
     await useRunStore().open(OTHER_RUN);
     expect(other.runId).toBeNull();
   });

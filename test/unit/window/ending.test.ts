@@ -1,4 +1,4 @@
-/** What a window says of a run that is over, and where its cursor stands then. */
+/** Tests the summary of a finished run and where the cursor is placed. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { KeyMoments, ScenarioVerdict } from '../../../src-main/api/index.ts';
 import { getVocabulary } from '../../../src-main/api/index.ts';
