@@ -15,10 +15,10 @@ export function staleRead(changes: Partial<Explanation> = {}): Explanation {
     possible: ['off'],
     origin: { id: 'c1/1', process: 'c1', text: 'write on', invoked: 1e9, completed: 2e9 },
     story: [
-      'Until 8 s one order explains every answer.',
-      'Then read on (c2) returned, and no order is left.',
+      'Until 8 s, one order explains every result.',
+      'Then read on (c2) returned, which rules out every order.',
     ],
-    text: 'No order',
+    text: 'No valid order',
     ...changes,
   };
 }

@@ -32,7 +32,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it('shows what comes late while the cursor moves on, and then asks about its newest moment', async () => {
+it('shows a late result while the cursor keeps moving, then queries the latest cursor position', async () => {
   const cursor = useCursorStore();
   for (const atNs of [2_000, 3_000, 4_000]) {
     cursor.seek(atNs);
@@ -45,7 +45,7 @@ it('shows what comes late while the cursor moves on, and then asks about its new
   await vi.waitFor(() => expect(found.answer.value).toEqual({ atNs: 4_000 }));
 });
 
-it('shows nothing of the run before', async () => {
+it('ignores a result for the previous run', async () => {
   await useRunStore().open(OTHER_RUN);
   asked[0]?.answer();
   await settle();

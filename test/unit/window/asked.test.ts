@@ -42,7 +42,7 @@ async function wish(...ids: string[]): Promise<void> {
 }
 const ids = (): string[] => asked.map((one) => one.id);
 
-it('asks one question at a time, and of those that come up meanwhile only the newest', async () => {
+it('keeps one query in flight, and then sends only the latest of the pending queries', async () => {
   await wish('b', 'c', 'd');
   expect(ids()).toEqual(['a']);
   await asked[0]?.answer();
@@ -54,7 +54,7 @@ it('asks one question at a time, and of those that come up meanwhile only the ne
   expect(ids()).toEqual(['a', 'd']);
 });
 
-it('does not let another run wait for the answer of the one before', async () => {
+it('queries a newly opened run without waiting for the result of the previous run', async () => {
   await useRunStore().open(OTHER_RUN);
   await settle();
   expect(ids()).toEqual(['a', 'a']);
@@ -66,7 +66,7 @@ it('does not let another run wait for the answer of the one before', async () =>
   expect(ids()).toHaveLength(2);
 });
 
-it('asks nothing more once nobody looks', async () => {
+it('sends no more queries after its scope is stopped', async () => {
   await wish('b');
   scope.stop();
   await asked[0]?.answer();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { describeBallotPhase } from '../../../src-renderer/features/inspector/describe-ballot-phase.ts';
 
-it('says of a phase of a ballot whether it has a quorum, and how far each node’s answer has come', () => {
+it('reports whether a ballot phase has a quorum, and the state of each node’s reply', () => {
   const answers = [
     { node: 'n3', stage: 'counted' },
     { node: 'n1', stage: 'given' },

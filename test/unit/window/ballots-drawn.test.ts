@@ -48,11 +48,11 @@ const lost = ballot({
   by: 201,
   endedNs: 3e8,
   pauseMs: 400,
-  reason: 'n1 asks for promises',
+  reason: 'n1 sent a Prepare with a higher ballot',
 });
 const won = ballot({
   ...{ ballot: 201, begunNs: 2.9e8, endedNs: 6e8 },
-  value: value('n2', 'that of ballot 102, which n2 accepted'),
+  value: value('n2', 'the value that n2 accepted in ballot 1.n2'),
 });
 
 function drawn(ballots: readonly BallotRow[]) {
@@ -66,9 +66,9 @@ function drawn(ballots: readonly BallotRow[]) {
 }
 
 describe('a ballot on its lane', () => {
-  it('says who outbid it, and a line leads there from where the higher one began', () => {
+  it('names the ballot that preempted it, with a line from the start of that ballot', () => {
     const { texts, calls } = drawn([lost, won]);
-    expect(texts).toEqual(expect.arrayContaining(['1.n2 · slot 1', 'outbid by 2.n1', 'waits 400 ms']));
+    expect(texts).toEqual(expect.arrayContaining(['1.n2 · slot 1', 'preempted by 2.n1', 'waits 400 ms']));
     const [n1, n2] = layout.lanes;
     const from = calls.findIndex(({ call, args }) => call === 'moveTo' && args[0] === 290);
     expect(calls[from]).toMatchObject({ args: [290, (n1?.centerPx ?? 0) + (n1?.leaderPx ?? 0) / 2] });
@@ -79,13 +79,13 @@ describe('a ballot on its lane', () => {
     });
   });
 
-  it('says which value was chosen, and whose it was', () => {
-    expect(drawn([won]).texts).toEqual(['2.n1 · slot 1', 'put lamp on', 'chosen, begun by n2']);
-    const own = { ...won, value: value('n1', 'its own: nobody has accepted any') };
-    expect(drawn([own]).texts).toContain('chosen, its own');
+  it('shows the chosen value and which node proposed it first', () => {
+    expect(drawn([won]).texts).toEqual(['2.n1 · slot 1', 'put lamp on', 'chosen, value from n2']);
+    const own = { ...won, value: value('n1', 'its own value, because no node has accepted a value') };
+    expect(drawn([own]).texts).toContain('chosen, own value');
   });
 
-  it('is met by the pointer', () => {
+  it('is found under the pointer', () => {
     const { placed } = drawn([lost, won]);
     expect(findBallotAt(placed, 'n1', 400)).toMatchObject({ row: { ballot: 201 } });
     expect(findBallotAt(placed, 'n2', 400)).toBeUndefined();
@@ -100,15 +100,15 @@ describe('thousands of ballots', () => {
     }),
   );
 
-  it('fold into one run, which costs no more than its pixels', () => {
+  it('are merged into one bar, with a number of draw calls bounded by its width', () => {
     const { placed, calls, texts } = drawn(quick);
     expect(placed.single).toEqual([]);
     expect(placed.runs).toMatchObject([{ chosen: 4_500, outbid: 500 }]);
     expect(calls.filter(({ call }) => call === 'fillRect').length).toBeLessThan(2.2 * layout.plotPx);
-    expect(texts).toEqual(['4,500 chosen, 500 outbid']);
+    expect(texts).toEqual(['4,500 chosen, 500 preempted']);
   });
 
-  it('are drawn from counts where the trace tells no more', () => {
+  it('are drawn from counts if the query returns only counts', () => {
     const crowds = [0, 1, 2].map((at) => ({
       ...{ node: 'n3', fromNs: at * 1e8, toNs: (at + 1) * 1e8 },
       ...{ chosen: 70, outbid: at },
@@ -118,8 +118,8 @@ describe('thousands of ballots', () => {
   });
 });
 
-describe('a ballot in words', () => {
-  it('tells who outbid whom, and what was chosen and why', () => {
+describe('the description of a ballot', () => {
+  it('says which ballot preempted it, or which value was chosen and why', () => {
     expect(describeBallotHistory(lost, WORDS)).toBe(
       'n2 asked for promises for slot 1; it was outbid by 2.n1 after 300 ms (n1 asks for promises) and waited 400 ms.',
     );
@@ -128,14 +128,14 @@ describe('a ballot in words', () => {
     );
   });
 
-  it('tells of a slot who began its value and who had to finish it', () => {
+  it('says which node first proposed the value of a slot and which node had to adopt it', () => {
     const [contest] = groupBallotsBySlot([lost, won]);
     expect(contest && slotContestTitles(contest, WORDS)[0]).toBe(
       'slot 1: put lamp on; n2 had begun it, so n1 had to finish it, after 1 outbid ballot',
     );
   });
 
-  it('names those who contend for a slot now', () => {
+  it('lists the proposers that currently compete for a slot', () => {
     const node = (id: string, own: Partial<NodeBallot>) => ({
       ...{ id, status: 'running' as const, commit: 4 },
       ownBallot: { ballot: 101, slot: 5, stage: 'begun' as const, begunNs: 0, atNs: 0, ...own },

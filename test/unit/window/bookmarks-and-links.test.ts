@@ -50,7 +50,7 @@ function row(number: number, changes: Partial<BookmarkRow> = {}): BookmarkRow {
 }
 
 describe('bookmarks', () => {
-  it('keep the cursor, what is selected and what is shown, and are listed once they are in the trace', async () => {
+  it('store the cursor, the selection and the visible range, and are listed once saved', async () => {
     await openSaved();
     useCursorStore().seek(2e9);
     useSelectionStore().select('message', 'n1/1/3');
@@ -78,7 +78,7 @@ describe('bookmarks', () => {
     expect(bookmarks.draft).toBeNull();
   });
 
-  it('stay open with the reason where they cannot be written', async () => {
+  it('keep the draft open and show the error if saving fails', async () => {
     await openSaved();
     lab.on('addBookmark', () => {
       throw new Error('The file cannot be written.');
@@ -90,7 +90,7 @@ describe('bookmarks', () => {
     expect(bookmarks.draft).not.toBeNull();
   });
 
-  it('are edited and removed', async () => {
+  it('can be edited and removed', async () => {
     kept = [row(1)];
     await openSaved();
     lab.on('changeBookmark', ({ title, note }: { title: string; note: string }) => {
@@ -110,7 +110,7 @@ describe('bookmarks', () => {
     expect(bookmarks.bookmarks).toEqual([]);
   });
 
-  it('are stepped between, back to what was shown and selected', async () => {
+  it('restore their visible range and selection when the user steps to them', async () => {
     kept = [row(1), row(4, { event: 'n1/1/3', fromNs: 3.5e9, toNs: 4.5e9 })];
     lab.onQuery('event', () => ({ id: 'n1/1/3', event: { kind: 'send' }, text: 'n1 sends' }));
     await openSaved();
@@ -141,13 +141,13 @@ describe('links', () => {
     layout: 'causal',
   } as const;
 
-  it('say all they know and are read back', () => {
+  it('round-trip all their fields', () => {
     expect(parseLink(formatLink(full))).toEqual(full);
     expect(formatLink({ runId: RUN, view: 'cluster' })).toBe(`quorum-lab://run/${RUN}/cluster`);
     expect(formatLink(full)).toContain('v=1');
   });
 
-  it('leave out what is not sound and still lead to their run', () => {
+  it('ignore invalid fields and still open their run', () => {
     const text = `quorum-lab://run/${RUN}/nowhere?at=-5&from=9&to=3&select=${'x'.repeat(200)}&layout=spiral`;
     expect(parseLink(text)).toEqual({ runId: RUN, view: 'timeline' });
     expect(parseLink(`quorum-lab://run/${RUN}/latency?v=7&at=5`)).toEqual({
@@ -159,13 +159,13 @@ describe('links', () => {
   });
 
   it.each(['https://example.org', 'quorum-lab://run/../etc', `quorum-lab://open/${RUN}`, `${RUN}`])(
-    '%s is none',
+    'reject %s',
     (text) => {
       expect(parseLink(text)).toBeUndefined();
     },
   );
 
-  it('lead to the very view, moment, selection, stretch and filter', async () => {
+  it('restore the view, time, selection, time range and filter', async () => {
     lab.onQuery('entryStory', () => null);
     const place = useLocationStore();
     expect(await place.goToLink(formatLink(full))).toBe(true);
@@ -179,7 +179,7 @@ describe('links', () => {
     expect(parseLink(place.link() ?? '')).toEqual(full);
   });
 
-  it('leave who chooses a view while the run opens in that view, be it the one that was shown', async () => {
+  it('do not override a view that the user chooses while the run opens, even the view already shown', async () => {
     const view = useViewStore();
     const going = useLocationStore().go({ runId: RUN, view: 'timeline' });
     view.show('home');
@@ -190,7 +190,7 @@ describe('links', () => {
     expect(view.name).toBe('timeline');
   });
 
-  it('to a run that is not here wait until its file is opened', async () => {
+  it('to an unknown run are applied once its file is opened', async () => {
     const place = useLocationStore();
     await place.goToLink(formatLink({ ...full, runId: OTHER_RUN }));
     expect(useRunStore().error).toBe('There is no run of this id.');
@@ -205,8 +205,8 @@ describe('links', () => {
   });
 });
 
-describe('a timeline’s filter', () => {
-  it('goes with steps by event and message, and with no others', async () => {
+describe('the Timeline filter', () => {
+  it('applies only to stepping by event and by message', async () => {
     await openSaved();
     useTimelineFilterStore().set('type:commit');
     const asked: object[] = [];
@@ -221,7 +221,7 @@ describe('a timeline’s filter', () => {
     expect(useAnnouncer().text).toBe('There is no change of term after 0.000000 s.');
   });
 
-  it('keeps what it understood until what is typed can be understood again, and forgets it with its run', async () => {
+  it('keeps the last valid filter while the input is invalid, and resets when another run opens', async () => {
     lab.setRuns(summary(), summary({ runId: OTHER_RUN }));
     await openSaved();
     const filter = useTimelineFilterStore();

@@ -22,8 +22,8 @@ import {
 import { SvgContext } from '../../../src-renderer/components/charts/svg-context.ts';
 import { selectedTrials, togglePoint, trialRows } from '../../../src-renderer/features/experiments/points.ts';
 
-describe('the curve of a distribution', () => {
-  it('tells which share of the values is at most so large', () => {
+describe('a cumulative distribution', () => {
+  it('gives the fraction of values at or below a given value', () => {
     const curve = cdfFromValues([40, 10, 30, 20]);
     expect(curve).toEqual([
       { value: 10, share: 0.25 },
@@ -35,13 +35,13 @@ describe('the curve of a distribution', () => {
     expect(curveQuantile(curve, 0.5)).toBe(20);
   });
 
-  it('counts values that were given up as larger than all others', () => {
+  it('treats timed-out values as larger than all others', () => {
     const curve = cdfFromValues([10, 20], 2);
     expect(curve.at(-1)).toEqual({ value: 20, share: 0.5 });
     expect(curveQuantile(curve, 0.9)).toBeNull();
   });
 
-  it('is drawn with its ends and its middle where many values become few points', () => {
+  it('keeps its ends and its median when downsampled', () => {
     const curve = downsampleCurve(cdfFromValues(Array.from({ length: 10_000 }, (_, at) => at + 1)));
     expect(curve.length).toBeLessThanOrEqual(400);
     expect([curve[0]?.value, curve.at(-1)?.value]).toEqual([1, 10_000]);
@@ -49,7 +49,7 @@ describe('the curve of a distribution', () => {
     expect(curveQuantile(curve, 0.5)).toBeLessThan(5_100);
   });
 
-  it('is made of counted classes as well, and differs from another by the largest distance', () => {
+  it('can be built from histogram buckets, and compared with points by the largest distance', () => {
     const curve = cdfFromBuckets([
       { toMs: 1, count: 3 },
       { toMs: 2, count: 1 },
@@ -59,7 +59,7 @@ describe('the curve of a distribution', () => {
     expect(ksDistanceAtPoints(curve, [])).toBeNull();
   });
 
-  it('is as far from that of another run as that one from it, at the values of both', () => {
+  it('has a symmetric KS distance to another distribution, evaluated at the values of both', () => {
     const [one, other] = [cdfFromValues([150]), cdfFromValues([300])];
     expect([ksDistance(one, other), ksDistance(other, one)]).toEqual([1, 1]);
     expect(ksDistance(cdfFromValues([1, 2, 3, 4]), cdfFromValues([2, 2, 3]))).toBeCloseTo(0.25, 12);
@@ -69,7 +69,7 @@ describe('the curve of a distribution', () => {
 });
 
 describe('bins', () => {
-  it('hold every value once, the ones on both ends included', () => {
+  it('count every value once, including the values on the outer edges', () => {
     const curve = cdfFromValues([1, 1.5, 3, 9.9, 10]);
     const bins = curveToBins(curve, logBinEdges(logAxisRange([curve]), 7));
     expect(bins).toHaveLength(7);
@@ -78,7 +78,7 @@ describe('bins', () => {
     expect(bins.reduce((sum, { share }) => sum + share, 0)).toBeCloseTo(1, 9);
   });
 
-  it('count each of very many values', () => {
+  it('count every value of a large sample', () => {
     const curve = cdfFromValues([
       ...Array.from({ length: 9_990 }, () => 2),
       ...Array.from({ length: 10 }, () => 50),
@@ -89,7 +89,7 @@ describe('bins', () => {
     ]);
   });
 
-  it('lie between round ends', () => {
+  it('span a range with round bounds', () => {
     const ends = (...values: number[]) => logAxisRange([cdfFromValues(values)]);
     expect(ends(83, 1_240)).toEqual({ min: 50, max: 2_000 });
     expect(ends(100, 500)).toEqual({ min: 100, max: 500 });
@@ -98,8 +98,8 @@ describe('bins', () => {
   });
 });
 
-describe('a box', () => {
-  it('reaches as far as one and a half times its width, and names what lies beyond, the largest first', () => {
+describe('a box plot', () => {
+  it('has whiskers of at most 1.5 times the interquartile range, and lists outliers largest first', () => {
     const box = computeBoxPlot([100, null, 12, 10, 11, 13, 14, 40]);
     expect(box).toEqual({ low: 10, quarter: 11, median: 13, threeQuarters: 40, high: 40, outliers: [0] });
     expect(computeBoxPlot([1, 2, 3, 4, 90, 5, 6, 7, 80])?.outliers).toEqual([4, 8]);
@@ -107,8 +107,8 @@ describe('a box', () => {
   });
 });
 
-describe('a box over trials of which some were given up', () => {
-  it('has them behind all others, and no end where its quarters fall on them', () => {
+describe('a box plot with timed-out trials', () => {
+  it('ranks them last, and is unbounded if a quartile falls on one of them', () => {
     expect(computeBoxPlot([10, Infinity, 12, Infinity])).toMatchObject({
       quarter: 10,
       median: 12,
@@ -121,7 +121,7 @@ describe('a box over trials of which some were given up', () => {
   });
 });
 
-describe('the brush over trials', () => {
+describe('the brush that selects trials', () => {
   const plot: PlotBounds = {
     left: 50,
     top: 10,
@@ -131,7 +131,7 @@ describe('the brush over trials', () => {
     values: [10, 1_000],
   };
 
-  it('selects what lies between two corners, whichever was first', () => {
+  it('selects the rectangle between two corners, in either order', () => {
     const brush = brushFromCorners([100, 110], [200, 0], plot);
     expect(brush.trials).toEqual([5, 10]);
     expect(brush.values[0]).toBeCloseTo(100, 6);
@@ -142,7 +142,7 @@ describe('the brush over trials', () => {
     expect(box.height).toBeCloseTo(100, 6);
   });
 
-  it('gives the trials inside, the slowest first', () => {
+  it('returns the trials inside it, slowest first', () => {
     const rows = trialRows(
       {
         point: 0,
@@ -162,8 +162,8 @@ describe('the brush over trials', () => {
   });
 });
 
-describe('points that are shown', () => {
-  it('keep their hues while others come and go, and are six at the most', () => {
+describe('the selected configurations', () => {
+  it('keep their colours as others are toggled, and are limited to six', () => {
     const three = [0, 1, 2].reduce<(number | null)[]>(togglePoint, []);
     expect(togglePoint(three, 1)).toEqual([0, null, 2]);
     expect(togglePoint([0, null, 2], 7)).toEqual([0, 7, 2]);
@@ -171,18 +171,18 @@ describe('points that are shown', () => {
   });
 });
 
-describe('the value pressed on a chart', () => {
-  it('is that of the nearest one, as a logarithmic axis has it', () => {
+describe('a click on a chart', () => {
+  it('selects the nearest value on a logarithmic scale', () => {
     expect(findNearestIndex([10, null, 1_000], 90)).toBe(0);
     expect(findNearestIndex([10, null, 1_000], 110)).toBe(2);
     expect(findNearestIndex([], 5)).toBe(-1);
   });
 });
 
-describe('a chart that leaves the window', () => {
+describe('an exported chart', () => {
   const context = () => new SvgContext(100, 50, (text) => text.length * 6);
 
-  it('is written down as it was drawn: paths, clips, dashes and turned text', () => {
+  it('reproduces paths, clips, dashes and rotated text in SVG', () => {
     const pen = context();
     pen.save();
     pen.beginPath();
@@ -210,7 +210,7 @@ describe('a chart that leaves the window', () => {
     expect(text).not.toContain('clip-path');
   });
 
-  it('replaces the characters that XML forbids, wherever they are', () => {
+  it('replaces characters that XML forbids in every text', () => {
     const hostile = 'bell\u0007 esc\u001b[31m \uffff \ud800 😀';
     const pen = context();
     pen.fillText(hostile, 1, 2);
@@ -224,7 +224,7 @@ describe('a chart that leaves the window', () => {
     expect(svg).not.toMatch(/(?!\n)\p{Cc}/u);
   });
 
-  it('stands under its title, with its legend', () => {
+  it('includes its title and legend', () => {
     const svg = renderChartSvg(
       {
         title: 'R&D',
@@ -246,7 +246,7 @@ describe('a chart that leaves the window', () => {
     expect(svg).toContain('<path d="M0 0"/>');
   });
 
-  it('takes its figures along, unrounded', () => {
+  it('exports its data as CSV without rounding', () => {
     const table = {
       columns: [{ name: 'range' }, { name: 'p50 ms' }],
       rows: [{ cells: ['150, 300', 171.123456] }, { cells: ['12-24', null] }],
@@ -255,12 +255,12 @@ describe('a chart that leaves the window', () => {
   });
 });
 
-describe('a name on a curve', () => {
+describe('a curve label', () => {
   const plot = { left: 0, top: 0, width: 200, height: 100 };
   const size = { width: 40, height: 10 };
   const curve = Array.from({ length: 101 }, (_, at) => ({ x: at * 2, y: 100 - at }));
 
-  it('stands as near to its end as there is room, and on no other', () => {
+  it('is placed as close to the end of the curve as possible, without overlapping another label', () => {
     const first = placeLabel(curve, size, plot, []);
     expect(first).toMatchObject({ ...size });
     expect(first?.left).toBeGreaterThan(100);
@@ -270,8 +270,8 @@ describe('a name on a curve', () => {
   });
 });
 
-describe('the band of a distribution', () => {
-  it('is as wide as the number of its values leaves it open, and within 0 and 1', () => {
+describe('the confidence band of a distribution', () => {
+  it('has a width that depends on the sample size, and stays between 0 and 1', () => {
     const curve = cdfFromValues(Array.from({ length: 100 }, (_, at) => at + 1));
     const [low, high] = [confidenceBandEdge(curve, 100, -1), confidenceBandEdge(curve, 100, 1)];
     expect((high[49]?.share ?? 0) - (low[49]?.share ?? 0)).toBeCloseTo(0.2716, 3);

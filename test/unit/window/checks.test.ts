@@ -15,12 +15,12 @@ const recorded = (of: string, atNs: number): FindingRow => ({
   rule: of,
   atNs,
   event: 'n1/1/9',
-  text: `${of} was broken`,
+  text: `${of} was violated`,
   events: ['n1/1/4', 'n1/1/9'],
 });
 
 describe('the list of rules', () => {
-  it('begins with what was broken, then what is unknown, each in the order of the documentation', () => {
+  it('puts violated rules first, then unknown ones, each group in documentation order', () => {
     const rules = [
       rule('election-safety'),
       rule('log-matching', { verdict: 'unknown', reason: 'event 4 of n1 is missing' }),
@@ -36,7 +36,7 @@ describe('the list of rules', () => {
     expect(rows[2]?.reason).toBe('event 4 of n1 is missing');
   });
 
-  it('tells beside stale reads how old their answers were', () => {
+  it('shows how stale the results were next to the stale reads rule', () => {
     const staleness = { answers: 3, medianMs: 0, worstMs: 1_204.5, medianEntries: 0, worstEntries: 17 };
     const check = { ...traceCheck(null, [rule('monotonic'), rule('stale-reads')]), staleness };
     expect(buildRuleRows(check, null).map(({ measured }) => measured)).toEqual([
@@ -46,7 +46,7 @@ describe('the list of rules', () => {
     ]);
   });
 
-  it('shows how a live run stands now, whatever an earlier check said', () => {
+  it('shows the current verdicts of a live run instead of those of an earlier check', () => {
     const live = {
       rules: [{ id: 'election-safety', verdict: 'violated', checked: 9, violations: 1 } as const],
       findings: 1,
@@ -59,7 +59,7 @@ describe('the list of rules', () => {
 });
 
 describe('the findings', () => {
-  it('are those of the check and of the trace in order of time, none twice', () => {
+  it('merge those of the check and of the trace in time order, without duplicates', () => {
     const found = {
       ...recorded('monotonic', 3e9),
       rule: 'monotonic' as const,
@@ -76,10 +76,10 @@ describe('the findings', () => {
   });
 });
 
-describe('the drawing of a contradiction', () => {
+describe('the diagram of a linearizability violation', () => {
   const layout = layoutContradiction(staleRead(), 800);
 
-  it('has a lane a client, and the bars in it from call to return', () => {
+  it('has one lane per client, with a bar from each call to its return', () => {
     expect(layout.lanes.map(({ name }) => name)).toEqual(['c1', 'c2']);
     expect(layout.bars.map(({ role, text }) => [role, text])).toEqual([
       ['origin', 'write on'],
@@ -91,7 +91,7 @@ describe('the drawing of a contradiction', () => {
     expect(layout.failsX).toBeLessThan(layout.widthPx);
   });
 
-  it('puts each number on its operation, in the order in which they took effect', () => {
+  it('numbers the operations in the order in which they took effect', () => {
     const long = (id: string, from: number, to: number | null) => ({
       id,
       process: id,
@@ -120,7 +120,7 @@ describe('the drawing of a contradiction', () => {
     expect(drawn.bars.map(({ open }) => open)).toEqual([false, false, true, false]);
   });
 
-  it('keeps labels apart, and always has that of the moment at which every order fails', () => {
+  it('keeps labels apart, and always labels the time at which no valid order remains', () => {
     const many = Array.from({ length: 9 }, (_, at) => ({
       id: `c${at}/1`,
       process: `c${at}`,
@@ -148,7 +148,7 @@ describe('the checks of the open run', () => {
     await useRunStore().open(RUN);
   });
 
-  it('are asked for, come along, and stay when nobody asks any more', () => {
+  it('report their progress, and keep the result after the subscription ends', () => {
     const checks = useChecksStore();
     checks.begin();
     lab.tellCheck({ phase: 'rules', share: 0.4, check: null });
@@ -157,7 +157,7 @@ describe('the checks of the open run', () => {
     expect([checks.progress, checks.violations, lab.isChecking]).toEqual([null, 1, false]);
   });
 
-  it('end when the view is left, and say why they came to nothing', () => {
+  it('stop when the user leaves the view, and report why they failed', () => {
     const checks = useChecksStore();
     checks.begin();
     expect(lab.isChecking).toBe(true);
@@ -168,7 +168,7 @@ describe('the checks of the open run', () => {
     expect([checks.error, checks.progress]).toEqual(['It took too much memory.', null]);
   });
 
-  it('are waited for by whoever needs the whole answer', async () => {
+  it('let callers await the complete result', async () => {
     const checks = useChecksStore();
     const whole = checks.whole();
     lab.tellCheck({ phase: 'orders', share: 1, check: traceCheck() });
@@ -176,7 +176,7 @@ describe('the checks of the open run', () => {
     expect(await checks.whole()).toBe(await whole);
   });
 
-  it('are stepped through by their findings, also where the trace holds none', async () => {
+  it('let the user step to their findings, even if the trace has recorded none', async () => {
     const checks = useChecksStore();
     const stepping = useSteppingStore();
     checks.begin();
@@ -186,7 +186,7 @@ describe('the checks of the open run', () => {
     expect(useSelectionStore().item).toEqual({ kind: 'operation', id: 'c2/7' });
   });
 
-  it('of a live run come with its snapshots, with the findings that stand in its trace', async () => {
+  it('take the verdicts of a live run from its snapshots and the findings from its trace', async () => {
     const checks = useChecksStore();
     lab.setRuns(summary({ status: 'live' }));
     await settle();
@@ -199,6 +199,6 @@ describe('the checks of the open run', () => {
     );
     await settle();
     expect(checks.rules.map(({ verdict }) => verdict)).toEqual(['violated']);
-    expect(checks.findings.map(({ text }) => text)).toEqual(['monotonic was broken']);
+    expect(checks.findings.map(({ text }) => text)).toEqual(['monotonic was violated']);
   });
 });

@@ -41,11 +41,11 @@ const holding: ClaimReport = {
 const waiting: ClaimReport = { ...holding, verdict: 'waits', waitsFor: 'Paxos' };
 const unmeasured: ClaimReport = {
   ...holding,
-  ...{ verdict: 'unknown', when: 'it was not measured yet', measured: [], measuredAt: null },
+  ...{ verdict: 'unknown', when: 'not measured yet', measured: [], measuredAt: null },
 };
 
-describe('a claim in words', () => {
-  it('has counts without decimals, and factors as such', () => {
+describe('the description of a claim', () => {
+  it('formats counts without decimals and ratios with ×', () => {
     expect(formatClaimValue(figure)).toBe('1,174 ms');
     expect(formatClaimValue({ value: 1.0000000000000002, unit: '' })).toBe('1');
     expect(formatClaimValue({ value: 1.083, unit: 'times' })).toBe('1.08×');
@@ -54,16 +54,16 @@ describe('a claim in words', () => {
     expect(formatClaimExpectation('at most 1.2 times')).toBe('should be at most 1.2×');
   });
 
-  it('says what it waits for, and whether the rest is so', () => {
-    expect(describeClaimVerdict(waiting)).toBe('waits for Paxos; the rest holds');
-    expect(explainClaimVerdict(waiting)).toMatch(/needs Paxos.* is as the document says/);
+  it('names the missing feature, and says whether the rest of the claim holds', () => {
+    expect(describeClaimVerdict(waiting)).toBe('needs Paxos; the rest holds');
+    expect(explainClaimVerdict(waiting)).toMatch(/needs Paxos.*The remaining parts match the article/);
     const missed = { ...waiting, measured: [{ ...figure, met: false }] };
-    expect(describeClaimVerdict(missed)).toBe('waits for Paxos');
-    expect(explainClaimVerdict(missed)).not.toMatch(/is as the document says/);
+    expect(describeClaimVerdict(missed)).toBe('needs Paxos');
+    expect(explainClaimVerdict(missed)).not.toMatch(/The remaining parts match the article/);
   });
 
-  it('is doubtful where what speaks against it was spoilt by the machine', () => {
-    const warning = 'timers ran 30 % too long';
+  it('has a warning only if a metric that contradicts the claim is unreliable', () => {
+    const warning = 'timers fired 30 % late';
     expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning }] })).toBeNull();
     expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning, met: false }] })).toMatch(
       /spoilt/,

@@ -54,8 +54,8 @@ const REPLY = vote({
   granted: true,
 });
 
-describe('messages under way', () => {
-  it('are, while time stands, those sent and not yet delivered, both ends included', () => {
+describe('messages in flight', () => {
+  it('are, at a paused cursor, those sent and not yet delivered, with both bounds inclusive', () => {
     const at = (ns: number): number[] => messagesInFlightAt([vote()], ns).map((flight) => flight.progress);
     expect(at(999_999)).toEqual([]);
     expect(at(1_000_000)).toEqual([0]);
@@ -64,7 +64,7 @@ describe('messages under way', () => {
     expect(at(1_100_001)).toEqual([]);
   });
 
-  it('take at least 400 ms of the watcher’s time when they are votes, and an answer waits for its request', () => {
+  it('animate votes for at least 400 ms of wall-clock time, and start a reply after its request', () => {
     const plan = planMessageAnimations([REPLY, vote()], 1 / 200);
     const least = 400e6 / 200;
     expect(plan.map(({ row, startNs, endNs }) => [row.id, startNs, endNs])).toEqual([
@@ -74,18 +74,18 @@ describe('messages under way', () => {
     expect(animatedMessagesAt(plan, 1_000_000 + least / 2).map((flight) => flight.progress)).toEqual([0.5]);
   });
 
-  it('keep their true length where that can be seen', () => {
+  it('keep their real duration if it is long enough to see', () => {
     const slow = vote({ deliveredNs: 51_000_000 });
     expect(planMessageAnimations([slow], 1 / 200)[0]?.endNs).toBe(51_000_000);
   });
 
-  it('end on the way when they were lost', () => {
+  it('stop partway if they were dropped', () => {
     const lost = vote({ fate: 'dropped', deliveredNs: null, arrivedNs: null });
     const [flight] = animatedMessagesAt(planMessageAnimations([lost], 1 / 200), 1_000_000 + 2_000_000);
     expect(flight).toMatchObject({ lost: true, progress: 0.6 });
   });
 
-  it('are named for what they mean', () => {
+  it('are labelled by their meaning', () => {
     expect(flightLabel(REPLY)).toBe('vote');
     expect(flightLabel({ ...REPLY, granted: false })).toBe('no vote');
     expect(flightLabel(vote({ type: 'AppendEntries', entries: 12 }))).toBe('12 entries');
@@ -93,8 +93,8 @@ describe('messages under way', () => {
   });
 });
 
-describe('votes of a live run', () => {
-  it('are drawn once, from when they were first seen, although snapshots repeat them', () => {
+describe('votes in a live run', () => {
+  it('are animated once, from when they were first seen, although snapshots repeat them', () => {
     const votes = new LiveVoteAnimator();
     expect(votes.take([vote()], 1_200_000, 5_000)).toBe(true);
     expect(votes.flights(5_200).map((flight) => flight.progress)).toEqual([0.5]);
@@ -104,7 +104,7 @@ describe('votes of a live run', () => {
     expect(votes.flights(5_401)).toEqual([]);
   });
 
-  it('let an answer of a later snapshot wait until its request was drawn to arrive', () => {
+  it('delay a reply from a later snapshot until the animation of its request has finished', () => {
     const votes = new LiveVoteAnimator();
     votes.take([vote()], 1_200_000, 5_000);
     votes.take([vote(), REPLY], 1_500_000, 5_033);
@@ -112,7 +112,7 @@ describe('votes of a live run', () => {
     expect(votes.flights(5_600).map((flight) => flight.id)).toEqual(['n2/1/9']);
   });
 
-  it('are left out when they are older than the window', () => {
+  it('are skipped if they are too old', () => {
     expect(new LiveVoteAnimator().take([vote()], 60e9, 5_000)).toBe(false);
   });
 });
@@ -138,7 +138,7 @@ describe('the layout of nodes', () => {
     }
   });
 
-  it('draws the two directions of a link beside each other, from border to border', () => {
+  it('draws the two directions of a link side by side, from border to border', () => {
     const box = { width: 100, height: 50 };
     const there = linkLine({ x: 0, y: 0 }, { x: 400, y: 0 }, box, 4, 6);
     const back = linkLine({ x: 400, y: 0 }, { x: 0, y: 0 }, box, 4, 6);
@@ -149,7 +149,7 @@ describe('the layout of nodes', () => {
 
 describe('the key-value console', () => {
   const nodes = ['n1', 'n2', 'n3'];
-  it('reads commands as people type them', () => {
+  it('parses commands', () => {
     expect(parseConsoleLine('put greeting hello world', nodes)).toEqual({
       kind: 'command',
       command: { kind: 'put', key: 'greeting', value: 'hello world' },
@@ -177,12 +177,12 @@ describe('the key-value console', () => {
     ['get lamp --lease --to n2', { kind: 'get', key: 'lamp', read: 'lease' }],
     ['delete lamp --to n2', { kind: 'delete', key: 'lamp' }],
     ['cas lamp off on --to n2', { kind: 'cas', key: 'lamp', expected: 'off', value: 'on' }],
-  ])('asks one node and no other: %s', (line, asked) => {
+  ])('sends a command with --to to that node only: %s', (line, asked) => {
     const command = { ...asked, node: 'n2', only: true };
     expect(parseConsoleLine(line, nodes)).toEqual({ kind: 'command', command });
   });
 
-  it('writes --to as a text where it stands in quotes, and wants a node that is there', () => {
+  it('treats a quoted --to as text, and rejects invalid uses of --to', () => {
     expect(parseConsoleLine('put way "go --to n2"', nodes)).toMatchObject({
       command: { value: 'go --to n2' },
     });
@@ -194,11 +194,11 @@ describe('the key-value console', () => {
       'help me --to n1',
     ];
     expect(said.map((line) => parseConsoleLine(line, nodes))).toMatchObject([
-      { text: 'There is no node n9; this cluster has n1, n2, n3.' },
+      { text: 'Unknown node n9. This cluster has n1, n2, n3.' },
       { text: '“--to” needs a node: n1, n2, n3.' },
-      { text: 'The line names two nodes. Leave one of them out.' },
+      { text: 'The command names two nodes. Specify only one.' },
       { text: 'Usage: put KEY VALUE' },
-      { text: '“help” asks no node.' },
+      { text: '“help” cannot be used with --to.' },
     ]);
   });
 
@@ -208,11 +208,11 @@ describe('the key-value console', () => {
     ['put user {"name": "Ann",  "age": 0x10} ', 'user', '{"name": "Ann",  "age": 0x10}'],
     ['put "two words" "  "', 'two words', '  '],
     ['put é null', 'é', 'null'],
-  ])('stores what is typed: %s', (line, key, value) => {
+  ])('stores keys and values exactly as typed: %s', (line, key, value) => {
     expect(parseConsoleLine(line, nodes)).toEqual({ kind: 'command', command: { kind: 'put', key, value } });
   });
 
-  it('says how a command is used when it is not', () => {
+  it('explains the usage of a malformed command', () => {
     const errors = [
       'put lamp',
       'get',
@@ -225,18 +225,18 @@ describe('the key-value console', () => {
     expect(errors.map((parsed) => (parsed.kind === 'error' ? parsed.text : parsed.kind))).toEqual([
       'Usage: put KEY VALUE',
       'Usage: get KEY [--log | --read-index | --lease | --stale [NODE]]',
-      '“--slow” is not known; a read may be --log, --read-index, --lease, --stale.',
-      'There is no node n9; this cluster has n1, n2, n3.',
+      'Unknown option “--slow”. Use one of --log, --read-index, --lease, --stale.',
+      'Unknown node n9. This cluster has n1, n2, n3.',
       'Usage: cas KEY EXPECTED VALUE',
-      '“fly” is not a command. Known: put, get, delete, cas, help, clear.',
-      'A quotation mark is not closed.',
+      'Unknown command “fly”. Use put, get, delete, cas, help or clear.',
+      'Missing closing quotation mark.',
     ]);
   });
 });
 
-describe('what is broken', () => {
+describe('the list of active problems', () => {
   const kill = { id: 'f1', type: 'kill', targets: ['n1'], parameters: {}, startedNs: 0 };
-  it('is said once, with the command that mends it', () => {
+  it('shows each problem once, with the command that heals it', () => {
     expect(
       listActiveProblems([node('n1', { status: 'killed' }), node('n2', { status: 'paused' })], [kill]),
     ).toEqual([
@@ -256,10 +256,10 @@ describe('what is broken', () => {
       },
     ]);
   });
-  it('is not a node that was stopped in order', () => {
+  it('omits a node that was shut down gracefully', () => {
     expect(listActiveProblems([node('n1', { status: 'stopped' })], [])).toEqual([]);
   });
-  it('is also a fault of a kind that this window does not know', () => {
+  it('includes a fault of an unknown type', () => {
     expect(
       listActiveProblems(
         [],
@@ -277,8 +277,8 @@ describe('what is broken', () => {
   });
 });
 
-describe('words and figures', () => {
-  it('carry units and as many digits as they need', () => {
+describe('formatting', () => {
+  it('gives numbers a unit and a suitable precision', () => {
     expect([0.16, 4.3, 493, 1_204].map(formatMilliseconds)).toEqual([
       '0.16 ms',
       '4.3 ms',
@@ -295,7 +295,7 @@ describe('words and figures', () => {
     expect([0.4e9, 200e9, 7_500e9].map(formatDuration)).toEqual(['0.4 s', '3 min 20 s', '2 h 5 min']);
     expect(formatTimestamp(2.460112e9, 6)).toBe('2.460112 s');
   });
-  it('say what matters most about a node', () => {
+  it('summarizes the state of a node', () => {
     expect(nodeDetail(node('n1', { votedFor: 'n3', lastIndex: 10 }), 10, 0)).toBe('vote n3');
     expect(nodeDetail(node('n1', { lastIndex: 1_152 }), 1_366, 0)).toBe('behind by 214');
     expect(nodeDetail(node('n1', { status: 'killed', statusSinceNs: 1e9 }), 0, 1.9e9)).toBe('0.9 s ago');
@@ -305,13 +305,13 @@ describe('words and figures', () => {
   });
 });
 
-describe('the window’s address', () => {
-  it('says run, view, moment and selection, and reads them back', () => {
+describe('the window’s URL', () => {
+  it('round-trips the run, view, time and selection', () => {
     const place = { runId: RUN, view: 'timeline', atNs: 2_460_112_000, select: 'node:n3' };
     expect(parseLocationQuery(formatLocationQuery(place))).toEqual(place);
     expect(formatLocationQuery({ runId: null, view: 'home' })).toBe('');
   });
-  it('ignores a moment or a selection that is none', () => {
+  it('ignores an invalid time or selection', () => {
     expect(parseLocationQuery('?run=x&at=-5').atNs).toBeUndefined();
     expect(parseSelection('node:n3')).toEqual({ kind: 'node', id: 'n3' });
     expect(parseSelection('planet:mars')).toBeNull();
@@ -319,7 +319,7 @@ describe('the window’s address', () => {
 });
 
 describe('settings', () => {
-  it('come back as they were kept', () => {
+  it('round-trip through storage', () => {
     const settings = {
       ...defaultSettings(),
       theme: 'light',
@@ -329,7 +329,7 @@ describe('settings', () => {
     } as const;
     expect(readSettings(writeSettings({ ...settings, keys: { a: ['Y'] } }))).toEqual(settings);
   });
-  it('take what is sound of a damaged text and the default for the rest', () => {
+  it('keep the valid fields of a damaged file and use defaults for the rest', () => {
     expect(readSettings('{')).toEqual(defaultSettings());
     expect(
       readSettings(JSON.stringify({ format: 'quorum-lab-settings', version: 9, theme: 'light' })),

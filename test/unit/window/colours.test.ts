@@ -18,7 +18,7 @@ function token(theme: 'dark' | 'light', name: string): Rgb {
   const [dark = '', light = ''] = CSS.split(":root[data-theme='light']");
   const value = new RegExp(`--${name}: ([^;]+);`).exec(theme === 'dark' ? dark : light)?.[1];
   const colour = parseColour(value ?? '');
-  if (!colour) throw new Error(`${name} is no colour in the ${theme} theme`);
+  if (!colour) throw new Error(`${name} is not a colour in the ${theme} theme`);
   return colour;
 }
 const terms = (theme: 'dark' | 'light'): Rgb[] =>
@@ -30,7 +30,7 @@ type Matrix = readonly (readonly [number, number, number])[];
  * RGB.
  */
 const SIGHTS: Record<string, Matrix> = {
-  'full colour sight': [
+  'normal colour vision': [
     [1, 0, 0],
     [0, 1, 0],
     [0, 0, 1],
@@ -81,8 +81,8 @@ function distance(a: Rgb, b: Rgb, sight: Matrix): number {
   return Math.hypot(...x.map((part, at) => part - (y[at] ?? 0)));
 }
 
-describe.each(['dark', 'light'] as const)('the colours of terms in the %s theme', (theme) => {
-  it('carry readable text, solid and as a tint', () => {
+describe.each(['dark', 'light'] as const)('the term colours in the %s theme', (theme) => {
+  it('keep text readable, both as a solid fill and as a tint', () => {
     const [s0, t1, ink] = [token(theme, 's0'), token(theme, 't1'), token(theme, 'on-term')];
     for (const colour of terms(theme)) {
       const solid = ensureReadable(colour, [ink, t1]);
@@ -92,23 +92,26 @@ describe.each(['dark', 'light'] as const)('the colours of terms in the %s theme'
     }
   });
 
-  it('are seen as marks on every surface', () => {
+  it('have enough contrast with every surface', () => {
     for (const colour of terms(theme))
       for (const surface of ['s0', 's1', 's2'])
         expect(contrastRatio(colour, token(theme, surface))).toBeGreaterThanOrEqual(3);
   });
 
-  it.each(Object.entries(SIGHTS))('stay apart from each other and from the leader: %s', (name, sight) => {
-    const all = terms(theme);
-    const least = name === 'full colour sight' ? 0.1 : 0.05;
-    for (const [at, colour] of all.entries()) {
-      for (const other of all.slice(at + 1)) expect(distance(colour, other, sight)).toBeGreaterThan(least);
-      expect(distance(colour, token(theme, 'leader'), sight)).toBeGreaterThan(least);
-    }
-  });
+  it.each(Object.entries(SIGHTS))(
+    'are distinguishable from each other and from the leader colour: %s',
+    (name, sight) => {
+      const all = terms(theme);
+      const least = name === 'normal colour vision' ? 0.1 : 0.05;
+      for (const [at, colour] of all.entries()) {
+        for (const other of all.slice(at + 1)) expect(distance(colour, other, sight)).toBeGreaterThan(least);
+        expect(distance(colour, token(theme, 'leader'), sight)).toBeGreaterThan(least);
+      }
+    },
+  );
 });
 
-it('are read from hex and rgb() and nothing else', () => {
+it('parses only hex and rgb() colours', () => {
   expect(parseColour('#0f6')).toEqual([0, 255, 102]);
   expect(parseColour(' rgb(1, 2, 3) ')).toEqual([1, 2, 3]);
   expect(parseColour('teal')).toBeUndefined();

@@ -38,38 +38,38 @@ function press(
   return keyName({ key, ctrlKey: false, metaKey: false, altKey: false, shiftKey: false, ...modifiers });
 }
 
-describe('the names of keys', () => {
+describe('key names', () => {
   it('are the same for a letter with and without caps lock', () => {
     expect(press('k')).toBe('K');
     expect(press('K')).toBe('K');
   });
-  it('count Shift with letters and named keys, not with characters that Shift makes', () => {
+  it('include Shift for letters and named keys, but not for shifted characters', () => {
     expect(press('E', { shiftKey: true })).toBe('Shift+E');
     expect(press('ArrowLeft', { shiftKey: true })).toBe('Shift+ArrowLeft');
     expect(press('?', { shiftKey: true })).toBe('?');
   });
-  it('hold Ctrl and Cmd for one', () => {
+  it('treat Ctrl and Cmd as the same modifier', () => {
     expect(press('k', { ctrlKey: true })).toBe('Ctrl+K');
     expect(press('k', { metaKey: true })).toBe('Ctrl+K');
   });
-  it('are none for a modifier alone', () => {
+  it('are undefined for a modifier alone', () => {
     expect(press('Shift', { shiftKey: true })).toBeUndefined();
   });
-  it('are printed as on the key cap', () => {
+  it('are displayed as on the keycap', () => {
     expect([' ', 'ArrowRight'].map((key) => keyLabel(press(key) ?? ''))).toEqual(['Space', '→']);
     expect(keyLabel('Shift+ArrowLeft')).toBe('Shift ←');
     expect(keyLabel('Ctrl++')).toBe('Ctrl +');
   });
 });
 
-describe('the registry of commands', () => {
+describe('the command registry', () => {
   function define(id: string, keys: string[], when?: () => boolean | string): ReturnType<typeof vi.fn> {
     const run = vi.fn();
     disposers.push(defineCommand({ id, title: id, group: 'Window', keys, run, ...(when && { when }) }));
     return run;
   }
 
-  it('finds the command of a key, and none once it is disposed', () => {
+  it('finds the command for a key until the command is disposed', () => {
     const dispose = defineCommand({
       id: 'a',
       title: 'A',
@@ -83,7 +83,7 @@ describe('the registry of commands', () => {
     expect(listedCommands.value.some((command) => command.id === 'a')).toBe(false);
   });
 
-  it('prefers one that can run over one that cannot, and the later of two that can', () => {
+  it('prefers an enabled command to a disabled one, and the later of two enabled commands', () => {
     define('first', ['X']);
     define('second', ['X']);
     define('refused', ['X'], () => 'not today.');
@@ -98,7 +98,7 @@ describe('the registry of commands', () => {
     expect(useAnnouncer().text).toBe('a: not today.');
   });
 
-  it('announces the words of a command that fails', async () => {
+  it('announces the error of a command that fails', async () => {
     const run = define('a', ['X']);
     run.mockRejectedValue(new Error('The disk is full.'));
     runCommand('a');
@@ -106,7 +106,7 @@ describe('the registry of commands', () => {
     expect(useAnnouncer().text).toBe('The disk is full.');
   });
 
-  it('obeys keys that the settings put in place of its own', () => {
+  it('uses the keys from the settings instead of the default keys', () => {
     define('a', ['X']);
     useSettingsStore().keys = { a: ['Y'] };
     expect(commandForKey('X')).toBeUndefined();
@@ -115,7 +115,7 @@ describe('the registry of commands', () => {
   });
 });
 
-describe('the commands of the cluster', () => {
+describe('the cluster commands', () => {
   beforeEach(async () => {
     lab.setRuns(summary({ status: 'live', durationNs: 0 }));
     useCursorStore();
@@ -128,8 +128,8 @@ describe('the commands of the cluster', () => {
   });
   const sent = (): unknown => lab.calls.findLast(({ method }) => method === 'execute')?.params;
 
-  it('need a node first, which a number selects', async () => {
-    expect(commandState('cluster.kill')).toBe('select a node first, with a key from 1 to 9.');
+  it('require a selected node, which a number key selects', async () => {
+    expect(commandState('cluster.kill')).toBe('select a node first (keys 1 to 9).');
     runCommand(commandForKey('3') ?? '');
     await settle();
     expect(useSelectionStore().nodeId).toBe('n3');
@@ -138,11 +138,11 @@ describe('the commands of the cluster', () => {
     expect(sent()).toEqual({ runId: RUN, command: { kind: 'kill', node: 'n3' } });
   });
 
-  it('offer no numbers beyond the nodes there are', () => {
+  it('bind no number key beyond the number of nodes', () => {
     expect(commandForKey('4')).toBeUndefined();
   });
 
-  it('resume what is paused with the key that paused it', async () => {
+  it('resume a paused node with the pause command', async () => {
     useSelectionStore().select('node', 'n1');
     lab.push(snapshotAt(3e9, { state: clusterState(3e9, [node('n1', { status: 'paused' })]) }));
     runCommand('cluster.pause');
@@ -150,9 +150,9 @@ describe('the commands of the cluster', () => {
     expect(sent()).toEqual({ runId: RUN, command: { kind: 'resume', node: 'n1' } });
   });
 
-  it('kill nothing twice, and heal nothing that is whole', () => {
+  it('disable Kill for a killed node, and Heal all for a healthy cluster', () => {
     useSelectionStore().select('node', 'n1');
-    expect(commandState('cluster.heal')).toBe('nothing is broken.');
+    expect(commandState('cluster.heal')).toBe('all nodes are up and no fault is active.');
     lab.push(snapshotAt(3e9, { state: clusterState(3e9, [node('n1', { status: 'killed' })]) }));
     expect(commandState('cluster.kill')).toBe('n1 is not running.');
     expect(commandState('cluster.restart')).toBe(true);
@@ -160,18 +160,18 @@ describe('the commands of the cluster', () => {
   });
 });
 
-describe('finding a command by what was typed', () => {
-  const names = ['Kill the selected node', 'Skip', 'Lens 1/200: shown 200× slower', 'Stop the run'];
-  it('puts the start of a name before its middle, and letters in order last', () => {
+describe('command search', () => {
+  const names = ['Kill the selected node', 'Skip', 'Speed 1/200: 200× slower', 'Stop the run'];
+  it('ranks a prefix match first, then a substring, then a subsequence', () => {
     expect(rankMatches('k', names, String)[0]).toBe('Kill the selected node');
-    expect(rankMatches('slow', names, String)).toEqual(['Lens 1/200: shown 200× slower']);
+    expect(rankMatches('slow', names, String)).toEqual(['Speed 1/200: 200× slower']);
     expect(rankMatches('str', names, String)).toContain('Stop the run');
   });
-  it('wants every typed word', () => {
+  it('requires every typed word to match', () => {
     expect(matchScore('stop run', 'Stop the run')).not.toBeNull();
     expect(matchScore('stop cat', 'Stop the run')).toBeNull();
   });
-  it('keeps the order of names while nothing is typed', () => {
+  it('keeps the original order for an empty query', () => {
     expect(rankMatches(' ', names, String)).toEqual(names);
   });
 });

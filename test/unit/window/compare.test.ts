@@ -68,7 +68,7 @@ function fault(id: string, type: string, target: string, fromNs: number): FaultR
   return { id, type, targets: [target], fromNs, toNs: null, parameters: {}, event: 'lab/1/3' };
 }
 
-describe('the moments that runs are aligned at', () => {
+describe('the alignment of two runs', () => {
   const killed = {
     elections: [election(1), election(2, { leader: 'n2', previousLeader: 'n1', lostNs: 2.05e9 })],
     faults: [fault('f1', 'kill', 'n3', 1.5e9), fault('f2', 'kill', 'n1', 2e9)],
@@ -76,14 +76,14 @@ describe('the moments that runs are aligned at', () => {
     info: { protocol: 'raft' },
   };
 
-  it('are by themselves the first fault that took the leader away, in each', () => {
+  it('defaults to the first fault in each run that removed the leader', () => {
     const a = alignmentChoices(killed);
     const b = alignmentChoices({ ...killed, faults: [fault('f1', 'kill', 'n1', 2e9)] });
     expect(defaultAlignment(a, b)).toEqual({ a: 'fault:f2', b: 'fault:f1' });
     expect(a.map(formatAlignmentChoice)).toContain('kill n1, the leader – 2.0000 s');
   });
 
-  it('are of the same kind in both: a fault where none took a leader, the first leader, else the start', () => {
+  it('uses the same kind of event in both runs: a fault, otherwise the first leader, otherwise the start', () => {
     const quiet = { ...killed, faults: [] };
     const follower = { ...killed, faults: [fault('f1', 'kill', 'n3', 1.5e9)] };
     const none = { ...killed, elections: [], faults: [], bookmarks: [] };
@@ -94,7 +94,7 @@ describe('the moments that runs are aligned at', () => {
     expect(usual(killed, none)).toEqual({ a: 'start', b: 'start' });
   });
 
-  it('are found by their key, a free moment too; one that is gone is the start', () => {
+  it('is looked up by key, accepts an arbitrary time, and falls back to the start for an unknown key', () => {
     const choices = alignmentChoices(killed);
     expect(alignmentTime(choices, 'election:2')).toBe(2e9);
     expect(alignmentTime(choices, 'at:1234')).toBe(1_234);
@@ -102,7 +102,7 @@ describe('the moments that runs are aligned at', () => {
   });
 });
 
-describe('figures side by side', () => {
+describe('the table of metrics', () => {
   const run = (
     elections: ElectionRow[],
     figures: Partial<RunMetrics> = {},
@@ -141,18 +141,18 @@ describe('figures side by side', () => {
     expect(shown(/^Operations$/, 'acknowledged')).toEqual(['0', 'unknown', '–']);
   });
 
-  it('pairs elections by their order, and a missing one has no figures', () => {
+  it('pairs elections in order, and shows no values for a missing one', () => {
     const a = run([election(1), election(2, { detectionMs: 150, downtimeMs: 400, previousLeader: 'n1' })]);
     const b = run([election(1, { detectionMs: 80 })]);
     expect(rows(a, b, /^Election 1/)['detection']).toMatchObject({ a: 100, b: 80 });
-    expect(rows(a, b, /^Election 2: n1 in term 2 \/ none/)['clients waited']).toMatchObject({
+    expect(rows(a, b, /^Election 2: n1 in term 2 \/ none/)['client downtime']).toMatchObject({
       a: 400,
       b: null,
     });
     expect(rows(a, b, /^Elections$/)['median detection']).toMatchObject({ a: 150, b: null });
   });
 
-  it('tell the leaderless time of each run, with and without an election', () => {
+  it('shows the leaderless time of each run, with and without an election', () => {
     const stretch = { leader: 'n1', fromNs: 1e9, toNs: 1.8e9, endedBy: 'commit', election: null } as const;
     const found = rows(
       run([], {}, [stretch, { ...stretch, fromNs: 3e9, toNs: null }]),
@@ -164,7 +164,7 @@ describe('figures side by side', () => {
     expect(rows(one, one, /^Election 1/)['leaderless time']).toMatchObject({ a: 165 });
   });
 
-  it('begin with what agreement cost, also of two protocols, whose ballots and terms are no figures to compare', () => {
+  it('starts with the cost metrics, and does not compare Raft terms with Paxos ballots', () => {
     const costs: RunCosts = {
       ...{ messages: 4, bytes: 379.7, syncs: 3, roundTrips: 1, downtimeMs: 188.9 },
       ...{ changeMessages: 3, changeBytes: 192, slotsRecovered: 0, noOps: 2 },
@@ -182,9 +182,9 @@ describe('figures side by side', () => {
       formatMetricValue(row.a, row.unit),
       formatMetricValue(row.b, row.unit),
     ]);
-    expect(texts).toContainEqual(['messages a command', '4', '3.99']);
-    expect(texts).toContainEqual(['bytes a command', '380', '380']);
-    expect(texts).toContainEqual(['clients waited after the fault, ms', '189', '189']);
+    expect(texts).toContainEqual(['messages per command', '4', '3.99']);
+    expect(texts).toContainEqual(['bytes per command', '380', '380']);
+    expect(texts).toContainEqual(['client downtime after the fault, ms', '189', '189']);
     expect(texts).toContainEqual(['slots recovered', '0', '2']);
     expect(Object.keys(rows(raft, paxos, /^Run$/))).not.toContain('highest term');
     expect(rows(paxos, paxos, /^Run$/)['highest round']).toMatchObject({ a: 5 });
@@ -193,7 +193,7 @@ describe('figures side by side', () => {
     );
   });
 
-  it('lists the types of messages of either run', () => {
+  it('lists the message types of both runs', () => {
     const message = (type: string, sent: number) => ({ type, sent, delivered: sent, bytes: 1 });
     const found = rows(
       run([], { messages: [message('AppendEntries', 10)] }),
@@ -205,7 +205,7 @@ describe('figures side by side', () => {
     expect(found['PreVote']).toMatchObject({ a: 0, b: 2 });
   });
 
-  it('says difference and ratio only where there are any', () => {
+  it('shows a difference and a ratio only if they are defined', () => {
     const row = (a: number | null, b: number | null, unit: MetricRow['unit'] = 'ms'): MetricRow => ({
       name: '',
       a,
@@ -226,7 +226,7 @@ describe('figures side by side', () => {
   });
 });
 
-describe('two timelines that are linked', () => {
+describe('two linked timelines', () => {
   function sides() {
     const side = (endNs: number) => {
       const view = shallowRef<Viewport>({ fromNs: 0, toNs: 100 });
@@ -239,7 +239,7 @@ describe('two timelines that are linked', () => {
     return { a: side(1_000), b: side(500) };
   }
 
-  it('keep their views and cursors at the same distance from what they are aligned at', async () => {
+  it('keep their views and cursors at the same offset from their alignment points', async () => {
     const both = sides();
     const active = ref<ComparisonSide>('a');
     const alignNs = shallowRef({ a: 300, b: 100 });
@@ -291,14 +291,14 @@ describe('the warning about different setups', () => {
     );
   });
 
-  it('is absent for one machine, and for two simulations on any machines', () => {
+  it('is absent for the same machine, and for two simulations on any machines', () => {
     expect(setupWarning(here, here)).toBeNull();
     expect(setupWarning({ ...here, simulated: {} }, { ...there, simulated: {} })).toBeNull();
   });
 });
 
-describe('a comparison in the address', () => {
-  it('names both runs and what they are aligned at', () => {
+describe('a link to a comparison', () => {
+  it('contains both runs and their alignment points', () => {
     const link = {
       runId: RUN,
       view: 'compare',
@@ -311,7 +311,7 @@ describe('a comparison in the address', () => {
     expect(parseLink(formatLink({ ...link, with: 'no run' }))).not.toHaveProperty('with');
   });
 
-  it('is obeyed, and written from what the window shows', async () => {
+  it('opens the comparison, and is generated from the state of the window', async () => {
     const { lab } = openWindow();
     lab.setRuns(summary(), summary({ runId: OTHER_RUN, title: 'Another' }));
     lab.onQuery('bookmarks', () => ({ bookmarks: [] }));
@@ -328,7 +328,7 @@ describe('a comparison in the address', () => {
     expect(other.runId).toBeNull();
   });
 
-  it('is made of two different runs', async () => {
+  it('requires two different runs', async () => {
     openWindow().lab.setRuns(summary());
     const compare = useCompareStore();
     await expect(compare.start(RUN, RUN)).rejects.toThrow('with itself');
@@ -339,8 +339,8 @@ describe('a comparison in the address', () => {
   });
 });
 
-describe('a run that cannot tell its costs', () => {
-  it('says why, and is compared all the same', async () => {
+describe('a run whose cost metrics cannot be computed', () => {
+  it('is still compared, and the reason is shown', async () => {
     const { lab } = openWindow();
     lab.setRuns(summary(), summary({ runId: OTHER_RUN }));
     lab.onQuery('bookmarks', () => ({ bookmarks: [] }));
@@ -356,8 +356,8 @@ describe('a run that cannot tell its costs', () => {
     expect(asked?.error.value).toBeNull();
     expect(asked?.costs.value).toEqual({ a: null, b: null });
     expect(asked?.untold.value).toEqual([
-      'What agreement cost run A is not known: its reader took too long.',
-      'What agreement cost run B is not known: its reader took too long.',
+      'Could not compute the cost metrics of run A: its reader took too long.',
+      'Could not compute the cost metrics of run B: its reader took too long.',
     ]);
     scope.stop();
   });

@@ -17,7 +17,7 @@ describe('the headline number of an election', () => {
     const row = election({ previousLeader: 'n1', leader: 'n5', detectionMs, campaignMs, firstCommitMs });
     expect(electionBanner(row, row.electedNs)).toBe(`n5 elected, ${headline} without a leader`);
     expect(electionBanner(row, row.electedNs - 1)).toBe(
-      `n1 is lost and n5 will take over, ${headline} without a leader`,
+      `n1 was lost and n5 will take over, ${headline} without a leader`,
     );
     expect(electionHeadline(row)).toBe(`${headline} without a leader`);
     expect(formatElectionBreakdown(row).split(' = ')[0]).toBe(headline);
@@ -29,7 +29,7 @@ describe('the headline number of an election', () => {
     expect(electionHeadline(row)).toBe('2,583 ms without a leader');
   });
 
-  it('has parts with their own unit when it is in seconds', () => {
+  it('gives each part its own unit when the total is in seconds', () => {
     const row = election({ detectionMs: 58_900, campaignMs: 300, firstCommitMs: 96 });
     expect(formatElectionBreakdown(row)).toBe('59.3 s = 58,900 ms detect + 300 ms campaign + 96 ms commit');
   });

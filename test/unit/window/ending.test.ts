@@ -30,28 +30,26 @@ const UNMET: ScenarioVerdict = {
   firstUnmet: { text: 'no finding', atNs: 7e9 },
 };
 
-describe('the key moments in words', () => {
+describe('the descriptions of key moments', () => {
   const texts = (moments: KeyMoments, verdict?: ScenarioVerdict, protocol = 'raft'): string[] =>
     describeKeyMoments(moments, verdict, getVocabulary(protocol)).map(({ text }) => text);
 
-  it('are at most five, in order of time, and who waited for a lost leader comes after its loss', () => {
+  it('are at most five, in time order, with the client downtime after the leader loss that caused it', () => {
     expect(texts(CRASH, UNMET)).toEqual([
       'leader n3 lost',
       'clients waited 506 ms',
       'next commit, n2 leads',
-      'first finding: “Lease and ReadIndex” is broken',
+      'first finding: “Lease and ReadIndex” violated',
       'not met: no finding',
     ]);
     expect(texts(NONE)).toEqual([]);
     const early = { ...CRASH.firstFinding, atNs: 1.5e9 } as KeyMoments['firstFinding'];
-    expect(texts({ ...CRASH, firstFinding: early })[0]).toBe(
-      'first finding: “Lease and ReadIndex” is broken',
-    );
+    expect(texts({ ...CRASH, firstFinding: early })[0]).toBe('first finding: “Lease and ReadIndex” violated');
     const short = { fromNs: 1e9, toNs: 1.05e9, operation: null };
     expect(texts({ ...NONE, unanswered: short })).toEqual([]);
   });
 
-  it('are all losses of a leader where only the servers tell, as far as there is room', () => {
+  it('list every leader loss of a run with only server logs, up to a limit', () => {
     const loss = (leader: string, election: number) =>
       ({ fromNs: election * 1e9, toNs: null, leader, endedBy: null, election }) as const;
     const later = Array.from({ length: 10 }, (_, at) => loss(`n${(at % 3) + 1}`, at + 3));
@@ -65,24 +63,24 @@ describe('the key moments in words', () => {
     expect(told.at(-1)?.item).toEqual({ kind: 'election', id: '10' });
   });
 
-  it('lead to what explains them', () => {
+  it('link to the items that explain them', () => {
     const items = describeKeyMoments(CRASH, undefined, getVocabulary('raft')).map(
       ({ item }) => `${item?.kind} ${item?.id}`,
     );
     expect(items).toEqual(['election 2', 'operation c1/7', 'election 2', 'event n1/1/7']);
   });
 
-  it('have no word of Raft for a run of Paxos', () => {
+  it('use no Raft terms for a Paxos run', () => {
     expect(texts(CRASH, undefined, 'paxos')).toContain('next value chosen, n2 leads');
     expect(texts(CRASH, undefined, 'paxos').flatMap(wordsOfRaft)).toEqual([]);
   });
 
-  it('tell how the time without a leader ended where nothing was to be committed', () => {
+  it('say how the leaderless time ended if there was nothing to commit', () => {
     const by = (how: 'election' | 'quorum'): KeyMoments => ({
       ...NONE,
       recovered: { atNs: 3e9, by: how, elected: 'n2' },
     });
-    expect([...texts(by('election')), ...texts(by('quorum'))]).toEqual(['n2 leads', 'quorum again']);
+    expect([...texts(by('election')), ...texts(by('quorum'))]).toEqual(['n2 leads', 'quorum restored']);
   });
 });
 
@@ -94,7 +92,7 @@ describe('the cursor', () => {
     useRunOutcomeStore();
   });
 
-  it('of a trace that is opened stands at the first key moment, or where the cluster is up', async () => {
+  it('starts at the first key moment of an opened trace, or else when the cluster came up', async () => {
     lab.setRuns(summary());
     await useRunStore().open(RUN);
     await settle();
@@ -107,7 +105,7 @@ describe('the cursor', () => {
     expect(useCursorStore().atNs).toBe(1e9);
   });
 
-  it('stands where a link says, be it the beginning', async () => {
+  it('starts at the time in a link, even if that time is 0', async () => {
     lab.setRuns(summary());
     await useLocationStore().go({ runId: RUN, view: 'cluster', atNs: 0 });
     await settle();
@@ -115,7 +113,7 @@ describe('the cursor', () => {
     expect(useCursorStore().atNs).toBe(0);
   });
 
-  it('goes there from the present when the run stops, and stays where somebody looks at the past', async () => {
+  it('moves to the first key moment when a followed run stops, but stays if the user is viewing the past', async () => {
     for (const [chosenNs, endsAtNs] of [
       [null, 2e9],
       [4e9, 4e9],
