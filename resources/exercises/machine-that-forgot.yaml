@@ -52,7 +52,7 @@ objectives:
 hints:
   - Read the error that n3 reports when it starts.
   - A node with a new disk must join as a learner.
-  - Click n3, then Restart. Next, click Replace disk, wait until the node's bar is full, and click Promote.
+  - Click n3, then Restart. Next, click Replace the disk, wait until the node's bar is full, and click Promote.
 
 explain: |
   The old n3 may have cast votes and acknowledged writes, and the new disk has no record of either. If the new

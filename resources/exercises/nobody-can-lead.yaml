@@ -48,7 +48,7 @@ questions:
 objectives:
   - id: unseated
     text: >-
-      Click the link between n1 and n2, click “Both ways” and “Cut”, and confirm with “Cut”. Wait until n1
+      Click the link between n1 and n2, click “Both directions” and “Cut”, and confirm with “Cut”. Wait until n1
       steps down.
     moments:
       - { did: { partition: n1 } }

@@ -51,7 +51,7 @@ objectives:
 hints:
   - How many nodes make a majority of four?
   - A new node starts as a learner, which has no vote. Promote it when its bar is full.
-  - Click Add node. Click n4, then Promote. Kill two nodes, wait ten seconds, and restart one of them.
+  - Click “Add a node”. Click n4, then Promote. Kill two nodes, wait ten seconds, and restart one of them.
 
 explain: |
   A majority of three is two, and a majority of four is three. Both clusters therefore stop when a second node

@@ -4,8 +4,7 @@ version: 1
 title: Figure 7 of the Raft paper
 group: Logs
 description: >-
-  Builds the seven logs of Figure 7 step by step. Election timers are off, each leader is told to start its
-  election, and entries are dropped where the figure requires it. Look at the logs before the last election:
+  Builds the seven logs of Figure 7 step by step. Election timers are off, a step starts each election, and entries are dropped where the figure requires it. Look at the logs before the last election:
   n1 is the leader at the top of the figure, and n2 to n7 are (a) to (f). Then n1 is elected, and all other
   logs converge to its log.
 

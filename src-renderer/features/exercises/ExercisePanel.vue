@@ -139,7 +139,7 @@ watch([isExpanded, () => run.runId], () => (highestPx.value = 0));
           title="Replay your attempt in slow motion on the Timeline"
           @click="exercises.seeSlowly()"
         >
-          See it slowly
+          Replay in slow motion
         </button>
         <button
           v-if="graded?.solved && graded.played === null && graded.bonus.length > 0"

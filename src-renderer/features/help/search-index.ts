@@ -26,7 +26,7 @@ const SYNONYMS: ReadonlyMap<string, readonly string[]> = new Map([
   ['mean', ['meaning']],
   ['import', ['load', 'open']],
   ['traces', ['recordings', 'recorded', 'files']],
-  ['kept', ['stored', 'saved', 'location', 'path', 'data', 'directory']],
+  ['stored', ['kept', 'saved', 'location', 'path', 'data', 'directory']],
 ]);
 /**
  * Pages for developers of the lab or of trace tools. They mention nearly every topic, so they are ranked

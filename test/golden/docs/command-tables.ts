@@ -52,7 +52,7 @@ function argumentText(argument: Argument): string {
 }
 
 function typed({ name, command }: Known): string {
-  return code(['lab', name, ...command.registeredArguments.map(argumentText)].join(' '));
+  return code(['quorum-lab', name, ...command.registeredArguments.map(argumentText)].join(' '));
 }
 
 function firstSentence(text: string): string {
