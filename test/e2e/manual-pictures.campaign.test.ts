@@ -9,12 +9,13 @@ import { afterAll, beforeAll, it } from 'vitest';
 import { duelTrace, type DuelTrace } from '../unit/trace/duel-trace.ts';
 import { inWindow } from './harness/every-window.ts';
 import { framesPass } from './harness/frames.ts';
+import { leaderAfter } from './harness/person.ts';
 
 const FOLDER = path.resolve(import.meta.dirname, '../../resources/docs/images');
-/** npm says by which name it was asked to run this. */
+/** npm sets this variable to the name of the script that it is running. */
 const areWritten = process.env['npm_lifecycle_event'] === 'docs:pictures';
 const WAIT_MS = 30_000;
-/** With the inspector beside it the Timeline is as wide then as a page of Help. */
+/** At this size, the Timeline next to the inspector is as wide as a Help page. */
 const SIZE = { width: 1168, height: 620 };
 const HEIGHT_MAX = 330;
 
@@ -24,12 +25,12 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(duel.folder, { recursive: true, force: true }));
 
-/** As `<name>.png` and `<name>-dark.png`: Help shows the one that fits its theme. */
+/** Saves `<name>.png` and `<name>-dark.png`. Help shows the one that matches its theme. */
 async function takeTimeline(page: Page, name: string): Promise<void> {
   const drawing = page.getByRole('img', { name: /^Timeline from/ });
   await drawing.waitFor({ timeout: WAIT_MS });
   const box = await drawing.boundingBox();
-  if (box === null) throw new Error('the Timeline has no place');
+  if (box === null) throw new Error('The Timeline is not visible.');
   if (!areWritten) return;
   mkdirSync(FOLDER, { recursive: true });
   for (const theme of ['light', 'dark'] as const) {
@@ -40,7 +41,23 @@ async function takeTimeline(page: Page, name: string): Promise<void> {
   }
 }
 
-inWindow('browser', 'the pictures of the manual', (open) => {
+inWindow('browser', 'the screenshots of the manual', (open) => {
+  it('show a live cluster after a failover, for the README', async () => {
+    const { page } = await open({ size: { width: 1280, height: 760 } });
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.getByRole('button', { name: 'Start a cluster' }).click({ timeout: WAIT_MS });
+    const first = await leaderAfter(page, 0);
+    await page.getByText('50/s', { exact: true }).click();
+    const rate = page.getByRole('region', { name: 'Client operations' }).getByText(/^[45]\d$/);
+    await rate.waitFor({ timeout: WAIT_MS });
+    await page.keyboard.press(String(first.number));
+    await page.keyboard.press('k');
+    await leaderAfter(page, first.term);
+    await page.getByRole('button', { name: 'Replay this election' }).waitFor({ timeout: WAIT_MS });
+    await rate.waitFor({ timeout: WAIT_MS });
+    if (areWritten) writeFileSync(path.join(FOLDER, 'cluster.png'), await page.screenshot());
+  });
+
   it('show a leader that is killed and replaced', async () => {
     const { page } = await open({ size: SIZE });
     await page.getByRole('button', { name: 'Watch a leader crash' }).click({ timeout: WAIT_MS });
@@ -51,7 +68,7 @@ inWindow('browser', 'the pictures of the manual', (open) => {
     await takeTimeline(page, 'timeline');
   });
 
-  it('show two proposers that outbid each other', async () => {
+  it('show two proposers that preempt each other', async () => {
     const { page } = await open({ open: [duel.file], size: SIZE });
     await page.getByRole('button', { name: 'Timeline', exact: true }).first().click({ timeout: WAIT_MS });
     await takeTimeline(page, 'ballots');
