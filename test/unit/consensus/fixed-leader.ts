@@ -1,4 +1,7 @@
-/** The smallest protocol that the host can run: the first voter leads for ever, and what is on its disk is committed. It survives no fault. */
+/**
+ * The smallest protocol that the host can run. The first voter is always the leader, and a node treats every
+ * entry on its disk as committed. It tolerates no faults.
+ */
 import type { ReplicaConfig, Timers } from '../../../src-main/consensus/protocol-definition.ts';
 import { RaftLog } from '../../../src-main/consensus/raft/log.ts';
 import type { Effects, Entry, Input, Message, Row, Transition } from '../../../src-main/consensus/replica.ts';

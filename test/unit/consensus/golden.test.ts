@@ -12,7 +12,7 @@ const SOURCES = {
   'basic-paxos': / \(Paxos Made Simple §\d.*\)$/,
 };
 
-/** `npm run golden:rewrite` writes them anew, to be reviewed as a difference. */
+/** `npm run golden:rewrite` regenerates the transcripts. Review the diff afterwards. */
 describe.each(Object.entries(GOLDEN))('golden transcripts of %s', (id, protocol) => {
   const folder = path.resolve(import.meta.dirname, '../../golden', id);
   const transcripts = readdirSync(folder)
@@ -40,10 +40,10 @@ describe.each(Object.entries(GOLDEN))('golden transcripts of %s', (id, protocol)
 describe('a violation that the simulation found', () => {
   const SEEDS = 200;
 
-  /** The first schedule in which the bug shows, told. */
+  /** Returns the replay of the first schedule that triggers the bug. */
   function violation(): readonly string[] {
     for (let seed = 1; seed <= SEEDS; seed++) {
-      // As the simulation writes it and somebody reads it later.
+      // Round-trip through JSON, as when a saved schedule is loaded from a file.
       const schedule = readSchedule(JSON.stringify(generateSchedule(seed, { bug: 'vote-not-durable' })));
       const lines = replay(schedule);
       if (lines.at(-1)?.startsWith('broken: vote-durability.') === true) return lines;

@@ -22,7 +22,7 @@ import { createFixedLeader } from './fixed-leader.ts';
 const root = path.resolve(import.meta.dirname, '../../..');
 const ID = 'fixed-leader';
 
-/** Where each record stands, and what the small protocol puts there. */
+/** Each per-protocol registry, with its source file and the entry for the fixed-leader protocol. */
 const RECORDS: readonly (readonly [file: string, record: object, entry: unknown])[] = [
   [
     'consensus/protocols.ts',
@@ -43,7 +43,7 @@ const RECORDS: readonly (readonly [file: string, record: object, entry: unknown]
 
 const MISSED = new RegExp(`Property '"?${ID}"?' is missing`);
 
-/** Stands in no file: the sources themselves would no longer compile. */
+/** A virtual file. If it existed on disk, the real sources would no longer compile. */
 const DECLARED = path.join(import.meta.dirname, 'declared-fixed-leader.ts');
 const DECLARATION = `
 import type { Timers } from '../../../src-main/consensus/protocol-definition.ts';

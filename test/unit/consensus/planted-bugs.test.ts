@@ -10,7 +10,7 @@ interface Planted {
   readonly bugs: readonly string[];
   readonly sound: object;
   rulesWith(bug: string | undefined): object;
-  /** The one rule that each bug breaks. Two bugs may break the same one. */
+  /** The single rule that each bug replaces. Two bugs may replace the same rule. */
   readonly broken: Readonly<Record<string, string>>;
 }
 

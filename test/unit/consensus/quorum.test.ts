@@ -19,7 +19,7 @@ function subset(minLength: number): fc.Arbitrary<NodeId[]> {
   return fc.subarray([...NODES], { minLength });
 }
 
-/** Any sound configuration, joint or not. */
+/** Any valid configuration, joint or not. */
 const anyConfiguration: fc.Arbitrary<Configuration> = fc
   .record({
     voters: subset(1),
@@ -68,7 +68,7 @@ function subsetsOf(nodes: readonly NodeId[]): NodeId[][] {
   return nodes.reduce<NodeId[][]>((all, node) => [...all, ...all.map((each) => [...each, node])], [[]]);
 }
 
-/** What a quorum is by its definition (§5.2, §6), without any arithmetic of ours. */
+/** The definition of a quorum (§5.2, §6), written independently of the code under test. */
 function isQuorumOf({ voters, outgoing }: Configuration, heard: readonly NodeId[]): boolean {
   const half = (nodes: readonly NodeId[]): boolean =>
     nodes.length === 0 || nodes.filter((node) => heard.includes(node)).length * 2 > nodes.length;
@@ -79,7 +79,7 @@ function overlap(left: readonly NodeId[], right: readonly NodeId[]): boolean {
   return left.some((node) => right.includes(node));
 }
 
-/** Every quorum of the one shares a server with every quorum of the other. */
+/** Returns true if every quorum of `one` shares a server with every quorum of `other`. */
 function quorumsOverlap(one: Configuration, other: Configuration): boolean {
   const left = subsetsOf(votersOf(one)).filter((heard) => isQuorumOf(one, heard));
   const right = subsetsOf(votersOf(other)).filter((heard) => isQuorumOf(other, heard));
@@ -149,7 +149,7 @@ describe('quorums', () => {
 });
 
 describe('changing the configuration', () => {
-  /** A configuration that is not joint, what is asked of it, and what came of it. */
+  /** A non-joint configuration, the requested changes and the kind of transition. */
   const anyStep = fc.record({
     from: anyConfiguration.map((each) => ({ ...each, outgoing: [], learnersNext: [], autoLeave: false })),
     changes: anyChanges,
@@ -173,7 +173,7 @@ describe('changing the configuration', () => {
         if (isChangeRejected(left)) throw new Error(left.refusal);
         expect(quorumsOverlap(changed.configuration, left.configuration)).toBe(true);
       }),
-      // Most changes are refused: some 70 in a thousand come to a simple configuration.
+      // Most random changes are rejected: only about 70 in 1,000 produce a simple configuration.
       { numRuns: 2_000 },
     );
     expect(Math.min(joint, simple)).toBeGreaterThan(20);

@@ -1,4 +1,7 @@
-/** One replica of Paxos, n1 of several, and everything that it says to the messages of a test. Writes are durable when the test says so. */
+/**
+ * Drives a single Paxos replica, n1, without its peers. The test supplies the messages and decides when
+ * writes become durable.
+ */
 import type { PaxosMessage } from '../../../src-main/consensus/paxos/messages.ts';
 import type { Effects, Entry, Input, Message, Transition } from '../../../src-main/consensus/replica.ts';
 import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';
@@ -24,7 +27,7 @@ export class ReplicaAlone {
     return effects;
   }
 
-  /** Everything asked for so far is durable. */
+  /** Reports all pending writes as durable. */
   persist(): Effects {
     return this.step({ kind: 'persisted', id: this.#lastPersist });
   }

@@ -1,7 +1,7 @@
 /**
- * A replica with a disk, a state machine and images of it, all in memory: what survives a crash and what does not. It obeys
- * the effects of each step in the order that the contract asks for; when a write or a job of the machine ends is up to
- * whoever drives it, unless the server is `prompt`.
+ * An in-memory server: a replica with a disk, a state machine and snapshots, which models what survives a
+ * crash. It performs the effects of each step in the order that the replica contract requires. The test
+ * decides when a write or a state machine job completes, unless `prompt` is set.
  */
 import type { ReplicaConfig } from '../../../src-main/consensus/protocol-definition.ts';
 import type { ReplicaStatus, InspectableReplica } from '../../../src-main/consensus/status.ts';
@@ -23,31 +23,34 @@ import type {
   StorageId,
 } from '../../../src-main/consensus/replica.ts';
 
-/** A write under way and what waits for it. */
+/** A pending write and the actions that wait for it. */
 export interface Write {
   readonly persist: PersistRequest;
   readonly then: (() => void)[];
 }
 
-/** A replicated state machine whose state is the list of what it was told. */
+/** A replicated state machine whose state is the list of applied commands. */
 export interface Machine {
   applied: LogIndex;
   commands: readonly string[];
 }
 
-/** Who hears of everything that a server does, as it happens. */
+/**
+ * The server's environment. It provides the clock and the network, and observes everything that the server
+ * does.
+ */
 export interface World {
   readonly now: Milliseconds;
   stepped(server: Server, input: Input, before: ReplicaStatus, effects: Effects): void;
   send(message: Message): void;
   applying(server: Server, entry: Entry): void;
-  /** The state machine took over the image of `index`. */
+  /** Called after the state machine has restored the snapshot at `index`. */
   restored(server: Server, index: LogIndex): void;
   durable(server: Server, write: Write): void;
   served(server: Server, id: ReadId, atIndex: LogIndex): void;
 }
 
-/** What a replica comes up with, whatever its protocol and options. */
+/** The startup state of a replica, independent of its protocol and options. */
 export type Found = Omit<ReplicaConfig<unknown, never>, 'options' | 'bug'>;
 
 export interface ServerSetup {
@@ -55,7 +58,7 @@ export interface ServerSetup {
   readonly configuration: Configuration;
   readonly random: () => number;
   readonly storageId?: StorageId;
-  /** Makes its replica of what it finds. */
+  /** Creates the replica from its startup state. */
   readonly create: (found: Found) => InspectableReplica;
   readonly rows?: readonly Row[];
 }
@@ -68,12 +71,12 @@ export class Server {
   readonly images = new Map<LogIndex, Uint8Array>();
   machine: Machine = { applied: 0, commands: [] };
   storageId: StorageId | undefined;
-  /** Absent while it is down. */
+  /** Undefined while the server is down. */
   replica: InspectableReplica | undefined;
   writes: Write[] = [];
-  /** What the state machine was asked for and has not answered. */
+  /** Pending state machine requests. */
   jobs: (() => StateMachineResponse)[] = [];
-  /** Writes and jobs end at once. */
+  /** If true, writes and jobs complete immediately. */
   prompt = false;
 
   readonly #world: World;
@@ -104,7 +107,7 @@ export class Server {
     });
   }
 
-  /** Gone at once; writes and jobs under way, and what waits for them, never happen. */
+  /** Crashes the server. Pending writes and jobs are lost, along with the actions that wait for them. */
   crash(): void {
     this.replica = undefined;
     this.writes = [];
@@ -112,7 +115,7 @@ export class Server {
     this.#reads = [];
   }
 
-  /** The disk is replaced by an empty one. */
+  /** Crashes the server and replaces its disk with an empty one. */
   wipe(storageId: StorageId | undefined): void {
     this.crash();
     this.disk.clear();
@@ -130,7 +133,10 @@ export class Server {
     this.#obey(effects);
   }
 
-  /** The oldest `count` writes reach the disk together; then what waited happens, and the replica hears of each. */
+  /**
+   * Completes the oldest `count` writes together, runs the actions that waited for them, and then notifies
+   * the replica of each write.
+   */
   finishWrites(count: number): void {
     const done = this.writes.splice(0, count);
     for (const { persist } of done) this.#write(persist);

@@ -1,4 +1,4 @@
-/** One replica of basic Paxos. */
+/** Drives a single basic Paxos replica. */
 import type { BasicPaxosOptions } from '../../../../src-main/consensus/basic-paxos/options.ts';
 import type { BasicPaxosBug } from '../../../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { createBasicPaxos } from '../../../../src-main/consensus/basic-paxos/replica.ts';
@@ -11,7 +11,7 @@ export interface Setup {
   readonly rows?: readonly Row[];
   readonly applied?: number;
   readonly bug?: BasicPaxosBug;
-  /** The disk that it works on; it is known by d1. */
+  /** The id of the replica's disk. The configuration expects d1. */
   readonly disk?: string;
 }
 

@@ -54,7 +54,7 @@ describe('a proposer', () => {
         return defeat?.kind === 'ballot' ? defeat.pauseMs : undefined;
       });
     };
-    // The dice of the test always fall in the middle.
+    // The test's random source always returns 0.5.
     expect(pauses(50)).toEqual([25, 50, 100, 200, 400, 800, 800, 800]);
     expect(pauses(0)).toEqual([0, 0, 0, 0, 0, 0, 0, 0]);
   });

@@ -77,7 +77,7 @@ describe('the text of a command', () => {
 });
 
 describe('running a command', () => {
-  /** Runs commands one after the other, each on what the former left. */
+  /** Applies the commands in order to an empty store. */
   function run(...commands: KeyCommand[]): { results: unknown[]; store: Map<string, string> } {
     const store = new Map<string, string>();
     const results = commands.map((command) => {

@@ -9,7 +9,7 @@ import {
 const CLIENTS_MAX = 3;
 const resultOf = (number: number) => (number % 3 === 0 ? { ok: true, value: `v${number}` } : null);
 
-/** The same, said as plainly as can be: the list is in the order of last use. */
+/** A simple reference model of the session table: a list ordered by last use. */
 function remembered(
   all: readonly SessionRecord[],
   client: string,
@@ -23,7 +23,10 @@ function remembered(
   return [...all.filter((other) => other !== before), session].slice(-CLIENTS_MAX);
 }
 
-/** Mostly of few clients, so that their sessions overflow before one more comes; some operations come late, or twice. */
+/**
+ * Most operations come from three clients, so their sessions overflow before a fourth client appears. Some
+ * operations arrive late or twice.
+ */
 const operations = fc.array(
   fc.record({
     client: fc.oneof(

@@ -1,4 +1,4 @@
-/** One replica of Multi-Paxos, which can be made to lead. */
+/** Drives a single Multi-Paxos replica, with helpers that make it the leader. */
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
 import type { PaxosOptions } from '../../../../src-main/consensus/paxos/options.ts';
 import type { PaxosBug } from '../../../../src-main/consensus/paxos/planted-bugs.ts';
@@ -12,7 +12,7 @@ export interface Setup {
   readonly rows?: readonly Row[];
   readonly applied?: number;
   readonly bug?: PaxosBug;
-  /** The disk that it works on; it is known by d1. */
+  /** The id of the replica's disk. The configuration expects d1. */
   readonly disk?: string;
 }
 
@@ -34,14 +34,14 @@ export class PaxosAlone extends ReplicaAlone {
     );
   }
 
-  /** Stands for its next ballot, which is durable at once. @returns the ballot */
+  /** Starts the next ballot, makes it durable and returns it. */
   stand(): number {
     this.step({ kind: 'operator', command: { kind: 'campaign' } });
     this.persist();
     return this.status.term;
   }
 
-  /** Leads with the promises of these, who have accepted nothing. */
+  /** Becomes the leader with promises from the given nodes, which report no accepted values. */
   lead(...from: string[]): number {
     const ballot = this.stand();
     for (const each of from)

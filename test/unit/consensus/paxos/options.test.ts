@@ -10,7 +10,7 @@ const among = (prepare: number, accept: number) => ({
 it('lets a cluster begin on the disks of another only if its leaders hear of all that was chosen there', () => {
   expect(validatePaxosDiskReuse(among(0, 0), among(3, 3), 5)).toBeUndefined();
   expect(validatePaxosDiskReuse(among(2, 4), among(0, 0), 5)).toBeUndefined();
-  // Each is sound by itself.
+  // Each pair of quorum sizes is safe on its own.
   expect(validatePaxosDiskReuse(among(4, 2), among(0, 0), 5)).toMatch(
     /^quorums\.prepare cannot shrink from 4 to 3 of 5 voters: 2 were enough/,
   );

@@ -3,7 +3,10 @@ import type { PaxosBug } from '../../../../src-main/consensus/paxos/planted-bugs
 import { sentBy, value } from '../replica-alone.ts';
 import { PaxosAlone, type Setup } from './acceptor-alone.ts';
 
-/** What a replica does where the rule matters, once sound and once broken. */
+/**
+ * A situation in which a rule matters, with the expected observation without the bug (`sound`) and with it
+ * (`broken`).
+ */
 interface Symptom {
   readonly bug: PaxosBug;
   readonly rule: string;
@@ -175,7 +178,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
 ];
 
-/** It has applied slot 1, which it accepted in ballot 102. */
+/** Returns an acceptor that has accepted slot 1 in ballot 102 and applied it. */
 function withChosen(setup: Setup): PaxosAlone {
   const acceptor = new PaxosAlone({ ...setup, options: { snapshotKeepEntries: 0 } });
   acceptor.accept('n2', 102, [value(1, 102)]);
