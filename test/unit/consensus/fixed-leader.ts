@@ -54,7 +54,7 @@ export function createFixedLeader({
           kind: 'redirect',
           id: operation,
           leader: leader ?? undefined,
-          reason: 'the first voter leads',
+          reason: 'the first voter is always the leader',
         });
     } else if (input.kind === 'receive') {
       append((input.message.body as { readonly entries: readonly Entry[] }).entries, puts, transitions);

@@ -22,22 +22,19 @@ describe.each(Object.entries(GOLDEN))('golden transcripts of %s', (id, protocol)
       return { name, text, heading: text.split('\n')[0] ?? '' };
     });
 
-  it.each(transcripts)('$heading: $name comes out as it is written', ({ name, text }) => {
+  it.each(transcripts)('$heading: $name matches the stored transcript', ({ name, text }) => {
     expect(runTranscript(protocol, name, text)).toBe(text);
   });
 
-  it.each(transcripts)(
-    '$name says in a sentence what it shows, and where that is from',
-    ({ text, heading }) => {
-      expect(heading).toMatch(SOURCES[id as keyof typeof SOURCES]);
-      const [, gap, prose = ''] = text.split('\n');
-      expect(gap).toBe('');
-      expect(prose).not.toMatch(/^(> .*)?$/);
-    },
-  );
+  it.each(transcripts)('$name has a description and cites its source', ({ text, heading }) => {
+    expect(heading).toMatch(SOURCES[id as keyof typeof SOURCES]);
+    const [, gap, prose = ''] = text.split('\n');
+    expect(gap).toBe('');
+    expect(prose).not.toMatch(/^(> .*)?$/);
+  });
 });
 
-describe('a violation that the simulation found', () => {
+describe('the replay of a simulated schedule', () => {
   const SEEDS = 200;
 
   /** Returns the replay of the first schedule that triggers the bug. */
@@ -48,19 +45,19 @@ describe('a violation that the simulation found', () => {
       const lines = replay(schedule);
       if (lines.at(-1)?.startsWith('broken: vote-durability.') === true) return lines;
     }
-    throw new Error(`vote-not-durable does not show in ${SEEDS} schedules`);
+    throw new Error(`none of ${SEEDS} schedules triggered vote-not-durable`);
   }
 
-  it('is told like a transcript: every step, what shows it marked, and at the end the rule that is broken', () => {
+  it('lists every step, marks the evidence and ends with the violated rule', () => {
     const lines = violation();
-    expect(lines.some((line) => /^ +[0-9.]+ ms {2}n\d ← n\d {2}RequestVote of term \d+/.test(line))).toBe(
+    expect(lines.some((line) => /^ +[0-9.]+ ms {2}n\d ← n\d {2}RequestVote for term \d+/.test(line))).toBe(
       true,
     );
     expect(lines.filter((line) => line.startsWith('! ')).length).toBeGreaterThan(0);
     expect(lines.filter((line) => line.includes('undefined'))).toEqual([]);
   });
 
-  it('is absent where nothing is broken', () => {
+  it('reports no violation if no bug is planted', () => {
     expect(replay(generateSchedule(1, {})).at(-1)).toBe('nothing is broken');
   });
 });

@@ -71,7 +71,7 @@ describe('a new protocol', () => {
     for (const [, record] of RECORDS) Reflect.deleteProperty(record, ID);
   });
 
-  it('is missed by the compiler in every record that it must fill, and nowhere else', () => {
+  it('causes a compile error in every registry that lacks it, and nowhere else', () => {
     const files = ts.sys
       .readDirectory(path.join(root, 'src-main'), ['.ts'])
       .filter((file) => ts.sys.readFile(file)?.includes('ProtocolId') === true);
@@ -92,7 +92,7 @@ describe('a new protocol', () => {
     );
   }, 60_000);
 
-  it('runs in the simulation once they are filled', () => {
+  it('runs in the simulation once it is registered', () => {
     const events: TraceEvent[] = [];
     const plain = plainSchedule({ clients: [writer('c1', 20)] });
     const schedule = { ...plain, protocol: ID } as unknown as Schedule;

@@ -77,12 +77,12 @@ const PLANTED: Readonly<Record<string, Planted>> = {
 describe.each(Object.entries(PLANTED))(
   'planted bugs of %s',
   (_protocol, { bugs, sound, rulesWith, broken }) => {
-    it('are absent from a replica that was asked for none', () => {
+    it('are all disabled by default', () => {
       expect(rulesWith(undefined)).toBe(sound);
       expect([...bugs].sort()).toEqual(Object.keys(broken).sort());
     });
 
-    it.each(bugs)('%s breaks its own rule and no other', (bug) => {
+    it.each(bugs)('%s replaces exactly one rule', (bug) => {
       const rules = rulesWith(bug) as Record<string, unknown>;
       const names = Object.keys(sound);
       const known = sound as Record<string, unknown>;

@@ -87,7 +87,7 @@ function quorumsOverlap(one: Configuration, other: Configuration): boolean {
 }
 
 describe('quorums', () => {
-  it('§5.2, §6 are what their definition says, for every set of servers', () => {
+  it('§5.2, §6 match the definition for every set of servers', () => {
     fc.assert(
       fc.property(anyConfiguration, (configuration) => {
         for (const heard of subsetsOf(votersOf(configuration)))
@@ -98,7 +98,7 @@ describe('quorums', () => {
     );
   });
 
-  it('the highest value that a quorum has reached is found among the voters’ own', () => {
+  it('quorumValue returns the highest value that a quorum has reached', () => {
     fc.assert(
       fc.property(
         anyConfiguration,
@@ -117,7 +117,7 @@ describe('quorums', () => {
     );
   });
 
-  it('a vote is won with a quorum, lost when none can come together any more, and else open', () => {
+  it('an election is won with a quorum, lost once a quorum is impossible, and pending otherwise', () => {
     fc.assert(
       fc.property(
         anyConfiguration,
@@ -156,7 +156,7 @@ describe('changing the configuration', () => {
     transition: anyTransition,
   });
 
-  it('§6 quorums of consecutive configurations always overlap, on the way into a joint one and out of it', () => {
+  it('§6 quorums of consecutive configurations overlap, both when entering and when leaving a joint configuration', () => {
     let joint = 0;
     let simple = 0;
     fc.assert(
@@ -179,7 +179,7 @@ describe('changing the configuration', () => {
     expect(Math.min(joint, simple)).toBeGreaterThan(20);
   });
 
-  it('never leaves a configuration without voters, nor one that contradicts itself', () => {
+  it('never produces an invalid configuration or one without voters', () => {
     fc.assert(
       fc.property(anyStep, ({ from, changes, transition }) => {
         const changed = changeConfiguration(from, changes, transition);
@@ -195,7 +195,7 @@ describe('changing the configuration', () => {
     );
   });
 
-  it('comes to the same members, however it gets there', () => {
+  it('ends with the same members for every kind of transition', () => {
     fc.assert(
       fc.property(anyStep, ({ from, changes }) => {
         const ends = (['auto', 'joint', 'joint-explicit'] as const).map((transition) => {
@@ -210,7 +210,7 @@ describe('changing the configuration', () => {
     );
   });
 
-  it('auto takes the simple way exactly where at most one voter joins or leaves', () => {
+  it('auto makes a simple change if and only if at most one voter joins or leaves', () => {
     fc.assert(
       fc.property(anyStep, ({ from, changes }) => {
         const auto = changeConfiguration(from, changes, 'auto');
@@ -229,7 +229,7 @@ describe('changing the configuration', () => {
     );
   });
 
-  it('keeps the disk of every member that stays, and forgets those that are gone', () => {
+  it('keeps the disk ids of remaining members and drops those of removed members', () => {
     fc.assert(
       fc.property(anyStep, ({ from, changes, transition }) => {
         const changed = changeConfiguration(from, changes, transition);
@@ -247,24 +247,27 @@ describe('changing the configuration', () => {
     );
   });
 
-  it('a joint configuration takes no other change, and only a joint one is left', () => {
+  it('rejects changes to a joint configuration, and rejects leaving a non-joint one', () => {
     fc.assert(
       fc.property(anyConfiguration, anyChanges, anyTransition, (configuration, changes, transition) => {
         if (isJoint(configuration))
           expect(isChangeRejected(changeConfiguration(configuration, changes, transition))).toBe(true);
-        else expect(leaveJoint(configuration)).toEqual({ refusal: 'the configuration is not joint' });
+        else
+          expect(leaveJoint(configuration)).toEqual({
+            refusal: 'the cluster is not in a joint configuration',
+          });
       }),
     );
   });
 
-  it('the text of a configuration gives it back', () => {
+  it('a configuration survives a serialization round trip', () => {
     fc.assert(
       fc.property(anyConfiguration, (configuration) => {
         expect(readConfiguration(serializeConfiguration(configuration))).toEqual(configuration);
       }),
     );
     expect(readConfiguration(EMPTY_CONFIGURATION)).toBe(EMPTY_CONFIGURATION);
-    expect(() => readConfiguration('{')).toThrow('Not a configuration: it is no JSON');
-    expect(() => readConfiguration('null')).toThrow('Not a configuration: it is no record');
+    expect(() => readConfiguration('{')).toThrow('Invalid configuration: it is not valid JSON');
+    expect(() => readConfiguration('null')).toThrow('Invalid configuration: it is not an object');
   });
 });

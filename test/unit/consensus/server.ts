@@ -235,7 +235,7 @@ export class Server {
 
   #restore(index: LogIndex): void {
     const image = this.images.get(index);
-    if (image === undefined) throw new Error(`${this.id} has no image of entry ${index}`);
+    if (image === undefined) throw new Error(`${this.id} has no snapshot at entry ${index}`);
     this.machine = JSON.parse(new TextDecoder().decode(image)) as Machine;
   }
 

@@ -10,7 +10,7 @@ function ballots({ transitions }: Effects): Transition[] {
 }
 
 describe('a proposer', () => {
-  it('asks for promises once its own ballot is on disk, and for one slot alone', () => {
+  it('sends Prepare for a single slot, and only after its ballot is on disk', () => {
     const { persist, send, sendAfterPersist } = new BasicPaxosAlone().propose('x');
     expect(send).toEqual([]);
     expect(persist?.puts).toContainEqual({ space: 'promise', key: 1, value: { ballot: 101 } });
@@ -20,7 +20,7 @@ describe('a proposer', () => {
     ]);
   });
 
-  it('proposes one command after another', () => {
+  it('proposes commands one at a time', () => {
     const proposer = new BasicPaxosAlone();
     proposer.propose('x', 'y');
     proposer.persist();
@@ -37,7 +37,7 @@ describe('a proposer', () => {
     ]);
   });
 
-  it('waits after a defeat, longer after each, and not at all where it is told so', () => {
+  it('backs off exponentially when preempted, unless backoff is disabled', () => {
     const pauses = (backOffMs: number): unknown[] => {
       const proposer = new BasicPaxosAlone({ options: { backOffMs } });
       proposer.propose('x');
@@ -59,7 +59,7 @@ describe('a proposer', () => {
     expect(pauses(0)).toEqual([0, 0, 0, 0, 0, 0, 0, 0]);
   });
 
-  it('asks again who has not answered within a heartbeat, in the same ballot', () => {
+  it('resends Prepare in the same ballot to nodes that have not replied within a heartbeat interval', () => {
     const proposer = new BasicPaxosAlone();
     proposer.propose('x');
     proposer.receive('n2', 'Promise', 101, { from: 1, ...NOTHING });
@@ -70,7 +70,7 @@ describe('a proposer', () => {
     expect(asked).toMatchObject([{ type: 'Prepare', to: 'n3', term: 101 }]);
   });
 
-  it('gives a command up, and says that nobody can tell, where a snapshot covers its slot', () => {
+  it('reports a command as uncertain if a snapshot covers its slot', () => {
     const proposer = new BasicPaxosAlone();
     proposer.propose('x', 'y');
     proposer.persist();
@@ -87,20 +87,20 @@ describe('a proposer', () => {
   });
 
   it.each([
-    ['on a disk that it is not known by', { disk: 'd2' }, 'what it promised is forgotten'],
+    ['if its disk is not the one in the configuration', { disk: 'd2' }, 'n1 has lost its promises'],
     [
-      'with more than fits',
+      'that exceed the size limit',
       { options: { maxUncommittedBytes: 40 } },
-      'more than 40 characters would be open',
+      'pending commands would exceed the limit of 40 characters',
     ],
-  ])('refuses commands %s', (_when, setup, why) => {
+  ])('rejects commands %s', (_when, setup, why) => {
     const { replies } = new BasicPaxosAlone(setup).propose('x', 'y'.repeat(40));
     expect(replies.at(-1)).toMatchObject({ kind: 'refused', reason: expect.stringContaining(why) as string });
   });
 });
 
 describe('an acceptor', () => {
-  it('keeps a promise for each slot', () => {
+  it('keeps a separate promise for each slot', () => {
     const acceptor = new BasicPaxosAlone();
     acceptor.receive('n3', 'Prepare', 503, { from: 1, to: 1 });
     expect(sentBy(acceptor.accept('n2', 102, [value(1, 102)]))).toMatchObject([
@@ -109,7 +109,7 @@ describe('an acceptor', () => {
     expect(sentBy(acceptor.accept('n2', 102, [value(2, 102)]))).toMatchObject([{ type: 'Accepted' }]);
   });
 
-  it('teaches whoever asks for a promise in a slot that is settled', () => {
+  it('answers a Prepare for a chosen slot with the chosen value', () => {
     const acceptor = new BasicPaxosAlone();
     acceptor.receive('n2', 'Chosen', 102, { entries: [{ ...value(1, 102), ballot: 102 }], chosenTo: 1 });
     expect(sentBy(acceptor.receive('n3', 'Prepare', 203, { from: 1, to: 1 }))).toMatchObject([
@@ -117,7 +117,7 @@ describe('an acceptor', () => {
     ]);
   });
 
-  it('forgets the promises of slots once it is on disk that they are chosen', () => {
+  it('deletes the promise for a slot in the same write that marks the slot as chosen', () => {
     const acceptor = new BasicPaxosAlone();
     acceptor.receive('n2', 'Prepare', 102, { from: 1, to: 1 });
     const { persist } = acceptor.receive('n2', 'Chosen', 102, {
@@ -129,24 +129,24 @@ describe('an acceptor', () => {
   });
 });
 
-describe('a replica that comes up', () => {
+describe('a restarted replica', () => {
   const rows: readonly Row[] = [
     { space: 'meta', key: 0, value: { term: 503, votedFor: 'n3' } },
     { space: 'promise', key: 1, value: { ballot: 503 } },
   ];
 
-  it('keeps its promises and begins no ballot of its own twice', () => {
+  it('keeps its promises and never reuses a ballot', () => {
     const replica = new BasicPaxosAlone({ rows });
     expect(sentBy(replica.accept('n2', 102, [value(1, 102)]))).toMatchObject([{ type: 'Reject' }]);
     expect(sentBy(replica.propose('x'))[0]).toMatchObject({ type: 'Prepare', term: 601 });
   });
 
-  it('refuses a promise that is none', () => {
+  it('rejects a malformed promise row', () => {
     const damaged = [{ space: 'promise', key: 1, value: { ballot: 'x' } }];
     expect(() => new BasicPaxosAlone({ rows: damaged })).toThrow('Row promise/1 is malformed');
   });
 
-  it('refuses what only a leader could do', () => {
+  it('rejects requests that need a leader', () => {
     const replica = new BasicPaxosAlone();
     const { transitions } = replica.step({ kind: 'operator', command: { kind: 'campaign' } });
     expect(transitions.at(-1)).toMatchObject({ kind: 'refuse', what: 'campaign' });

@@ -20,8 +20,8 @@ const anyCommand: fc.Arbitrary<KeyCommand> = fc.oneof(
   fc.record({ op: fc.constant('cas' as const), key, value: fc.string() }),
 );
 
-describe('the text of a command', () => {
-  it('gives the command back', () => {
+describe('an encoded command', () => {
+  it('decodes to the original command', () => {
     fc.assert(
       fc.property(anyCommand, (command) => {
         expect(decodeCommand(encodeCommand(command))).toEqual(command);
@@ -29,7 +29,7 @@ describe('the text of a command', () => {
     );
   });
 
-  it('that is no command is an error in words, whatever it is', () => {
+  it('yields an error message for any invalid input', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         const decoded = decodeCommand(text);
@@ -49,11 +49,11 @@ describe('the text of a command', () => {
     ['{"op":"put","key":"","value":"x"}', 'put needs a key'],
     ['{"op":"put","key":"lamp"}', 'put lamp needs a value'],
     ['{"op":"cas","key":"lamp","value":"x","expected":1}', 'cas lamp expects something that is no text'],
-  ])('%s is refused: %s', (text, error) => {
+  ])('%s is rejected: %s', (text, error) => {
     expect(decodeCommand(text)).toEqual({ error });
   });
 
-  it('has limits on key and value, which also keep a command out of the log', () => {
+  it('limits the length of keys and values when encoding and decoding', () => {
     const long = { op: 'put', key: 'k'.repeat(KEY_LENGTH_MAX + 1), value: 'v' } as const;
     expect(() => encodeCommand(long)).toThrow(`at most ${KEY_LENGTH_MAX}`);
     expect(decodeCommand(JSON.stringify(long))).toHaveProperty('error');
@@ -76,7 +76,7 @@ describe('the text of a command', () => {
   });
 });
 
-describe('running a command', () => {
+describe('applying a command', () => {
   /** Applies the commands in order to an empty store. */
   function run(...commands: KeyCommand[]): { results: unknown[]; store: Map<string, string> } {
     const store = new Map<string, string>();
@@ -91,7 +91,7 @@ describe('running a command', () => {
     return { results, store };
   }
 
-  it('answers with what the key holds afterwards', () => {
+  it('returns the value of the key after the command', () => {
     const { results, store } = run(
       { op: 'get', key: 'lamp' },
       { op: 'put', key: 'lamp', value: 'on' },
@@ -104,7 +104,7 @@ describe('running a command', () => {
     expect(store.size).toBe(0);
   });
 
-  it('compares and sets, and says what stood in the way', () => {
+  it('performs a compare-and-set and explains a mismatch', () => {
     const { results, store } = run(
       { op: 'cas', key: 'lamp', value: 'on', expected: 'off' },
       { op: 'cas', key: 'lamp', value: 'off' },
@@ -121,7 +121,7 @@ describe('running a command', () => {
   });
 });
 
-it('A put is read alike with the parser and without it, whatever its key and value hold', () => {
+it('the fast path decodes a put like the JSON parser, for any key and value', () => {
   const text = fc.string({
     unit: fc.constantFrom('a', ' ', '"', '\\', '}', ',', '\n', 'é', '~'),
     maxLength: 4,

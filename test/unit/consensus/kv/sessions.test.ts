@@ -38,8 +38,8 @@ const operations = fc.array(
   { minLength: 600, maxLength: 900 },
 );
 
-describe('Sessions', () => {
-  it('remember the latest operations of the latest clients, also when they were loaded on the way', () => {
+describe('SessionTable', () => {
+  it('remembers the latest operations of the most recent clients, even across a reload', () => {
     fc.assert(
       fc.property(operations, fc.nat(900), (applied, loadedAt) => {
         const sessions = new SessionTable(CLIENTS_MAX);

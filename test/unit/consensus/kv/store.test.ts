@@ -25,7 +25,7 @@ const cas = (key: string, expected: string, value: string): KeyCommand => ({
 });
 
 describe('the key-value store', () => {
-  it('applies an operation once, however often it comes, and gives the same result again', () => {
+  it('applies a retried operation once and returns the original result', () => {
     const store = new KeyValueStore();
     store.apply(entry(1, put('lamp', 'off'), 'c1/1'));
     const first = store.apply(entry(2, cas('lamp', 'off', 'on'), 'c1/2'));
@@ -37,7 +37,7 @@ describe('the key-value store', () => {
     expect(store.pairs.get('lamp')).toBe('dim');
   });
 
-  it('repeats the failure of a compare-and-set that would succeed by now', () => {
+  it('returns the original failure for a retried compare-and-set that would now succeed', () => {
     const store = new KeyValueStore();
     const failed = store.apply(entry(1, cas('lamp', 'off', 'on'), 'c1/1'));
     store.apply(entry(2, put('lamp', 'off'), 'c2/1'));
@@ -47,7 +47,7 @@ describe('the key-value store', () => {
     expect(store.pairs.get('lamp')).toBe('off');
   });
 
-  it('repeats what a get through the log found at first', () => {
+  it('returns the original value for a retried get that went through the log', () => {
     const store = new KeyValueStore();
     store.apply(entry(1, put('lamp', 'on'), 'c1/1'));
     store.apply(entry(2, { op: 'get', key: 'lamp' }, 'c2/1'));
@@ -55,7 +55,7 @@ describe('the key-value store', () => {
     expect(store.apply(entry(4, { op: 'get', key: 'lamp' }, 'c2/1')).result.value).toBe('on');
   });
 
-  it('applies a retry again without sessions', () => {
+  it('applies a retry again if sessions are disabled', () => {
     const store = new KeyValueStore(false);
     store.apply(entry(1, put('lamp', 'on'), 'c1/1'));
     store.apply(entry(2, put('lamp', 'off'), 'c2/1'));
@@ -63,7 +63,7 @@ describe('the key-value store', () => {
     expect(store.pairs.get('lamp')).toBe('on');
   });
 
-  it('takes operations of one client in any order', () => {
+  it('accepts the operations of a client in any order', () => {
     const store = new KeyValueStore();
     store.apply(entry(1, put('a', '5'), 'c1/5'));
     store.apply(entry(2, put('b', '3'), 'c1/3'));
@@ -71,7 +71,7 @@ describe('the key-value store', () => {
     expect(store.apply(entry(4, put('c', '4'), 'c1/4')).repeated).toBeUndefined();
   });
 
-  it('remembers the last operations of a client and applies none older than that', () => {
+  it('remembers only the latest operations of a client and does not apply older ones', () => {
     const store = new KeyValueStore();
     for (let number = 1; number <= SESSION_OPERATIONS_MAX + 2; number++)
       store.apply(entry(number, put('k', String(number)), `c1/${number}`));
@@ -81,7 +81,7 @@ describe('the key-value store', () => {
     expect(store.pairs.get('k')).toBe(String(SESSION_OPERATIONS_MAX + 2));
   });
 
-  it('goes on from an image as if it had applied the entries itself, to the byte', () => {
+  it('reaches a byte-identical state after restoring a snapshot', () => {
     const store = new KeyValueStore();
     store.apply(entry(1, put('ключ', '\ud800 ✓'), 'c2/1'));
     store.apply(entry(2, put('a', '1'), 'c1/1'));
@@ -96,19 +96,19 @@ describe('the key-value store', () => {
     expect([...other.sessions].map(({ client }) => client)).toEqual(['c1', 'c2']);
   });
 
-  it('refuses an image of which one byte is wrong and stays as it was', () => {
+  it('rejects a snapshot with one corrupt byte and keeps its state', () => {
     const store = new KeyValueStore();
     store.apply(entry(1, put('a', '1'), 'c1/1'));
     const bytes = store.image();
     for (let at = 0; at < bytes.length; at++) {
       const damaged = Uint8Array.from(bytes, (byte, place) => (place === at ? byte ^ 1 : byte));
-      expect(store.restore([damaged])).toMatch(/image/);
+      expect(store.restore([damaged])).toMatch(/snapshot/);
     }
     expect(store.restore([bytes.subarray(0, bytes.length - 3)])).toMatch(/checksum/);
     expect(store.pairs.get('a')).toBe('1');
   });
 
-  it('forgets the client that was applied longest ago when there are too many', () => {
+  it('evicts the least recently used client when the session table is full', () => {
     const sessions = new SessionTable(2);
     const result = { ok: true, value: null };
     sessions.remember('a', 1, result, 1);
@@ -120,8 +120,8 @@ describe('the key-value store', () => {
   });
 });
 
-describe('the id of an operation', () => {
-  it('names a client and a number, or has no session', () => {
+describe('an operation id', () => {
+  it('has a session only if it consists of a client and a number', () => {
     expect(parseOperationId('c3/17')).toEqual({ client: 'c3', number: 17 });
     for (const id of ['c3', 'c3/', '/3', 'c3/x', 'c3/1.5']) expect(parseOperationId(id)).toBeUndefined();
   });

@@ -7,7 +7,7 @@ const among = (prepare: number, accept: number) => ({
   quorums: { prepare, accept },
 });
 
-it('lets a cluster begin on the disks of another only if its leaders hear of all that was chosen there', () => {
+it('allows reusing the disks of another cluster only if new leaders will learn every chosen value', () => {
   expect(validatePaxosDiskReuse(among(0, 0), among(3, 3), 5)).toBeUndefined();
   expect(validatePaxosDiskReuse(among(2, 4), among(0, 0), 5)).toBeUndefined();
   // Each pair of quorum sizes is safe on its own.

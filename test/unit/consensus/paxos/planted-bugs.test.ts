@@ -18,7 +18,7 @@ interface Symptom {
 const SYMPTOMS: readonly Symptom[] = [
   {
     bug: 'accept-below-promise',
-    rule: '§2.2 an acceptor accepts nothing below its promise',
+    rule: '§2.2 an acceptor rejects ballots below its promise',
     sound: 0,
     broken: 1,
     see(setup) {
@@ -30,7 +30,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'accept-keeps-promise',
-    rule: '§2.2 accepting is promising, too',
+    rule: '§2.2 accepting a value also raises the promise',
     sound: 203,
     broken: 0,
     see(setup) {
@@ -41,14 +41,14 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'promise-not-durable',
-    rule: '§2.5 a promise is on disk before it is given',
+    rule: '§2.5 a promise is on disk before it is sent',
     sound: 0,
     broken: 1,
     see: (setup) => new PaxosAlone(setup).receive('n3', 'Prepare', 103, { from: 1 }).send.length,
   },
   {
     bug: 'ballot-reused',
-    rule: '§2.5 a ballot of its own is on disk before anybody hears of it',
+    rule: '§2.5 a proposer’s ballot is on disk before it is sent',
     sound: ['meta'],
     broken: undefined,
     see: (setup) =>
@@ -58,7 +58,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'adopts-any-value',
-    rule: '§2.2 the value of the highest ballot is proposed',
+    rule: '§2.2 a proposer adopts the value with the highest ballot',
     sound: 203,
     broken: 102,
     see(setup) {
@@ -81,7 +81,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'stale-promise',
-    rule: '§2.2 only promises for this ballot count',
+    rule: '§2.2 only promises for the current ballot count',
     sound: 'candidate',
     broken: 'leader',
     see(setup) {
@@ -94,14 +94,14 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'promise-omits-chosen',
-    rule: '§3 what is chosen is reported like everything else',
+    rule: '§3 a promise also reports chosen values',
     sound: { entries: [1], chosenTo: 1 },
     broken: { entries: [], chosenTo: 0 },
     see: (setup) => reportOf(withChosen(setup)),
   },
   {
     bug: 'compaction-forgets',
-    rule: '§3 a compacted slot is chosen, and reported so',
+    rule: '§3 a promise reports compacted slots as chosen',
     sound: { entries: [], chosenTo: 1 },
     broken: { entries: [], chosenTo: 0 },
     see(setup) {
@@ -113,7 +113,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'learns-by-index',
-    rule: '§2.3 a leader vouches for values of its own ballot alone',
+    rule: '§2.3 a leader’s chosen index confirms only values accepted in its own ballot',
     sound: 0,
     broken: 1,
     see(setup) {
@@ -136,7 +136,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'snapshot-drops-log',
-    rule: '§2.5 what was accepted behind a snapshot is not forgotten',
+    rule: '§2.5 values accepted after the snapshot index are kept',
     sound: 3,
     broken: 1,
     see(setup) {
@@ -149,7 +149,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'stale-read',
-    rule: 'Raft dissertation §6.4 a read needs a round that begins after it',
+    rule: 'Raft dissertation §6.4 a read needs a heartbeat round that starts after it',
     sound: 0,
     broken: 1,
     see(setup) {
@@ -161,14 +161,14 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'ack-before-durable',
-    rule: '§2.5 an acceptance is on disk before it is told',
+    rule: '§2.5 an accepted value is on disk before it is acknowledged',
     sound: 0,
     broken: 1,
     see: (setup) => new PaxosAlone(setup).accept('n2', 102, [value(1, 102)]).send.length,
   },
   {
     bug: 'wiped-node-rejoins',
-    rule: '§2.5 a disk that has forgotten its promises gives none',
+    rule: '§2.5 a node with a wiped disk makes no promises',
     sound: ['Reject'],
     broken: ['Promise'],
     see: (setup) =>
@@ -195,7 +195,7 @@ function reportOf(acceptor: PaxosAlone): unknown {
 }
 
 describe.each(SYMPTOMS)('$bug', ({ bug, rule, sound, broken, see }) => {
-  it(`is seen where the rule matters: ${rule}`, () => {
+  it(`violates the rule: ${rule}`, () => {
     expect(see({})).toEqual(sound);
     expect(see({ bug })).toEqual(broken);
   });

@@ -10,15 +10,15 @@ const slot = (key: number, ballot: number, term = ballot): Row =>
 const promised = (term: number): Row => row('meta', 0, { term, votedFor: proposerOf(term) });
 
 describe('ballots', () => {
-  it('are the first of the own above everything seen, and name their node', () => {
+  it('identify their proposer, which picks its lowest ballot above all that it has seen', () => {
     expect([0, 101, 103, 502].map((seen) => nextBallot(seen, 'n2'))).toEqual([102, 102, 202, 602]);
     expect([0, 101, 909].map(proposerOf)).toEqual([null, 'n1', 'n9']);
-    expect(() => nextBallot(0, 'leader')).toThrow('its ballots need a node n1 to n99');
+    expect(() => nextBallot(0, 'leader')).toThrow('node names must be n1 to n99');
   });
 });
 
-describe('a replica that comes up', () => {
-  it('applies what was known to be chosen, and tells it with its first step', () => {
+describe('a restarted replica', () => {
+  it('applies and reports the slots known to be chosen in its first step', () => {
     const replica = new PaxosAlone({
       rows: [promised(102), slot(1, 102), slot(2, 102), row('chosen', 0, 2)],
       applied: 1,
@@ -28,7 +28,7 @@ describe('a replica that comes up', () => {
     expect(transitions).toMatchObject([{ kind: 'commit', from: 1, to: 2 }]);
   });
 
-  it('keeps holes, and reports on both sides of one', () => {
+  it('keeps gaps in its log and reports the slots on both sides of a gap', () => {
     const replica = new PaxosAlone({ rows: [promised(102), slot(1, 102), slot(3, 102, 101)] });
     expect(replica.status.runs).toEqual([
       { first: 1, last: 1, term: 102, ballot: 102 },
@@ -43,33 +43,38 @@ describe('a replica that comes up', () => {
       'whose promise was lost',
       [slot(1, 102)],
       0,
-      'Row meta/0 says promise 0, but row log/1 was accepted in ballot 102',
+      'Row meta/0 holds the promise 0, but row log/1 was accepted in the higher ballot 1.n2',
     ],
     [
-      'that lacks what is chosen',
+      'that lacks a chosen slot',
       [promised(102), slot(2, 102), row('chosen', 0, 2)],
       0,
       'Row log/1 is missing',
     ],
-    ['with a value before its proposal', [promised(203), slot(1, 102, 203)], 0, 'Row log/1 is malformed'],
-    ['of another protocol', [row('votes', 0, {})], 0, "Row votes/0 is none of Paxos'"],
-    ['behind a state that is ahead of it', [], 3, 'Row log/1 is missing: every slot up to 3'],
-  ])('refuses a disk %s', (_what, rows, applied, why) => {
+    [
+      'with a value that was accepted before it was proposed',
+      [promised(203), slot(1, 102, 203)],
+      0,
+      'Row log/1 is malformed',
+    ],
+    ['written by another protocol', [row('votes', 0, {})], 0, 'Row votes/0 is not a Paxos row'],
+    ['whose log is behind the state machine', [], 3, 'Row log/1 is missing, although every slot up to 3'],
+  ])('rejects a disk %s', (_what, rows, applied, why) => {
     expect(() => new PaxosAlone({ rows, applied })).toThrow(why);
   });
 
   it.each([
     [{ quorums: { prepare: 2, accept: 2 } }, 'quorums is unsafe: 2 of 4 voters could promise'],
-    [{ quorums: { prepare: 5, accept: 2 } }, 'quorums asks for 5 voters, but there are 4'],
+    [{ quorums: { prepare: 5, accept: 2 } }, 'quorums requires 5 voters, but the cluster has only 4'],
     [{ windowSlots: 0 }, 'windowSlots must be at least 1'],
-    [{ reads: 'lease' }, 'reads is lease, but checkQuorum is off'],
-  ] as const)('refuses the options %j', (options, why) => {
+    [{ reads: 'lease' }, 'reads is set to lease, but checkQuorum is off'],
+  ] as const)('rejects the options %j', (options, why) => {
     expect(() => new PaxosAlone({ voters: 4, options })).toThrow(why);
   });
 });
 
 describe('a leader', () => {
-  it('opens no more slots than its window has, and goes on as they are chosen', () => {
+  it('keeps at most windowSlots slots in flight, and proposes more as they are chosen', () => {
     const leader = new PaxosAlone({ options: { windowSlots: 2 } });
     const ballot = leader.lead('n2');
     const proposals = ['a', 'b', 'c'].map((data) => ({ id: data, data }));
@@ -85,7 +90,7 @@ describe('a leader', () => {
     ]);
   });
 
-  it('tells whoever waits when it is outbid: what was proposed may be chosen, what waited was not', () => {
+  it('reports proposed commands as uncertain and redirects queued ones when preempted', () => {
     const leader = new PaxosAlone({ options: { windowSlots: 1 } });
     leader.lead('n2');
     leader.step({ kind: 'propose', proposals: ['a', 'b'].map((data) => ({ id: data, data })) });
@@ -96,7 +101,7 @@ describe('a leader', () => {
     ]);
   });
 
-  it('takes commands again after it has learned its own proposal by a snapshot', () => {
+  it('accepts commands again after learning its own proposal from a snapshot', () => {
     const leader = new PaxosAlone({ options: { maxUncommittedBytes: 50 } });
     const ballot = leader.lead('n2');
     leader.step({ kind: 'propose', proposals: [{ id: 'a', data: 'a' }] });
@@ -125,7 +130,7 @@ describe('a leader', () => {
     ]);
   });
 
-  it('lets no read pass before what was open when it took over is chosen', () => {
+  it('delays reads until the slots inherited from the previous leader are chosen', () => {
     const leader = new PaxosAlone({ rows: [promised(102), slot(1, 102)] });
     const ballot = leader.lead('n2');
     leader.receive('n2', 'HeartbeatReply', ballot, { round: 1 });
@@ -141,7 +146,7 @@ describe('a leader', () => {
 });
 
 describe('a replica that installs a snapshot', () => {
-  it('keeps what it accepted behind it, and applies that only once the state is there', () => {
+  it('keeps later accepted slots and applies them only after the state is restored', () => {
     const learner = new PaxosAlone();
     learner.accept('n2', 102, [value(2, 102)]);
     learner.persist();
@@ -161,46 +166,57 @@ describe('a replica that installs a snapshot', () => {
   });
 });
 
-describe('what Paxos leaves out', () => {
+describe('a command that Paxos does not support', () => {
   it.each([
-    [{ kind: 'transfer-leadership', to: 'n2' }, 'whoever campaigns may win'],
-    [{ kind: 'leave-joint' }, 'settled when the cluster begins'],
-    [{ kind: 'change-membership', changes: [], transition: 'auto' }, 'settled when the cluster begins'],
-    [{ kind: 'set-options', options: { quorums: { prepare: 2 } } }, 'quorums cannot change in flight'],
-  ] as const)('is refused in a sentence: %j', (command, why) => {
+    [{ kind: 'transfer-leadership', to: 'n2' }, 'Paxos has no leadership transfer'],
+    [{ kind: 'leave-joint' }, 'membership is fixed when the cluster starts'],
+    [
+      { kind: 'change-membership', changes: [], transition: 'auto' },
+      'membership is fixed when the cluster starts',
+    ],
+    [
+      { kind: 'set-options', options: { quorums: { prepare: 2 } } },
+      'quorums cannot be changed while the cluster is running',
+    ],
+  ] as const)('is rejected with a reason: %j', (command, why) => {
     const { transitions } = new PaxosAlone().step({ kind: 'operator', command } as Input);
     expect(transitions).toMatchObject([{ kind: 'refuse', reason: expect.stringContaining(why) as string }]);
   });
 });
 
-describe('a message that makes no sense', () => {
+describe('an invalid message', () => {
   const entry = { index: 1, term: 102, kind: 'command', data: 'x' };
   it.each([
-    ['Vote', 102, {}, 'Vote is no message of Paxos'],
+    ['Vote', 102, {}, 'Vote is not a Paxos message'],
     ['Prepare', 0, { from: 1 }, 'malformed Prepare'],
-    ['Accept', 102, { entries: [{ ...entry, index: 0 }], chosenTo: 0, round: 1 }, 'out of order behind 0'],
+    [
+      'Accept',
+      102,
+      { entries: [{ ...entry, index: 0 }], chosenTo: 0, round: 1 },
+      'out of order after slot 0',
+    ],
     [
       'Accept',
       102,
       { entries: [{ ...entry, term: 203 }], chosenTo: 0, round: 1 },
-      'cannot be of a later ballot',
+      'was accepted before it was first proposed',
     ],
     [
       'Accept',
       102,
       { entries: [{ ...entry, kind: 'configuration' }], chosenTo: 0, round: 1 },
-      'is malformed',
+      'contains a malformed value',
     ],
     [
       'Accept',
       102,
       { entries: [{ ...entry, index: 2 ** 50 }], chosenTo: 0, round: 1 },
-      'is too far behind 0',
+      'is too far ahead of slot 0',
     ],
     ['Promise', 102, { from: 3, entries: [], chosenTo: 0, next: 3 }, 'malformed Promise'],
     ['Accepted', 102, { slots: [[2, 1]], round: 1 }, 'malformed Accepted'],
     ['InstallSnapshot', 102, { lastIndex: 1 }, 'malformed InstallSnapshot'],
-  ])('is refused and changes nothing: %s of ballot %i, %j', (type, term, body, why) => {
+  ])('is rejected and changes nothing: %s for ballot %i, %j', (type, term, body, why) => {
     const replica = new PaxosAlone();
     const effects = replica.step({ kind: 'receive', message: { type, from: 'n2', to: 'n1', term, body } });
     expect(effects.transitions).toMatchObject([
@@ -211,8 +227,8 @@ describe('a message that makes no sense', () => {
   });
 });
 
-describe('numbers that no leader would send', () => {
-  it('cost no more time than others', () => {
+describe('huge slot numbers', () => {
+  it('take no longer to process than small ones', () => {
     const replica = new PaxosAlone({ options: { learning: 'everybody' } });
     replica.accept('n2', 102, [value(1, 102)], 2 ** 50);
     replica.receive('n3', 'Accepted', 102, { slots: [[1, 2 ** 50]], round: 1 });

@@ -5,19 +5,21 @@ import { FIVE, sentIn, sentOfType, SingleReplica, THREE, transitionsOf } from '.
 const CHECK = { checkQuorum: true };
 
 describe('dissertation §6.2 CheckQuorum', () => {
-  it('§6.2 a leader that no majority has answered for the shortest election timeout steps down', () => {
+  it('§6.2 a leader steps down if no majority has replied within the minimum election timeout', () => {
     const leader = new SingleReplica({ options: CHECK });
     leader.becomeLeader();
     leader.timeout();
     leader.timeout();
     const effects = leader.timeout();
     expect(leader.status).toMatchObject({ role: 'follower', term: 1, leader: null, votedFor: 'n1' });
-    expect(transitionsOf(effects, 'role')).toMatchObject([{ reason: 'no quorum heard for 150 ms' }]);
+    expect(transitionsOf(effects, 'role')).toMatchObject([
+      { reason: 'has not heard from a quorum for 150 ms' },
+    ]);
     expect(sentIn(effects)).toEqual([]);
     expect(leader.deadline).toBe(leader.now + 225);
   });
 
-  it('§6.2 any answer of its term counts, a refusal too', () => {
+  it('§6.2 any reply in the current term counts, including a rejection', () => {
     const leader = new SingleReplica({ voters: FIVE, options: CHECK });
     leader.becomeLeader();
     for (let round = 0; round < 10; round++) {
@@ -28,7 +30,7 @@ describe('dissertation §6.2 CheckQuorum', () => {
     expect(leader.status.role).toBe('leader');
   });
 
-  it('§6.2 one of four others is no majority of five', () => {
+  it('§6.2 one follower is not enough for a majority of five', () => {
     const leader = new SingleReplica({ voters: FIVE, options: CHECK });
     leader.becomeLeader();
     for (let round = 0; round < 3; round++) {
@@ -38,7 +40,7 @@ describe('dissertation §6.2 CheckQuorum', () => {
     expect(leader.status.role).toBe('follower');
   });
 
-  it('a learner that answers does not keep a leader in office', () => {
+  it('replies from a learner do not count', () => {
     const configuration = { ...createVoterConfiguration(THREE), learners: ['n4'] };
     const leader = new SingleReplica({ configuration, options: CHECK });
     leader.becomeLeader();
@@ -49,7 +51,7 @@ describe('dissertation §6.2 CheckQuorum', () => {
     expect(leader.status.role).toBe('follower');
   });
 
-  it('while joint it needs a majority of both halves', () => {
+  it('in a joint configuration, the leader needs a majority of both halves', () => {
     const configuration = { ...createVoterConfiguration(['n1', 'n4', 'n5']), outgoing: THREE };
     const leader = new SingleReplica({ configuration, options: CHECK });
     leader.becomeLeader();
@@ -61,7 +63,7 @@ describe('dissertation §6.2 CheckQuorum', () => {
     expect(leader.status.role).toBe('follower');
   });
 
-  it('calls its open proposals uncertain when it goes', () => {
+  it('a leader that steps down reports its pending proposals as uncertain', () => {
     const leader = new SingleReplica({ options: CHECK });
     leader.becomeLeader();
     leader.propose('x');
@@ -70,7 +72,7 @@ describe('dissertation §6.2 CheckQuorum', () => {
     expect(leader.timeout().replies).toMatchObject([{ kind: 'uncertain', id: 'c1/x' }]);
   });
 
-  it('a cluster of one needs to hear nobody', () => {
+  it('a single-node cluster needs no replies', () => {
     const leader = new SingleReplica({ voters: ['n1'], options: CHECK });
     leader.becomeLeader();
     leader.now += 10_000;
@@ -79,7 +81,7 @@ describe('dissertation §6.2 CheckQuorum', () => {
     expect(leader.status).toMatchObject({ role: 'leader', commitIndex: 2 });
   });
 
-  it('without it a leader stays, whoever is silent', () => {
+  it('without CheckQuorum, a leader that gets no replies does not step down', () => {
     const leader = new SingleReplica();
     leader.becomeLeader();
     for (let round = 0; round < 20; round++) leader.timeout();
@@ -87,26 +89,28 @@ describe('dissertation §6.2 CheckQuorum', () => {
   });
 });
 
-describe('dissertation §4.2.3 whoever hears a leader stays with it', () => {
-  it('§4.2.3 a follower does not even enter the term of a candidate that disturbs its leader', () => {
+describe('dissertation §4.2.3 leader stickiness', () => {
+  it('§4.2.3 a follower with an active leader ignores the higher term of a disruptive candidate', () => {
     const follower = new SingleReplica({ term: 5, options: CHECK });
     follower.append('n3', 5);
     follower.now += 149;
     const effects = follower.requestVote('n2', 9, 9, 9);
     expect(sentIn(effects)).toEqual([]);
     expect(follower.status).toMatchObject({ term: 5, leader: 'n3' });
-    expect(transitionsOf(effects, 'refuse')).toMatchObject([{ reason: 'loyal to n3, heard 149 ms ago' }]);
+    expect(transitionsOf(effects, 'refuse')).toMatchObject([
+      { reason: 'heard from n3 only 149 ms ago (leader stickiness)' },
+    ]);
   });
 
-  it('§4.2.3 the leader does not either', () => {
+  it('§4.2.3 the leader also ignores a disruptive candidate', () => {
     const leader = new SingleReplica({ options: CHECK });
     leader.becomeLeader();
     const effects = leader.requestVote('n2', 9, 9, 9);
     expect(leader.status).toMatchObject({ role: 'leader', term: 1 });
-    expect(transitionsOf(effects, 'refuse')).toMatchObject([{ reason: 'n1 leads term 1' }]);
+    expect(transitionsOf(effects, 'refuse')).toMatchObject([{ reason: 'n1 is the leader of term 1' }]);
   });
 
-  it('§4.2.3 loyalty ends with the shortest election timeout', () => {
+  it('§4.2.3 stickiness ends after the minimum election timeout', () => {
     const follower = new SingleReplica({ term: 5, options: CHECK });
     follower.append('n3', 5);
     follower.now += 150;
@@ -114,14 +118,14 @@ describe('dissertation §4.2.3 whoever hears a leader stays with it', () => {
     expect(follower.status).toMatchObject({ term: 9, votedFor: 'n2' });
   });
 
-  it('§4.2.3 an election that the leader asked for is no disturbance', () => {
+  it('§4.2.3 stickiness does not block a leadership transfer', () => {
     const follower = new SingleReplica({ term: 5, options: CHECK });
     follower.append('n3', 5);
     follower.requestVote('n2', 6, 9, 9, { transfer: true });
     expect(follower.status).toMatchObject({ term: 6, votedFor: 'n2' });
   });
 
-  it('a server that an operator told to stand for election, or to forget its leader, is loyal no more', () => {
+  it('stickiness ends when an operator tells the server to start an election or forget its leader', () => {
     const candidate = new SingleReplica({ term: 5, options: CHECK });
     candidate.append('n3', 5);
     candidate.operator({ kind: 'campaign' });
@@ -135,7 +139,7 @@ describe('dissertation §4.2.3 whoever hears a leader stays with it', () => {
     expect(forgetful.status.votedFor).toBe('n2');
   });
 
-  it('the answer to a leader of an old term drives it out: it cannot be kept waiting for a term it never hears of', () => {
+  it('a server replies to a stale leader with its own term, so that the leader steps down', () => {
     const ahead = new SingleReplica({ term: 9, options: CHECK });
     expect(sentOfType(ahead.append('n3', 5), 'AppendEntriesReply')).toMatchObject([
       { term: 9, body: { success: false } },
@@ -146,26 +150,26 @@ describe('dissertation §4.2.3 whoever hears a leader stays with it', () => {
 describe('tikv/raft-rs election priority', () => {
   const options = { priorities: { n1: 5, n2: 1, n3: 5 } };
 
-  it('a voter refuses a candidate of lower priority with the same log', () => {
+  it('a voter rejects a lower-priority candidate whose log is the same as its own', () => {
     const voter = new SingleReplica({ terms: [1], options });
     const effects = voter.requestVote('n2', 2, 1, 1, { priority: 1 });
     expect(sentOfType(effects, 'RequestVoteReply')).toMatchObject([
-      { body: { granted: false, reason: 'priority 1 is below 5' } },
+      { body: { granted: false, reason: "the candidate's priority 1 is lower than the voter's priority 5" } },
     ]);
   });
 
   it.each([
     { what: 'a longer log', body: [2, 1, { priority: 1 }] as const },
-    { what: 'a log of a later term', body: [1, 2, { priority: 1 }] as const },
+    { what: 'a higher last log term', body: [1, 2, { priority: 1 }] as const },
     { what: 'the same priority', body: [1, 1, { priority: 5 }] as const },
-  ])('but not one with $what', ({ body: [index, term, more] }) => {
+  ])('a voter accepts a candidate with $what', ({ body: [index, term, more] }) => {
     const voter = new SingleReplica({ terms: [1], options });
     expect(sentOfType(voter.requestVote('n2', 3, index, term, more), 'RequestVoteReply')).toMatchObject([
       { body: { granted: true } },
     ]);
   });
 
-  it('candidates say their priority', () => {
+  it('a candidate sends its priority with its vote requests', () => {
     const candidate = new SingleReplica({ id: 'n2', options });
     expect(sentIn(candidate.timeout()).map(({ body }) => body)).toMatchObject([
       { priority: 1 },
@@ -173,7 +177,7 @@ describe('tikv/raft-rs election priority', () => {
     ]);
   });
 
-  it('that is no whole number is no option', () => {
+  it('a non-integer priority is rejected', () => {
     expect(() => new SingleReplica({ options: { priorities: { n1: 0.5 } } })).toThrow('priorities.n1');
   });
 });

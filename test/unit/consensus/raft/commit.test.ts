@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { entriesAfter, FIVE, SingleReplica, transitionsOf } from './single-replica.ts';
 
 describe('§5.3 commitment', () => {
-  it('§5.3 an entry is committed once a majority holds it, and then handed to the state machine in order', () => {
+  it('§5.3 an entry is committed once a majority has stored it, and is then applied in order', () => {
     const replica = new SingleReplica({ voters: FIVE, options: { termStartNoOp: false } });
     replica.becomeLeader();
     replica.propose('a', 'b');
@@ -32,7 +32,7 @@ describe('§5.3 commitment', () => {
     expect(replica.status.commitIndex).toBe(1);
   });
 
-  it('§5.3 a majority of followers commits without the leader, but it applies only what is on its own disk', () => {
+  it('§5.3 a majority of followers can commit an entry, but the leader applies it only after its own write', () => {
     const replica = new SingleReplica({ voters: FIVE, options: { termStartNoOp: false } });
     replica.becomeLeader();
     replica.propose('a');
@@ -43,7 +43,7 @@ describe('§5.3 commitment', () => {
     expect(replica.persistOne().apply.map(({ index }) => index)).toEqual([1]);
   });
 
-  it('§5.3 a cluster of one commits as soon as its entry is on disk', () => {
+  it('§5.3 a single-node cluster commits an entry as soon as it is on disk', () => {
     const replica = new SingleReplica({ voters: ['n1'] });
     replica.timeout();
     replica.persistOne();
@@ -54,7 +54,7 @@ describe('§5.3 commitment', () => {
     expect(replica.persistOne().apply.map(({ data }) => data)).toEqual(['a']);
   });
 
-  it('§5.3 in a cluster of two, and of four, half is no majority', () => {
+  it('§5.3 half of a two-node or four-node cluster is not a majority', () => {
     const two = new SingleReplica({ voters: ['n1', 'n2'], options: { termStartNoOp: false } });
     two.becomeLeader();
     two.propose('a');
@@ -72,7 +72,7 @@ describe('§5.3 commitment', () => {
     expect(four.status.commitIndex).toBe(1);
   });
 
-  it('§5.3 a leader tells its commit index in later AppendEntries, heartbeats included', () => {
+  it('§5.3 a leader sends its commit index in later AppendEntries, including heartbeats', () => {
     const replica = new SingleReplica({ options: { termStartNoOp: false } });
     replica.becomeLeader();
     replica.propose('a');
@@ -104,7 +104,7 @@ describe('§5.3 commitment', () => {
     },
   );
 
-  it('Figure 2 a heartbeat commits only up to the entry it names: what comes after may not be the leader’s', () => {
+  it('Figure 2 a heartbeat commits only up to prevLogIndex, because later entries may not match the leader’s', () => {
     const replica = new SingleReplica({ terms: [1, 1, 2, 2] });
     replica.append('n2', 3, { prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 4 });
     expect(replica.status.commitIndex).toBe(2);
@@ -125,7 +125,7 @@ describe('§5.3 commitment', () => {
     expect(replica.persistOne().apply.map(({ index }) => index)).toEqual([1]);
   });
 
-  it('a write does not vouch for entries that were replaced while it was under way', () => {
+  it('a completed write does not mark entries as durable that were replaced while it was in flight', () => {
     const replica = new SingleReplica();
     replica.append('n2', 1, { entries: entriesAfter(0, 1, 1, 1) });
     replica.append('n3', 2, {
@@ -143,8 +143,8 @@ describe('§5.3 commitment', () => {
   });
 });
 
-describe('§5.4.2 entries of earlier terms', () => {
-  it('§5.4.2 Figure 8 (c): an entry of an earlier term on a majority is not committed by counting', () => {
+describe('§5.4.2 entries from earlier terms', () => {
+  it('§5.4.2 Figure 8 (c): an entry from an earlier term is not committed by counting replicas', () => {
     const s1 = new SingleReplica({ voters: FIVE, terms: [1, 2], term: 3, options: { termStartNoOp: false } });
     s1.becomeLeader();
     expect(s1.status.term).toBe(4);
@@ -155,7 +155,7 @@ describe('§5.4.2 entries of earlier terms', () => {
     expect(s1.status.commitIndex).toBe(0);
   });
 
-  it('§5.4.2 Figure 8 (d): a log that ends with a later term wins over a majority with the earlier one, and replaces it', () => {
+  it('§5.4.2 Figure 8 (d): a candidate with a higher last term wins and overwrites an older entry that a majority has stored', () => {
     const s5 = new SingleReplica({
       id: 'n5',
       voters: FIVE,
@@ -165,13 +165,13 @@ describe('§5.4.2 entries of earlier terms', () => {
     });
     const s2 = new SingleReplica({ id: 'n2', voters: FIVE, terms: [1, 2], term: 4 });
     const [request] = s5.timeout().sendAfterPersist.filter(({ to }) => to === 'n2');
-    if (request === undefined) throw new Error('n2 was not asked');
+    if (request === undefined) throw new Error('no RequestVote was sent to n2');
     expect(s2.receive(request).sendAfterPersist).toMatchObject([{ term: 5, body: { granted: true } }]);
     s2.append('n5', 5, { prevLogIndex: 1, prevLogTerm: 1, entries: entriesAfter(1, 3) });
     expect(s2.terms).toEqual([1, 3]);
   });
 
-  it('§5.4.2 Figure 8 (e): an entry of the current term on a majority commits everything before it', () => {
+  it('§5.4.2 Figure 8 (e): committing an entry from the current term commits all earlier entries', () => {
     const s1 = new SingleReplica({ voters: FIVE, terms: [1, 2], term: 3, options: { termStartNoOp: false } });
     s1.becomeLeader();
     s1.propose('4');
@@ -186,11 +186,11 @@ describe('§5.4.2 entries of earlier terms', () => {
     ]);
     const s2 = new SingleReplica({ id: 'n2', voters: FIVE, terms: [1, 2, 4] });
     expect(s2.requestVote('n5', 5, 2, 3).sendAfterPersist).toMatchObject([
-      { body: { granted: false, reason: 'log 2@3 behind 3@4' } },
+      { body: { granted: false, reason: "the candidate's log ends at 2@3, behind the voter's at 3@4" } },
     ]);
   });
 
-  it('§8 the empty entry at the start of a term commits what earlier terms left', () => {
+  it('§8 the no-op entry at the start of a term commits the entries from earlier terms', () => {
     const replica = new SingleReplica({ terms: [1, 2], term: 3 });
     const elected = replica.becomeLeader();
     expect(transitionsOf(elected, 'append')).toMatchObject([
@@ -204,7 +204,7 @@ describe('§5.4.2 entries of earlier terms', () => {
     ]);
   });
 
-  it('§5.4.3 a committed entry is never removed: the replica stops rather than obey', () => {
+  it('§5.4.3 a replica throws instead of removing a committed entry', () => {
     const replica = new SingleReplica({ terms: [1, 1] });
     replica.append('n2', 1, { prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 2 });
     expect(() =>
