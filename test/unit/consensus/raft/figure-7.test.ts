@@ -53,7 +53,8 @@ describe.each(FOLLOWERS)('§5.3 Figure 7 $name', ({ terms, votes, refusals }) =>
     }
     expect(follower.terms).toEqual([...LEADER, 8]);
     expect(follower.raft.log.hashAt(11)).toBe(leader.raft.log.hashAt(11));
-    // The empty AppendEntries of the election and the first entries are refused alike, before the leader has heard.
+    // One extra rejection: the leader sends both its initial heartbeat and the first entries before it
+    // receives a reply.
     expect(refused).toBe(refusals === 0 ? 0 : refusals + 1);
   });
 });

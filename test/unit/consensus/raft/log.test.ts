@@ -43,9 +43,9 @@ describe('the log', () => {
   });
 });
 
-/** A log as a plain list of terms behind a start: what any log must behave like. */
+/** The reference model of a log: a plain list of terms and the index up to which it is compacted. */
 interface Model {
-  /** The term at each index, from 1 on, compacted or not. */
+  /** The term at each index, starting at 1 and including compacted entries. */
   readonly terms: number[];
   start: number;
 }
@@ -132,7 +132,7 @@ function expectAlike(log: RaftLog, model: Model): void {
   for (const term of new Set(terms)) expectFound(log, model, term);
 }
 
-/** The searches that back-up on conflict rests on. */
+/** Checks the term lookups that conflict resolution depends on. */
 function expectFound(log: RaftLog, { terms, start }: Model, term: number): void {
   const known = terms
     .map((each, at) => ({ index: at + 1, term: each }))

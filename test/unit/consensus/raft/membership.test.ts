@@ -28,7 +28,7 @@ function change(
   return replica.operator({ kind: 'change-membership', changes, transition });
 }
 
-/** A leader whose first entry has committed. */
+/** Returns a leader whose first entry is committed. */
 function leaderOf(setup: Setup = {}): SingleReplica {
   const replica = new SingleReplica(setup);
   replica.becomeLeader();

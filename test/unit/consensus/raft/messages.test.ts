@@ -18,7 +18,10 @@ const TYPES = [
   'ReadIndexReply',
 ];
 
-/** Every field that any message has, each sound, broken or absent, so that the checks behind the first one are reached too. */
+/**
+ * The generators below produce every message field as valid, invalid or absent, so that validation gets past
+ * its first check.
+ */
 const natural = fc.oneof({ weight: 4, arbitrary: fc.nat({ max: 5 }) }, fc.jsonValue());
 const boolean = fc.oneof({ weight: 4, arbitrary: fc.boolean() }, fc.jsonValue());
 const entry = fc.oneof(

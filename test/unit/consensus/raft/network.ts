@@ -1,7 +1,7 @@
 /**
- * Several servers and a network between them, all in memory and driven one small event at a time, so that a schedule may
- * do its worst: lose, repeat and reorder messages, finish writes late, crash servers before their writes are done, replace
- * disks, change the membership. Every step is held against the safety properties of Figure 3 and against linearizable reads.
+ * An in-memory cluster that advances one event at a time. A schedule can drop, duplicate and reorder
+ * messages, delay writes, crash servers with writes pending, replace disks and change the membership. Every
+ * step is checked against the safety properties of Figure 3 and for linearizable reads.
  */
 import {
   EMPTY_CONFIGURATION,
@@ -30,18 +30,18 @@ import { Server, type World } from '../server.ts';
 /** An entry that some server knows to be committed. */
 interface Committed {
   readonly hash: ChainHash;
-  /** The lowest term in which somebody knew it. */
+  /** The lowest term in which any server knew that the entry was committed. */
   inTerm: Term;
 }
 
 export class Network implements World {
   readonly servers: readonly Server[];
   now = 0;
-  /** Sent and neither delivered nor lost. */
+  /** Messages that have been sent but not yet delivered or dropped. */
   inFlight: Message[] = [];
-  /** Servers cut off from all others: what they send and what is sent to them is lost. */
+  /** Servers that are isolated from all others. Messages to and from them are dropped. */
   readonly isolated = new Set<NodeId>();
-  /** Every operation that a leader appended and that was not called uncertain or redirected. */
+  /** Operations that a leader has appended and has not reported as uncertain or redirected. */
   readonly proposed = new Set<OperationId>();
   elections = 0;
   truncations = 0;
@@ -56,10 +56,12 @@ export class Network implements World {
   readonly #hashOfEntry = new Map<string, ChainHash>();
   readonly #committed: Committed[] = [];
   readonly #appliedEntries: Entry[] = [];
-  /** What each read must at least see: everything that was known to be committed when it was asked. */
+  /**
+   * The minimum index that each read must see: the highest index known to be committed when the read started.
+   */
   readonly #readFloor = new Map<ReadId, LogIndex>();
 
-  /** @param spare servers that are up and take no part until a change brings them in */
+  /** @param spare The number of extra servers that run but are not members until a change adds them. */
   constructor(size: number, options: RaftOptionsInput, seed: number, spare = 0, bug?: RaftBug) {
     const ids = Array.from({ length: size + spare }, (_, at) => `n${at + 1}`);
     const storage = Object.fromEntries(ids.map((id) => [id, `disk of ${id}`]));
@@ -89,7 +91,7 @@ export class Network implements World {
     return this.servers.find(({ replica }) => replica?.status.role === 'leader');
   }
 
-  /** Lets the server's timer run out, and everybody's time go on with it. */
+  /** Advances the shared clock to the server's deadline and fires its timer. */
   fireTimer(server: Server): void {
     const deadline = server.replica?.deadline;
     if (deadline === undefined) return;
@@ -97,7 +99,7 @@ export class Network implements World {
     server.step({ kind: 'timeout' });
   }
 
-  /** Fires the timer that is due next among the servers up. */
+  /** Fires the earliest timer among the running servers. */
   fireNextTimer(): void {
     let next: Server | undefined;
     for (const server of this.servers) {
@@ -126,7 +128,9 @@ export class Network implements World {
     server.step({ kind: 'operator', command });
   }
 
-  /** Delivers one message in flight, any of them; a repeated one stays in flight as well. */
+  /**
+   * Delivers the in-flight message at position `at`. If `repeat` is set, the message also stays in flight.
+   */
   deliver(at: number, repeat: boolean): void {
     const message = this.inFlight[at];
     if (message === undefined) return;
@@ -141,8 +145,8 @@ export class Network implements World {
   }
 
   /**
-   * `count` small events, drawn from `seed`: messages arrive in any order, some twice, some never; writes end one at a time; servers
-   * crash in the middle of it if `crashes`.
+   * Runs `count` random events generated from `seed`. Messages are reordered, duplicated or dropped, and
+   * writes complete one at a time. If `crashes` is set, servers also crash and restart.
    */
   stir(seed: number, count: number, crashes: boolean): void {
     const draw = randomFrom(seed);
@@ -161,7 +165,7 @@ export class Network implements World {
     }
   }
 
-  /** Delivers and writes everything, in order, for a while: what happens between well-behaved machines. */
+  /** Runs `rounds` rounds without faults: delivers every message in order and completes every write. */
   settle(rounds: number): void {
     for (let round = 0; round < rounds; round++) {
       for (let left = this.inFlight.length; left > 0; left--) this.deliver(0, false);
@@ -172,7 +176,7 @@ export class Network implements World {
     }
   }
 
-  /** As `settle`, but only servers whose bit is set in `mask` hear each other; what the others are sent is lost. */
+  /** Like `settle`, but isolates every server whose bit is not set in `mask`. */
   settleAmong(mask: number, rounds: number): void {
     const before = new Set(this.isolated);
     this.servers.forEach(({ id }, at) => {
@@ -183,7 +187,7 @@ export class Network implements World {
     for (const id of before) this.isolated.add(id);
   }
 
-  // World
+  // Callbacks from the servers.
 
   send(message: Message): void {
     this.#checkVote(message);
@@ -196,10 +200,13 @@ export class Network implements World {
   }
 
   durable(): void {
-    // Nothing to check: what a write is good for shows in the answers that it lets go.
+    // Nothing to check here: the effect of a write is visible in the replies that it releases.
   }
 
-  /** State Machine Safety: no two servers apply different entries at one index; none applies out of order or twice. */
+  /**
+   * State Machine Safety: no two servers apply different entries at the same index, and no server applies an
+   * entry out of order or twice.
+   */
   applying(server: Server, entry: Entry): void {
     require(entry.index ===
       server.machine.applied +
@@ -215,7 +222,7 @@ export class Network implements World {
     ), `${server.id} applies entry ${entry.index}, which is not on its disk`);
   }
 
-  /** The state in a snapshot is that of the entries it stands for. */
+  /** A snapshot must hold the same state as the entries that it replaces. */
   restored(server: Server, index: LogIndex): void {
     this.installs += 1;
     const { applied, commands } = server.machine;
@@ -227,7 +234,7 @@ export class Network implements World {
       ), `State Machine Safety: the snapshot of ${index} at ${server.id} holds another state`);
   }
 
-  /** Dissertation §6.4: a read sees everything that was committed when it was asked. */
+  /** Dissertation §6.4: a read sees everything that was committed before it started. */
   served(server: Server, id: ReadId): void {
     this.reads += 1;
     const floor = this.#readFloor.get(id) ?? 0;
@@ -235,7 +242,7 @@ export class Network implements World {
       floor, `stale read: ${server.id} serves ${id} at ${server.machine.applied}, ${floor} was committed before`);
   }
 
-  /** Only one candidate ever gets a vote of one server's disk in one term, crashes or not. */
+  /** Each disk votes for at most one candidate per term, even across crashes. */
   #checkVote({ type, from, to, term, body }: Message): void {
     if (type !== 'RequestVoteReply' || !(body as { granted: boolean }).granted) return;
     const disk = this.servers.find(({ id }) => id === from)?.storageId ?? from;
@@ -273,8 +280,9 @@ export class Network implements World {
   }
 
   /**
-   * Election Safety and Leader Completeness: the leader of a term holds what was committed in lower ones. (It may rightly be
-   * elected after a later term has committed more.)
+   * Election Safety and Leader Completeness: a leader has every entry that was committed in a lower term. It
+   * may lack entries from later terms, because a delayed election can complete after a later term has
+   * committed more.
    */
   #checkLeader(server: Server, { status, log }: InspectableReplica): void {
     this.elections += 1;
@@ -290,7 +298,10 @@ export class Network implements World {
     }
   }
 
-  /** Log Matching: an index and a term name one entry with one past, in all logs, for ever. */
+  /**
+   * Log Matching: an index and a term identify one entry and all entries before it, in every log and at all
+   * times.
+   */
   #checkEntry(log: InspectableReplica['log'], index: LogIndex): void {
     const name = `${index}@${log.termAt(index)}`;
     const hash = this.#hashOfEntry.get(name) ?? log.hashAt(index);

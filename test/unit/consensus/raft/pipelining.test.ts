@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Effects, LogIndex, NodeId } from '../../../../src-main/consensus/replica.ts';
 import { appendsIn, sentIn, SingleReplica, transitionsOf, type Setup } from './single-replica.ts';
 
-/** A leader that sends ahead to n2: its first answer has ended the probing. */
+/** Returns a leader that pipelines entries to n2, whose first reply has ended the probe state. */
 function streaming(options: Setup['options'] = {}): SingleReplica {
   const leader = new SingleReplica({ options: { termStartNoOp: false, ...options } });
   leader.becomeLeader();

@@ -16,7 +16,10 @@ import {
   type Setup,
 } from './single-replica.ts';
 
-/** What a replica does where the rule matters, once sound and once broken. */
+/**
+ * A situation in which a rule matters, with the expected observation without the bug (`sound`) and with it
+ * (`broken`).
+ */
 interface Symptom {
   readonly bug: RaftBug;
   readonly rule: string;
@@ -180,7 +183,7 @@ describe.each(SYMPTOMS)('$bug', ({ bug, rule, sound, broken, see }) => {
 describe('the randomised safety test can fail', () => {
   const SCHEDULES = 1500;
 
-  /** The same schedules for every bug; drawn only as far as they are needed. */
+  /** Runs the same schedules for every bug. They are generated lazily, up to the first violation. */
   function findsViolation(bug: RaftBug): boolean {
     const shapes = fc.sample(complete, { numRuns: SCHEDULES, seed: 7 });
     const actions = fc.array(fc.oneof(...WITH_WIPES), { minLength: 60, maxLength: 400, size: 'max' });
