@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { FIVE, sentIn, SingleReplica, transitionsOf, voteReplyIn } from './single-replica.ts';
 
 describe('§5.1 terms', () => {
-  it('§5.1 a server that sees a higher term in any message enters it as a follower without a vote', () => {
+  it('§5.1 a server that sees a higher term in any message becomes a follower in that term and clears its vote', () => {
     for (const type of ['RequestVoteReply', 'AppendEntriesReply'] as const) {
       const replica = new SingleReplica({ term: 3 });
       replica.becomeLeader();
@@ -17,13 +17,13 @@ describe('§5.1 terms', () => {
         value: { term: 9, votedFor: null },
       });
       expect(transitionsOf(effects, 'term')).toEqual([
-        { kind: 'term', from: 4, to: 9, reason: `${type} of term 9 from n3` },
+        { kind: 'term', from: 4, to: 9, reason: `${type} for term 9 from n3` },
       ]);
       expect(transitionsOf(effects, 'role')).toMatchObject([{ from: 'leader', to: 'follower', term: 9 }]);
     }
   });
 
-  it('§5.1 a candidate that sees a higher term becomes a follower and its election goes no further', () => {
+  it('§5.1 a candidate that sees a higher term becomes a follower and abandons its election', () => {
     const replica = new SingleReplica();
     replica.timeout();
     replica.persistAll();
@@ -33,22 +33,22 @@ describe('§5.1 terms', () => {
     expect(replica.status).toMatchObject({ role: 'follower', term: 7 });
   });
 
-  it('§5.1 a request with a stale term is rejected and told the current one', () => {
+  it('§5.1 a request with a stale term is rejected, and the reply carries the current term', () => {
     const replica = new SingleReplica({ term: 5 });
     const vote = replica.requestVote('n2', 4, 100, 4);
-    expect(voteReplyIn(vote)).toEqual({ granted: false, reason: 'term 4 is behind 5' });
+    expect(voteReplyIn(vote)).toEqual({ granted: false, reason: 'term 4 is older than the current term 5' });
     expect(sentIn(vote)[0]?.term).toBe(5);
     expect(transitionsOf(vote, 'refuse')).toEqual([
-      { kind: 'refuse', what: 'RequestVote', peer: 'n2', reason: 'term 4 is behind 5' },
+      { kind: 'refuse', what: 'RequestVote', peer: 'n2', reason: 'term 4 is older than the current term 5' },
     ]);
     const append = replica.append('n2', 4);
     expect(sentIn(append)).toMatchObject([
-      { term: 5, body: { success: false, reason: 'term 4 is behind 5' } },
+      { term: 5, body: { success: false, reason: 'term 4 is older than the current term 5' } },
     ]);
     expect(replica.status.leader).toBe(null);
   });
 
-  it('§5.1 a reply of an earlier term is ignored', () => {
+  it('§5.1 a reply from an earlier term is ignored', () => {
     const replica = new SingleReplica({ voters: FIVE });
     replica.timeout();
     replica.timeout();
@@ -57,7 +57,7 @@ describe('§5.1 terms', () => {
     const effects = replica.voteReply('n3', 1);
     expect(replica.status.role).toBe('candidate');
     expect(transitionsOf(effects, 'refuse')).toMatchObject([
-      { what: 'RequestVoteReply', reason: 'term 1 is behind 2' },
+      { what: 'RequestVoteReply', reason: 'term 1 is older than the current term 2' },
     ]);
   });
 });
@@ -72,7 +72,7 @@ describe('§5.2 leader election', () => {
     });
   });
 
-  it('§5.2 a follower without communication for an election timeout begins an election: next term, own vote, RequestVote to all others', () => {
+  it('§5.2 on an election timeout, a follower increments its term, votes for itself and sends RequestVote to all peers', () => {
     const replica = new SingleReplica({ voters: FIVE, terms: [1, 1, 3], term: 4 });
     expect(replica.deadline).toBe(225);
     const effects = replica.timeout();
@@ -89,21 +89,21 @@ describe('§5.2 leader election', () => {
     );
     expect(effects.persist?.puts).toEqual([{ space: 'meta', key: 0, value: { term: 5, votedFor: 'n1' } }]);
     expect(effects.transitions).toEqual([
-      { kind: 'term', from: 4, to: 5, reason: 'election timeout 225 ms' },
+      { kind: 'term', from: 4, to: 5, reason: 'election timeout after 225 ms' },
       {
         kind: 'role',
         from: 'follower',
         to: 'candidate',
         term: 5,
-        reason: 'election timeout 225 ms',
+        reason: 'election timeout after 225 ms',
         reasonCode: 'election-timeout',
       },
-      { kind: 'vote', term: 5, candidate: 'n1', reason: 'election timeout 225 ms' },
+      { kind: 'vote', term: 5, candidate: 'n1', reason: 'election timeout after 225 ms' },
       { kind: 'timer', timer: 'election', deadline: 450, timeoutMs: 225 },
     ]);
   });
 
-  it('§5.2 a timeout fed before the deadline does nothing', () => {
+  it('§5.2 a timeout input before the deadline does nothing', () => {
     const replica = new SingleReplica();
     replica.now = 224.9;
     expect(replica.step({ kind: 'timeout' }).transitions).toEqual([]);
@@ -124,7 +124,7 @@ describe('§5.2 leader election', () => {
     expect(transitionsOf(effects, 'role')).toMatchObject([{ to: 'leader', reason: 'votes from n1, n2, n3' }]);
   });
 
-  it('§5.2 a candidate wins with votes from a majority of the full cluster, each server counted once', () => {
+  it('§5.2 a candidate needs votes from a majority of the full cluster, and duplicate votes count once', () => {
     const replica = new SingleReplica({ voters: FIVE });
     replica.timeout();
     replica.persistAll();
@@ -137,7 +137,7 @@ describe('§5.2 leader election', () => {
     expect(replica.status).toMatchObject({ role: 'leader', leader: 'n1' });
   });
 
-  it('§5.2 the write of an earlier election does not count as the vote of a later one', () => {
+  it('§5.2 a write from an earlier election does not make the current vote durable', () => {
     const replica = new SingleReplica();
     replica.timeout();
     replica.timeout();
@@ -148,7 +148,7 @@ describe('§5.2 leader election', () => {
     expect(replica.status.role).toBe('leader');
   });
 
-  it('§5.2 a follower votes for at most one candidate a term, first come first served', () => {
+  it('§5.2 a follower votes for at most one candidate per term, first come, first served', () => {
     const replica = new SingleReplica();
     expect(voteReplyIn(replica.requestVote('n2', 4, 0, 0))).toEqual({ granted: true });
     expect(voteReplyIn(replica.requestVote('n3', 4, 9, 3))).toEqual({
@@ -158,7 +158,7 @@ describe('§5.2 leader election', () => {
     expect(replica.status.votedFor).toBe('n2');
   });
 
-  it('§5.2 a candidate that asks again in the same term is granted again, without a second write', () => {
+  it('§5.2 a repeated request from the same candidate is granted again without a second write', () => {
     const replica = new SingleReplica();
     replica.requestVote('n2', 4, 0, 0);
     const again = replica.requestVote('n2', 4, 0, 0);
@@ -167,7 +167,7 @@ describe('§5.2 leader election', () => {
     expect(transitionsOf(again, 'vote')).toEqual([]);
   });
 
-  it('§5.2 a vote in a term that was known already is written too', () => {
+  it('§5.2 a vote is written to disk even if the term does not change', () => {
     const replica = new SingleReplica({ terms: [3], term: 3 });
     replica.requestVote('n2', 4, 0, 0);
     const effects = replica.requestVote('n3', 4, 1, 3);
@@ -175,7 +175,7 @@ describe('§5.2 leader election', () => {
     expect(effects.persist?.puts).toEqual([{ space: 'meta', key: 0, value: { term: 4, votedFor: 'n3' } }]);
   });
 
-  it('§5.2 the vote goes out only after term and vote are on disk', () => {
+  it('§5.2 a vote is sent only after the term and the vote are on disk', () => {
     const replica = new SingleReplica();
     const effects = replica.requestVote('n2', 4, 0, 0);
     expect(effects.send).toEqual([]);
@@ -183,7 +183,7 @@ describe('§5.2 leader election', () => {
     expect(effects.persist?.puts).toEqual([{ space: 'meta', key: 0, value: { term: 4, votedFor: 'n2' } }]);
   });
 
-  it('§5.2 a server that is candidate or leader in a term does not vote for another in it', () => {
+  it('§5.2 a candidate or leader does not vote for another server in the same term', () => {
     const replica = new SingleReplica();
     replica.timeout();
     expect(voteReplyIn(replica.requestVote('n2', 1, 9, 1)).reason).toBe('already voted for n1 in term 1');
@@ -193,25 +193,31 @@ describe('§5.2 leader election', () => {
     expect(voteReplyIn(replica.requestVote('n2', 1, 9, 1)).granted).toBe(false);
   });
 
-  it('§5.2 a candidate recognises a leader of its own term and returns to follower', () => {
+  it('§5.2 a candidate becomes a follower when it hears from a leader in the same term', () => {
     const replica = new SingleReplica();
     replica.timeout();
     replica.persistAll();
     const effects = replica.append('n3', 1);
     expect(replica.status).toMatchObject({ role: 'follower', term: 1, leader: 'n3', votedFor: 'n1' });
     expect(transitionsOf(effects, 'role')).toEqual([
-      { kind: 'role', from: 'candidate', to: 'follower', term: 1, reason: 'AppendEntries of term 1 from n3' },
+      {
+        kind: 'role',
+        from: 'candidate',
+        to: 'follower',
+        term: 1,
+        reason: 'AppendEntries for term 1 from n3',
+      },
     ]);
   });
 
-  it('§5.2 a candidate rejects a claim to lead an older term and stays candidate', () => {
+  it('§5.2 a candidate rejects a leader from an older term and remains a candidate', () => {
     const replica = new SingleReplica({ term: 5 });
     replica.timeout();
     replica.append('n3', 5);
     expect(replica.status).toMatchObject({ role: 'candidate', term: 6, leader: null });
   });
 
-  it('§5.2 a candidate that neither wins nor loses starts a new election with a new term and forgets its votes', () => {
+  it('§5.2 after a split vote, a candidate discards its votes and starts an election in a new term', () => {
     const replica = new SingleReplica({ voters: FIVE });
     replica.timeout();
     replica.persistAll();
@@ -225,7 +231,7 @@ describe('§5.2 leader election', () => {
     expect(replica.status.role).toBe('candidate');
   });
 
-  it('§5.2 a new leader sends an AppendEntries to every other server at once, which may leave before any write', () => {
+  it('§5.2 a new leader immediately sends AppendEntries to every peer, without waiting for a write', () => {
     const replica = new SingleReplica({ voters: FIVE, options: { termStartNoOp: false } });
     const effects = replica.becomeLeader();
     expect(effects.persist).toBeUndefined();
@@ -239,7 +245,7 @@ describe('§5.2 leader election', () => {
     expect(transitionsOf(effects, 'timer')).toMatchObject([{ timer: 'heartbeat', timeoutMs: 50 }]);
   });
 
-  it('§5.2 a leader repeats heartbeats each heartbeat interval, for as long as it leads', () => {
+  it('§5.2 a leader sends heartbeats once per heartbeat interval', () => {
     const replica = new SingleReplica({ options: { termStartNoOp: false } });
     replica.becomeLeader();
     for (let round = 0; round < 10; round++) {
@@ -251,7 +257,7 @@ describe('§5.2 leader election', () => {
     expect(replica.status).toMatchObject({ role: 'leader', term: 1 });
   });
 
-  it('§5.2 election timeouts are drawn anew from [min, max) at each election', () => {
+  it('§5.2 each election picks a new random timeout from [min, max)', () => {
     const draws = [0, 0.25, 0.999, 0.5];
     const replica = new SingleReplica({ random: () => draws.shift() ?? 0 });
     expect(replica.deadline).toBe(150);
@@ -263,7 +269,7 @@ describe('§5.2 leader election', () => {
     expect(last).toBeLessThan(300);
   });
 
-  it('Figure 2 granting a vote and hearing from the current leader put the election off', () => {
+  it('Figure 2 granting a vote or hearing from the current leader resets the election timer', () => {
     const replica = new SingleReplica();
     replica.now = 100;
     const granted = replica.requestVote('n2', 1, 0, 0);
@@ -277,7 +283,7 @@ describe('§5.2 leader election', () => {
     expect(transitionsOf(heard, 'timer')).toEqual([]);
   });
 
-  it('Figure 2 refusing a vote, a stale leader and a higher term alone do not put the election off', () => {
+  it('Figure 2 denying a vote, hearing from a stale leader or seeing a higher term does not reset the election timer', () => {
     const replica = new SingleReplica({ terms: [3], term: 3 });
     replica.now = 100;
     replica.requestVote('n2', 9, 0, 0);
@@ -286,7 +292,7 @@ describe('§5.2 leader election', () => {
     expect(replica.deadline).toBe(225);
   });
 
-  it('§5.2 a leader that steps down arms an election timer', () => {
+  it('§5.2 a leader that steps down starts its election timer', () => {
     const replica = new SingleReplica();
     replica.becomeLeader();
     replica.now += 10;
@@ -295,7 +301,7 @@ describe('§5.2 leader election', () => {
     expect(transitionsOf(effects, 'timer')).toMatchObject([{ timer: 'election', timeoutMs: 225 }]);
   });
 
-  it('§5.2 a cluster of one elects itself as soon as its vote is on disk', () => {
+  it('§5.2 a single node elects itself as soon as its vote is on disk', () => {
     const replica = new SingleReplica({ voters: ['n1'] });
     expect(replica.timeout().sendAfterPersist).toEqual([]);
     replica.persistOne();
@@ -303,7 +309,7 @@ describe('§5.2 leader election', () => {
     expect(replica.raft.deadline).toBeUndefined();
   });
 
-  it('an operator makes a follower stand for election at once, and a leader refuses', () => {
+  it('a follower starts an election at an operator’s request, and a leader rejects the request', () => {
     const replica = new SingleReplica();
     const effects = replica.step({ kind: 'operator', command: { kind: 'campaign' } });
     expect(replica.status).toMatchObject({ role: 'candidate', term: 1 });
@@ -313,28 +319,33 @@ describe('§5.2 leader election', () => {
     const refused = replica.step({ kind: 'operator', command: { kind: 'campaign' } });
     expect(replica.status).toMatchObject({ role: 'leader', term: 1 });
     expect(transitionsOf(refused, 'refuse')).toMatchObject([
-      { what: 'campaign', reason: 'n1 leads term 1 already' },
+      { what: 'campaign', reason: 'n1 is already the leader of term 1' },
     ]);
   });
 });
 
 describe('§5.4.1 election restriction', () => {
   it.each([
-    { own: [1, 1, 3], candidate: [3, 2], why: 'log 3@2 behind 3@3', holds: 'a higher last term beats' },
+    {
+      own: [1, 1, 3],
+      candidate: [3, 2],
+      why: "the candidate's log ends at 3@2, behind the voter's at 3@3",
+      holds: 'the higher last term wins',
+    },
     {
       own: [1, 1, 3],
       candidate: [9, 2],
-      why: 'log 9@2 behind 3@3',
+      why: "the candidate's log ends at 9@2, behind the voter's at 3@3",
       holds: 'a higher last term beats a longer log',
     },
     {
       own: [1, 3, 3],
       candidate: [2, 3],
-      why: 'log 2@3 behind 3@3',
-      holds: 'with equal last terms the longer log beats',
+      why: "the candidate's log ends at 2@3, behind the voter's at 3@3",
+      holds: 'with equal last terms, the longer log wins',
     },
   ])(
-    '§5.4.1 a voter denies its vote where its own log is more up-to-date: $why',
+    '§5.4.1 a voter denies its vote if its own log is more up to date: $why',
     ({ own, candidate: [index = 0, term = 0], why }) => {
       const replica = new SingleReplica({ terms: own });
       const effects = replica.requestVote('n2', 7, index, term);
@@ -349,18 +360,20 @@ describe('§5.4.1 election restriction', () => {
     { own: [1, 1, 3], candidate: [1, 4] },
     { own: [], candidate: [0, 0] },
   ])(
-    '§5.4.1 a voter grants its vote to a log at least as up-to-date: $candidate for $own',
+    '§5.4.1 a voter grants its vote if the candidate’s log is at least as up to date: $candidate against $own',
     ({ own, candidate: [index = 0, term = 0] }) => {
       const replica = new SingleReplica({ terms: own });
       expect(voteReplyIn(replica.requestVote('n2', 7, index, term)).granted).toBe(true);
     },
   );
 
-  it('§5.4.1 entries not yet on disk count as part of the own log, and the vote waits for them', () => {
+  it('§5.4.1 entries that are not yet on disk count as part of the voter’s log, and the vote waits for their write', () => {
     const replica = new SingleReplica({ term: 1 });
     replica.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'command', data: 'x' }] });
     expect(replica.outstanding).toHaveLength(1);
-    expect(voteReplyIn(replica.requestVote('n3', 2, 0, 0)).reason).toBe('log 0@0 behind 1@1');
+    expect(voteReplyIn(replica.requestVote('n3', 2, 0, 0)).reason).toBe(
+      "the candidate's log ends at 0@0, behind the voter's at 1@1",
+    );
     const granted = replica.requestVote('n2', 2, 1, 1);
     expect(granted.send).toEqual([]);
     expect(granted.sendAfterPersist).toHaveLength(1);

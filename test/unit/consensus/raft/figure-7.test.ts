@@ -6,23 +6,23 @@ const LEADER = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
 /** The followers of Figure 7, and whether each would vote for the leader at the top. */
 const FOLLOWERS = [
-  { name: '(a) lacks an entry', terms: [1, 1, 1, 4, 4, 5, 5, 6, 6], votes: true, refusals: 1 },
-  { name: '(b) lacks many entries', terms: [1, 1, 1, 4], votes: true, refusals: 1 },
+  { name: '(a) is missing an entry', terms: [1, 1, 1, 4, 4, 5, 5, 6, 6], votes: true, refusals: 1 },
+  { name: '(b) is missing many entries', terms: [1, 1, 1, 4], votes: true, refusals: 1 },
   {
-    name: '(c) has an extra entry of the same term',
+    name: '(c) has an extra entry from the same term',
     terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
     votes: false,
     refusals: 0,
   },
   {
-    name: '(d) has extra entries of a later term',
+    name: '(d) has extra entries from a later term',
     terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
     votes: false,
     refusals: 0,
   },
-  { name: '(e) lacks and has extra entries', terms: [1, 1, 1, 4, 4, 4, 4], votes: true, refusals: 2 },
+  { name: '(e) has both missing and extra entries', terms: [1, 1, 1, 4, 4, 4, 4], votes: true, refusals: 2 },
   {
-    name: '(f) has extra entries of two terms',
+    name: '(f) has extra entries from two terms',
     terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     votes: true,
     refusals: 2,
@@ -35,7 +35,7 @@ describe.each(FOLLOWERS)('§5.3 Figure 7 $name', ({ terms, votes, refusals }) =>
     expect(voteReplyIn(follower.requestVote('n1', 8, LEADER.length, 6)).granted).toBe(votes);
   });
 
-  it(`§5.3 ends with the leader's log after ${refusals} refusals, a term at a time`, () => {
+  it(`§5.3 converges on the leader's log after ${refusals} rejections, one per term`, () => {
     const leader = new SingleReplica({ terms: LEADER, term: 7, options: { termStartNoOp: false } });
     const follower = new SingleReplica({ id: 'n2', terms, term: 7 });
     leader.timeout();
@@ -43,7 +43,7 @@ describe.each(FOLLOWERS)('§5.3 Figure 7 $name', ({ terms, votes, refusals }) =>
     let inbox: Message[] = [...leader.voteReply('n3', 8).send, ...leader.propose('8').send];
     let refused = 0;
     for (let message = inbox.shift(); message !== undefined; message = inbox.shift()) {
-      if (refused > 10) throw new Error('the leader does not go back');
+      if (refused > 10) throw new Error('the leader does not decrease nextIndex');
       if (message.to === 'n2') inbox.push(...sentIn(follower.receive(message)));
       if (message.to === 'n1') {
         if ((message.body as { success: boolean }).success === false) refused += 1;

@@ -11,7 +11,7 @@ function logOf(...terms: number[]): RaftLog {
 }
 
 describe('the log', () => {
-  it('keeps runs of equal term while it grows and shrinks', () => {
+  it('tracks runs of entries with the same term across appends and truncations', () => {
     const log = logOf(1, 1, 2, 4, 4);
     expect(log.runs).toEqual([
       { first: 1, last: 2, term: 1 },
@@ -34,12 +34,12 @@ describe('the log', () => {
     expect(log.lastOfTerm(1, 5)).toBe(2);
   });
 
-  it('never takes an entry out of order, of an earlier term, or outside itself', () => {
+  it('rejects out-of-order entries, decreasing terms and out-of-range indexes', () => {
     const log = logOf(1, 2);
     expect(() => log.append(entryOf(4, 2))).toThrow('right after the last one');
     expect(() => log.append(entryOf(3, 1))).toThrow('terms never decrease');
     expect(() => log.truncateFrom(3)).toThrow('only entries that exist');
-    expect(() => log.entryAt(3)).toThrow('entry 3 is asked of a log of entries 1 to 2');
+    expect(() => log.entryAt(3)).toThrow('entry 3 was requested, but the log holds entries 1 to 2');
   });
 });
 
@@ -147,8 +147,8 @@ function expectFound(log: RaftLog, { terms, start }: Model, term: number): void 
     );
 }
 
-describe('the log against a plain list', () => {
-  it('holds the same after any appends, truncations, compactions and restarts behind a snapshot', () => {
+describe('the log compared with a reference model', () => {
+  it('matches after any sequence of appends, truncations, compactions and restarts from a snapshot', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 20 }), (steps) => {
         const log = new RaftLog();
@@ -161,12 +161,12 @@ describe('the log against a plain list', () => {
     );
   });
 
-  it('knows nothing of what is compacted but the term and hash of its start', () => {
+  it('keeps only the term and hash of the last compacted entry', () => {
     const log = logOf(1, 1, 2, 4, 4);
     log.compactTo(3);
     expect(log.start).toEqual({ index: 3, term: 2, hash: hashOf({ terms: [1, 1, 2], start: 0 }, 3) });
     expect([log.knows(2), log.knows(3), log.knows(5), log.knows(6)]).toEqual([false, true, true, false]);
-    expect(() => log.entryAt(3)).toThrow('entry 3 is asked of a log of entries 4 to 5');
+    expect(() => log.entryAt(3)).toThrow('entry 3 was requested, but the log holds entries 4 to 5');
     expect(() => log.slice(3, 4)).toThrow('compacted');
     expect(() => log.truncateFrom(3)).toThrow('only entries that exist');
     expect(() => log.compactTo(3)).toThrow('only entries that exist are compacted');
@@ -181,7 +181,7 @@ describe('the chain hash', () => {
     id: fc.option(fc.string({ maxLength: 6 }), { nil: undefined }),
   });
 
-  it('is an integer below 2^53 and tells any two different entries apart', () => {
+  it('is an integer below 2^53 and differs for different entries', () => {
     fc.assert(
       fc.property(anyEntry, anyEntry, (one, other) => {
         const hash = chainHash(0, one);
@@ -191,7 +191,7 @@ describe('the chain hash', () => {
     );
   });
 
-  it('depends on everything before', () => {
+  it('depends on the preceding entries', () => {
     fc.assert(
       fc.property(anyEntry, anyEntry, anyEntry, (one, other, last) => {
         fc.pre(JSON.stringify(one) !== JSON.stringify(other));

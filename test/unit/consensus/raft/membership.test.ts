@@ -46,8 +46,8 @@ function inForce(replica: SingleReplica): Configuration {
 const ADD_N4: MembershipChange = { kind: 'add-voter', node: 'n4' };
 const REMOVE_N3: MembershipChange = { kind: 'remove', node: 'n3' };
 
-describe('§6, dissertation §4.1 a configuration is in force from when it is in the log', () => {
-  it('§4.1 the leader adopts it on append, sends it to the new server as well, and counts by it', () => {
+describe('§6, dissertation §4.1 a configuration takes effect as soon as it is in the log', () => {
+  it('§4.1 the leader adopts it on append, sends it to the new server and uses it for quorums', () => {
     const replica = leaderOf();
     const effects = change(replica, [ADD_N4]);
     expect(inForce(replica).voters).toEqual(['n1', 'n2', 'n3', 'n4']);
@@ -69,7 +69,7 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
     expect(inForce(follower).voters).toHaveLength(4);
   });
 
-  it('§4.1 a follower whose configuration entry is removed goes back to the one before', () => {
+  it('§4.1 a follower reverts to the previous configuration if the entry is truncated', () => {
     const follower = new SingleReplica({ term: 1 });
     const data = JSON.stringify(createVoterConfiguration(['n2', 'n3']));
     follower.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'configuration', data }] });
@@ -81,7 +81,7 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
     expect(follower.deadline).toBeGreaterThan(follower.now);
   });
 
-  it('§4.2.2 a server without a vote by a change that may not be committed stands for election, and its own vote does not count', () => {
+  it('§4.2.2 a server whose removal may be uncommitted can start an election, but its own vote does not count', () => {
     const replica = new SingleReplica({ term: 1 });
     const data = JSON.stringify(createVoterConfiguration(['n2', 'n3']));
     replica.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'configuration', data }] });
@@ -94,7 +94,7 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
     expect(replica.status.role).toBe('leader');
   });
 
-  it('§4.2.2 once that change is known to be committed, it stands no more', () => {
+  it('§4.2.2 a server starts no elections once it knows that its removal is committed', () => {
     const replica = new SingleReplica({ term: 1 });
     const data = JSON.stringify(createVoterConfiguration(['n2', 'n3']));
     const entries = [{ index: 1, term: 1, kind: 'configuration', data }] as const;
@@ -104,7 +104,7 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
     expect(replica.raft.deadline).toBeUndefined();
   });
 
-  it('§4.1 a restarted server works by the newest configuration in its log', () => {
+  it('§4.1 a restarted server uses the latest configuration in its log', () => {
     const configuration = createVoterConfiguration(['n1', 'n2', 'n3', 'n4', 'n5']);
     const first = new SingleReplica({ term: 1 });
     const { persist } = first.append('n2', 1, {
@@ -120,39 +120,39 @@ describe('§6, dissertation §4.1 a configuration is in force from when it is in
 });
 
 describe('§6, dissertation §4.1 one change at a time', () => {
-  it('§4.1 a leader refuses a change while another is not committed', () => {
+  it('§4.1 a leader rejects a change while another is uncommitted', () => {
     const replica = leaderOf();
     change(replica, [ADD_N4]);
     expect(transitionsOf(change(replica, [REMOVE_N3]), 'refuse')).toMatchObject([
-      { what: 'change-membership', reason: 'the change of entry 2 is not committed yet' },
+      { what: 'change-membership', reason: 'the membership change in entry 2 is not committed yet' },
     ]);
   });
 
-  it('raft-dev 2015-07-10: a leader refuses a change before an entry of its own term has committed', () => {
+  it('raft-dev 2015-07-10: a leader rejects a change until it has committed an entry in its own term', () => {
     const replica = new SingleReplica({ terms: [1, 1], term: 1 });
     replica.becomeLeader();
     expect(transitionsOf(change(replica, [ADD_N4]), 'refuse')).toMatchObject([
-      { reason: 'no entry of term 2 is committed yet' },
+      { reason: 'the leader has not yet committed an entry in term 2' },
     ]);
     replica.persistAll();
     replica.acknowledge('n2', 3);
     expect(transitionsOf(change(replica, [ADD_N4]), 'refuse')).toEqual([]);
   });
 
-  it('who does not lead refuses, and so does a leader that is handing over', () => {
+  it('a follower rejects a change, and so does a leader during a leadership transfer', () => {
     const follower = new SingleReplica({ term: 1 });
     expect(transitionsOf(change(follower, [ADD_N4]), 'refuse')).toMatchObject([
-      { reason: 'no leader known in term 1' },
+      { reason: 'no leader is known in term 1' },
     ]);
     const leader = leaderOf();
     leader.propose('x');
     leader.operator({ kind: 'transfer-leadership', to: 'n2' });
     expect(transitionsOf(change(leader, [ADD_N4]), 'refuse')).toMatchObject([
-      { reason: 'the leadership is being handed to n2' },
+      { reason: 'leadership is being transferred to n2' },
     ]);
   });
 
-  it('§4.1 two voters at once go only through a joint configuration', () => {
+  it('§4.1 changing two voters at once requires a joint configuration', () => {
     const both: MembershipChange[] = [ADD_N4, { kind: 'add-voter', node: 'n5' }];
     expect(transitionsOf(change(leaderOf(), both, 'simple'), 'refuse')[0]?.reason).toContain(
       '2 voters would change at once',
@@ -168,7 +168,7 @@ describe('§6, dissertation §4.1 one change at a time', () => {
 });
 
 describe('dissertation §4.2.1 learners', () => {
-  it('§4.2.1 a learner receives the log and counts nowhere', () => {
+  it('§4.2.1 a learner receives the log but does not count towards a quorum', () => {
     const configuration = { ...createVoterConfiguration(THREE), learners: ['n4'] };
     const replica = new SingleReplica({ configuration });
     const elected = replica.becomeLeader();
@@ -180,24 +180,24 @@ describe('dissertation §4.2.1 learners', () => {
     expect(replica.status.commitIndex).toBe(1);
   });
 
-  it('§4.2.1 a learner arms no election timer and refuses to stand', () => {
+  it('§4.2.1 a learner has no election timer and cannot start an election', () => {
     const configuration = { ...createVoterConfiguration(['n2', 'n3']), learners: ['n1'] };
     const learner = new SingleReplica({ configuration });
     expect(learner.status.role).toBe('learner');
     expect(learner.raft.deadline).toBeUndefined();
     expect(transitionsOf(learner.operator({ kind: 'campaign' }), 'refuse')).toMatchObject([
-      { what: 'campaign', reason: 'n1 has no vote' },
+      { what: 'campaign', reason: 'n1 is not a voter' },
     ]);
   });
 
-  it('a server that was promoted without having heard of it votes all the same, or nobody could win', () => {
+  it('a learner grants votes, because it may have been promoted without knowing it and the election may need its vote', () => {
     const configuration = { ...createVoterConfiguration(['n2', 'n3']), learners: ['n1'] };
     const learner = new SingleReplica({ configuration });
     expect(voteReplyIn(learner.requestVote('n2', 3, 5, 2)).granted).toBe(true);
     expect(learner.status).toMatchObject({ role: 'learner', votedFor: 'n2' });
   });
 
-  it('a promoted learner arms its election timer as soon as it has the entry', () => {
+  it('a promoted learner starts its election timer as soon as it has the entry', () => {
     const configuration = { ...createVoterConfiguration(['n2', 'n3']), learners: ['n1'] };
     const learner = new SingleReplica({ configuration });
     const data = JSON.stringify(createVoterConfiguration(THREE));
@@ -206,7 +206,7 @@ describe('dissertation §4.2.1 learners', () => {
     expect(learner.deadline).toBe(225);
   });
 
-  it('a server that joins with an empty configuration waits to be told who takes part', () => {
+  it('a server that joins with an empty configuration is a learner until it receives one', () => {
     const replica = new SingleReplica({ id: 'n4', configuration: EMPTY_CONFIGURATION });
     expect(replica.status.role).toBe('learner');
     replica.append('n1', 1, {
@@ -224,7 +224,7 @@ describe('dissertation §4.2.1 learners', () => {
 });
 
 describe('dissertation §4.2.2 removing the leader', () => {
-  it('§4.2.2 a removed leader leads on without a vote until the change is committed, then steps down', () => {
+  it('§4.2.2 a removed leader keeps leading without counting itself, and steps down once the change is committed', () => {
     const replica = leaderOf();
     change(replica, [{ kind: 'remove', node: 'n1' }]);
     replica.persistAll();
@@ -234,11 +234,11 @@ describe('dissertation §4.2.2 removing the leader', () => {
     expect(replica.status).toMatchObject({ role: 'learner', commitIndex: 2, leader: null });
     expect(replica.raft.deadline).toBeUndefined();
     expect(transitionsOf(effects, 'role')).toMatchObject([
-      { reason: 'the configuration of entry 2, without a vote for n1, is committed' },
+      { reason: 'the configuration in entry 2 is committed, and n1 is no longer a voter' },
     ]);
   });
 
-  it('without step-down on removal it leads on as somebody without a vote', () => {
+  it('without stepDownOnRemoval, a removed leader keeps leading as a non-voter', () => {
     const replica = leaderOf({ options: { stepDownOnRemoval: false } });
     change(replica, [{ kind: 'remove', node: 'n1' }]);
     replica.persistAll();
@@ -252,7 +252,7 @@ describe('dissertation §4.2.2 removing the leader', () => {
     expect(replica.status.commitIndex).toBe(3);
   });
 
-  it('a removed follower is told so once before the leader parts from it', () => {
+  it('the leader tells a removed follower once that its removal is committed, then stops sending to it', () => {
     const replica = leaderOf();
     change(replica, [REMOVE_N3]);
     replica.persistAll();
@@ -262,10 +262,10 @@ describe('dissertation §4.2.2 removing the leader', () => {
   });
 });
 
-describe('dissertation §4.2.2 a server that its own newest configuration leaves out', () => {
+describe('dissertation §4.2.2 a server that is not in its own latest configuration', () => {
   const without = JSON.stringify(createVoterConfiguration(['n2', 'n3']));
 
-  it('§4.2.2 stands for election until that is committed; its own vote does not count', () => {
+  it('§4.2.2 can start an election while that configuration is uncommitted, but its own vote does not count', () => {
     const replica = new SingleReplica({ term: 1 });
     replica.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'configuration', data: without }] });
     replica.persistAll();
@@ -277,15 +277,15 @@ describe('dissertation §4.2.2 a server that its own newest configuration leaves
     expect(replica.status.role).toBe('leader');
   });
 
-  it('stands for nothing once that is committed', () => {
+  it('starts no election once that configuration is committed', () => {
     const replica = new SingleReplica({ term: 1 });
     const entries = [{ index: 1, term: 1, kind: 'configuration' as const, data: without }];
     replica.append('n2', 1, { entries, leaderCommit: 1 });
-    expect(transitionsOf(replica.timeout(), 'refuse')).toMatchObject([{ reason: 'n1 has no vote' }]);
+    expect(transitionsOf(replica.timeout(), 'refuse')).toMatchObject([{ reason: 'n1 is not a voter' }]);
     expect(replica.raft.deadline).toBeUndefined();
   });
 
-  it('asks no pre-vote of itself', () => {
+  it('does not count its own pre-vote', () => {
     const replica = new SingleReplica({ term: 1, options: { preVote: true } });
     replica.append('n2', 1, { entries: [{ index: 1, term: 1, kind: 'configuration', data: without }] });
     expect(transitionsOf(replica.timeout(), 'tally')).toEqual([]);
@@ -299,7 +299,7 @@ describe('dissertation §4.2.2 a server that its own newest configuration leaves
 describe('§6, dissertation §4.3 joint consensus', () => {
   const SWAP: MembershipChange[] = [ADD_N4, REMOVE_N3];
 
-  it('§6 while joint, an entry needs a majority of the old and one of the new voters', () => {
+  it('§6 in a joint configuration, an entry needs a majority of both the old and the new voters', () => {
     const replica = leaderOf();
     change(
       replica,
@@ -316,7 +316,7 @@ describe('§6, dissertation §4.3 joint consensus', () => {
     expect(replica.status.commitIndex).toBe(2);
   });
 
-  it('§6 while joint, a candidate needs both majorities as well', () => {
+  it('§6 in a joint configuration, a candidate also needs both majorities', () => {
     const configuration = { ...createVoterConfiguration(['n1', 'n4', 'n5']), outgoing: THREE };
     const candidate = new SingleReplica({ configuration });
     expect(sentIn(candidate.timeout()).map(({ to }) => to)).toEqual(['n2', 'n3', 'n4', 'n5']);
@@ -329,7 +329,7 @@ describe('§6, dissertation §4.3 joint consensus', () => {
     expect(transitionsOf(effects, 'tally')).toMatchObject([{ voter: 'n3', votes: 2, needed: 2 }]);
   });
 
-  it('§4.3 a joint configuration that is committed is left by itself', () => {
+  it('§4.3 the leader leaves a joint configuration automatically once it is committed', () => {
     const replica = leaderOf();
     change(replica, SWAP);
     replica.persistAll();
@@ -338,16 +338,18 @@ describe('§6, dissertation §4.3 joint consensus', () => {
     expect(replica.status).toMatchObject({ lastIndex: 3, commitIndex: 2 });
   });
 
-  it('§4.3 an explicit one stays joint until it is asked to be left', () => {
+  it('§4.3 an explicit joint configuration remains until an operator sends leave-joint', () => {
     const replica = leaderOf();
     change(replica, SWAP, 'joint-explicit');
     expect(transitionsOf(replica.operator({ kind: 'leave-joint' }), 'refuse')).toMatchObject([
-      { what: 'leave-joint', reason: 'the change of entry 2 is not committed yet' },
+      { what: 'leave-joint', reason: 'the membership change in entry 2 is not committed yet' },
     ]);
     replica.persistAll();
     replica.acknowledge('n2', 2);
     expect(inForce(replica).outgoing).toEqual(THREE);
-    expect(transitionsOf(change(replica, [ADD_N4]), 'refuse')[0]?.reason).toContain('leave that first');
+    expect(transitionsOf(change(replica, [ADD_N4]), 'refuse')[0]?.reason).toContain(
+      'leave it before making another change',
+    );
     replica.operator({ kind: 'leave-joint' });
     expect(inForce(replica)).toMatchObject({ voters: ['n1', 'n2', 'n4'], outgoing: [] });
     expect(transitionsOf(replica.operator({ kind: 'leave-joint' }), 'refuse')[0]?.reason).toContain(
@@ -355,7 +357,7 @@ describe('§6, dissertation §4.3 joint consensus', () => {
     );
   });
 
-  it('a new leader leaves a joint configuration that it inherited, once an entry of its own has committed', () => {
+  it('a new leader leaves an inherited joint configuration after committing an entry in its own term', () => {
     const joint = { ...createVoterConfiguration(['n1', 'n2', 'n4']), outgoing: THREE, autoLeave: true };
     const replica = new SingleReplica({ configuration: joint });
     replica.becomeLeader();
@@ -365,7 +367,7 @@ describe('§6, dissertation §4.3 joint consensus', () => {
     expect(inForce(replica).outgoing).toEqual([]);
   });
 
-  it('§4.3 a voter that is demoted counts in the old half and listens afterwards', () => {
+  it('§4.3 a demoted voter counts in the old half and then becomes a learner', () => {
     const replica = leaderOf();
     change(replica, [{ kind: 'add-learner', node: 'n3' }, ADD_N4], 'joint-explicit');
     expect(inForce(replica)).toMatchObject({ outgoing: THREE, learners: [], learnersNext: ['n3'] });
@@ -376,24 +378,24 @@ describe('§6, dissertation §4.3 joint consensus', () => {
   });
 });
 
-describe('bad input: a membership that could not work is refused with the reason', () => {
+describe('an invalid membership is rejected with a reason', () => {
   it.each<{ changes: MembershipChange[]; reason: string; voters?: string[] }>([
-    { changes: [], reason: 'no change is asked for' },
-    { changes: [{ kind: 'add-voter', node: 'n2' }], reason: 'n2 is a voter already' },
-    { changes: [{ kind: 'remove', node: 'n9' }], reason: 'n9 is no member' },
+    { changes: [], reason: 'the request contains no changes' },
+    { changes: [{ kind: 'add-voter', node: 'n2' }], reason: 'n2 is already a voter' },
+    { changes: [{ kind: 'remove', node: 'n9' }], reason: 'n9 is not a member' },
     {
       changes: [ADD_N4, { kind: 'add-learner', node: 'n4' }],
-      reason: 'two changes concern n4',
+      reason: 'n4 appears in more than one change',
     },
     {
       voters: ['n1'],
       changes: [{ kind: 'remove', node: 'n1' }],
-      reason: 'the last voter would be gone, and nobody could decide anything any more',
+      reason: 'the change would leave the cluster without any voters',
     },
     {
       voters: ['n1'],
       changes: [{ kind: 'add-learner', node: 'n1' }],
-      reason: 'the last voter would be gone, and nobody could decide anything any more',
+      reason: 'the change would leave the cluster without any voters',
     },
   ])('$reason', ({ changes, reason, voters }) => {
     for (const transition of ['auto', 'simple', 'joint', 'joint-explicit'] as const) {
@@ -405,59 +407,64 @@ describe('bad input: a membership that could not work is refused with the reason
   it.each([
     {
       given: { ...EMPTY_CONFIGURATION, outgoing: THREE },
-      reason: 'the incoming half of a joint configuration is empty',
+      reason: 'the joint configuration has no incoming voters',
     },
     {
       given: { ...createVoterConfiguration(THREE), learners: ['n2'] },
-      reason: 'n2 is both voter and learner',
+      reason: 'n2 is both a voter and a learner',
     },
     {
       given: { ...createVoterConfiguration(['n1']), outgoing: THREE, learners: ['n3'] },
-      reason: 'n3 is both voter and learner',
+      reason: 'n3 is both a voter and a learner',
     },
     {
       given: { ...createVoterConfiguration(THREE), learnersNext: ['n2'] },
-      reason: 'n2 is to become a learner, but it is no voter that leaves',
+      reason: 'n2 is in learnersNext but is not an outgoing voter',
     },
     {
       given: { ...createVoterConfiguration(THREE), voters: ['n1', 'n1'] },
-      reason: 'must be lists of nodes, each named once',
+      reason: 'must be lists of nodes without duplicates',
     },
-  ])('a replica does not begin with one: $reason', ({ given, reason }) => {
+  ])('a replica does not start with it: $reason', ({ given, reason }) => {
     expect(() => new SingleReplica({ configuration: given })).toThrow(reason);
   });
 });
 
-describe('a disk that the configuration does not know', () => {
+describe('a server with a replaced disk', () => {
   const known = createVoterConfiguration(THREE, { n1: 'd1', n2: 'd2', n3: 'd3' });
 
-  it('has no vote, stands for nothing and says why', () => {
+  it('neither votes nor starts an election, and gives the reason', () => {
     const wiped = new SingleReplica({ configuration: known, storageId: 'd9' });
     expect(wiped.status.role).toBe('learner');
     expect(voteReplyIn(wiped.requestVote('n2', 5, 9, 4)).reason).toBe(
-      'n1 is known by the disk d1, and this is d9',
+      'the configuration expects n1 to have disk d1, but it has disk d9',
     );
     expect(transitionsOf(wiped.operator({ kind: 'campaign' }), 'refuse')).toMatchObject([
-      { reason: 'the configuration knows n1 by the disk d1, not by d9' },
+      { reason: 'the configuration expects n1 to have disk d1, but it has disk d9' },
     ]);
     const timeoutNow = { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 5, body: {} };
-    expect(transitionsOf(wiped.receive(timeoutNow), 'refuse')).toMatchObject([{ reason: 'n1 has no vote' }]);
+    expect(transitionsOf(wiped.receive(timeoutNow), 'refuse')).toMatchObject([
+      { reason: 'n1 is not a voter' },
+    ]);
   });
 
-  it('is told by the candidate as which disk it is known, for its own configuration may lag behind', () => {
+  it('checks the disk id that the candidate expects, because its own configuration may be stale', () => {
     const wiped = new SingleReplica({ configuration: EMPTY_CONFIGURATION, storageId: 'd9' });
     expect(voteReplyIn(wiped.requestVote('n2', 5, 9, 4, { disk: 'd1' })).granted).toBe(false);
     expect(voteReplyIn(wiped.requestVote('n3', 5, 9, 4, { disk: 'd9' })).granted).toBe(true);
   });
 
-  it('makes no majority: its server has forgotten which terms it has seen, so a leader of an old one could commit with it', () => {
+  it('does not count towards a majority, because it has forgotten its term and could let a stale leader commit', () => {
     const leader = new SingleReplica({ configuration: known, storageId: 'd1' });
     leader.becomeLeader();
     leader.persistAll();
     leader.read('read-index', 'r1');
     const effects = leader.appendReply('n2', 1, { matchIndex: 1, disk: 'd9' });
     expect(transitionsOf(effects, 'refuse')).toMatchObject([
-      { what: 'AppendEntriesReply', reason: 'n2 is known by the disk d2, and this is d9' },
+      {
+        what: 'AppendEntriesReply',
+        reason: 'the configuration expects n2 to have disk d2, but it has disk d9',
+      },
     ]);
     expect(leader.status.commitIndex).toBe(0);
     leader.appendReply('n2', 1, { matchIndex: 1, disk: 'd2' });
@@ -466,16 +473,16 @@ describe('a disk that the configuration does not know', () => {
     expect(leader.status.progress.find(({ peer }) => peer === 'n2')).toMatchObject({ answeredRound: 1 });
   });
 
-  it('is named in every answer of a follower', () => {
+  it('includes its disk id in its replies', () => {
     const follower = new SingleReplica({ configuration: known, storageId: 'd9' });
     expect(appendReplyIn(follower.append('n2', 1))).toMatchObject({ success: true, disk: 'd9' });
   });
 
-  it('follows all the same, and may be let in again as a learner after it was removed', () => {
+  it('can rejoin as a learner after it has been removed', () => {
     const leader = leaderOf({ configuration: known, storageId: 'd1' });
     const again: MembershipChange = { kind: 'add-learner', node: 'n3', storage: 'd9' };
     expect(transitionsOf(change(leader, [again]), 'refuse')[0]?.reason).toContain(
-      'n3 is a voter on the disk d3: remove it before it comes back',
+      'n3 is a voter with disk d3: remove it first',
     );
     change(leader, [REMOVE_N3]);
     leader.persistAll();
@@ -484,7 +491,7 @@ describe('a disk that the configuration does not know', () => {
     expect(inForce(leader)).toMatchObject({ learners: ['n3'], storage: { n1: 'd1', n2: 'd2', n3: 'd9' } });
   });
 
-  it('that was removed and let in again in one term is not taken for what it acknowledged before, however late that arrives', () => {
+  it('is not credited with a delayed acknowledgement after being removed and added again in the same term', () => {
     const leader = leaderOf({ configuration: known, storageId: 'd1' });
     leader.propose('x', 'y');
     leader.persistAll();
@@ -499,7 +506,7 @@ describe('a disk that the configuration does not know', () => {
     expect(n3()).toMatchObject({ match: 3 });
   });
 
-  it('that takes the place of a learner’s has acknowledged nothing', () => {
+  it('has its progress reset if it was a learner', () => {
     const configuration = {
       ...createVoterConfiguration(['n1', 'n2']),
       learners: ['n3'],

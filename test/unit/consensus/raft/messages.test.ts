@@ -87,8 +87,8 @@ const anyMessage = fc.record({
   body: fc.oneof({ weight: 9, arbitrary: body }, fc.jsonValue()),
 }) as unknown as fc.Arbitrary<Message>;
 
-describe('a message from outside', () => {
-  it('is either one of Raft’s or a sentence that says why not, whatever arrives', () => {
+describe('an incoming message', () => {
+  it('is parsed as a Raft message or rejected with a reason, for any input', () => {
     let sound = 0;
     fc.assert(
       fc.property(anyMessage, (message) => {
@@ -107,12 +107,16 @@ describe('a message from outside', () => {
 
   it.each([
     { what: 'null', entries: [null], reason: 'entry 1 is malformed' },
-    { what: 'a gap', entries: [entryOf(2, 1)], reason: 'entry 2 where 1 should stand' },
-    { what: 'no index', entries: [{ index: {} }], reason: 'entry an object where 1 should stand' },
+    { what: 'a gap', entries: [entryOf(2, 1)], reason: 'expected entry 1, but found entry 2' },
     {
-      what: 'a configuration of nobody’s making',
+      what: 'an invalid index',
+      entries: [{ index: {} }],
+      reason: 'expected entry 1, but found entry an object',
+    },
+    {
+      what: 'a malformed configuration',
       entries: [{ index: 1, term: 1, kind: 'configuration', data: '{' }],
-      reason: 'entry 1 holds no configuration: it is no JSON',
+      reason: 'entry 1 has an invalid configuration: it is not valid JSON',
     },
     {
       what: 'a joint configuration with an empty half',
@@ -124,9 +128,9 @@ describe('a message from outside', () => {
           data: '{"voters":[],"outgoing":["n1"],"learners":[],"learnersNext":[],"autoLeave":true,"storage":{}}',
         },
       ],
-      reason: 'entry 1 holds no configuration: the incoming half of a joint configuration is empty',
+      reason: 'entry 1 has an invalid configuration: the joint configuration has no incoming voters',
     },
-  ])('with $what among its entries is refused with the reason', ({ entries, reason }) => {
+  ])('is rejected with a reason if its entries contain $what', ({ entries, reason }) => {
     const append = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0, round: 1, entries };
     const message = { type: 'AppendEntries', from: 'n2', to: 'n1', term: 1, body: append };
     expect(readRaftMessage(message)).toBe(reason);

@@ -216,7 +216,8 @@ export class Network implements World {
     else
       require(other.term === entry.term &&
         other.data === entry.data &&
-        other.id === entry.id, `State Machine Safety: ${server.id} applies another entry ${entry.index}`);
+        other.id ===
+          entry.id, `State Machine Safety: ${server.id} applies a different entry at index ${entry.index}`);
     require(server.disk.has(
       `log/${entry.index}`,
     ), `${server.id} applies entry ${entry.index}, which is not on its disk`);
@@ -231,7 +232,7 @@ export class Network implements World {
       commands.length === expected.length &&
       commands.every(
         (data, at) => data === expected[at]?.data,
-      ), `State Machine Safety: the snapshot of ${index} at ${server.id} holds another state`);
+      ), `State Machine Safety: the snapshot at entry ${index} on ${server.id} holds a different state`);
   }
 
   /** Dissertation §6.4: a read sees everything that was committed before it started. */
@@ -239,7 +240,7 @@ export class Network implements World {
     this.reads += 1;
     const floor = this.#readFloor.get(id) ?? 0;
     require(server.machine.applied >=
-      floor, `stale read: ${server.id} serves ${id} at ${server.machine.applied}, ${floor} was committed before`);
+      floor, `stale read: ${server.id} serves ${id} at index ${server.machine.applied}, but ${floor} was already committed`);
   }
 
   /** Each disk votes for at most one candidate per term, even across crashes. */
@@ -254,8 +255,8 @@ export class Network implements World {
 
   #checkStep(server: Server, raft: InspectableReplica, before: ReplicaStatus, effects: Effects): void {
     const { status, log } = raft;
-    require(status.term >= before.term, `the term of ${server.id} fell`);
-    require(status.commitIndex >= before.commitIndex, `the commit index of ${server.id} fell`);
+    require(status.term >= before.term, `the term of ${server.id} decreased`);
+    require(status.commitIndex >= before.commitIndex, `the commit index of ${server.id} decreased`);
     for (const each of effects.transitions) {
       if (each.kind === 'role' && each.to === 'leader') this.#checkLeader(server, raft);
       if (each.kind === 'append') {
@@ -311,9 +312,10 @@ export class Network implements World {
 
   #checkCommit(server: Server, index: LogIndex, hash: ChainHash, term: Term): void {
     const known = this.#committed[index - 1];
-    require(known === undefined || known.hash === hash, `${server.id} commits another entry ${index}`);
+    require(known === undefined ||
+      known.hash === hash, `${server.id} commits a different entry at index ${index}`);
     if (known === undefined) {
-      require(index === this.#committed.length + 1, `entry ${index} commits before the one before it`);
+      require(index === this.#committed.length + 1, `entry ${index} is committed before its predecessor`);
       this.#committed.push({ hash, inTerm: term });
     } else known.inTerm = Math.min(known.inTerm, term);
   }

@@ -19,13 +19,13 @@ function sentTo(effects: Effects, peer: NodeId): [LogIndex, string[]][] {
 
 function progressOf(leader: SingleReplica, peer: NodeId) {
   const progress = leader.status.progress.find((each) => each.peer === peer);
-  if (progress === undefined) throw new Error(`${peer} is not sent to`);
+  if (progress === undefined) throw new Error(`the leader does not replicate to ${peer}`);
   const { state, match, next, inFlight, inFlightBytes } = progress;
   return { state, match, next, inFlight: inFlight.length, inFlightBytes };
 }
 
 describe('dissertation §10.2.1 pipelining', () => {
-  it('§10.2.1 entries are sent as they come, each message after the one before, without waiting for answers', () => {
+  it('§10.2.1 entries are sent as they are proposed, without waiting for replies', () => {
     const leader = streaming();
     expect(sentTo(leader.propose('a'), 'n2')).toEqual([[0, ['a']]]);
     expect(sentTo(leader.propose('b', 'c'), 'n2')).toEqual([[1, ['b', 'c']]]);
@@ -33,7 +33,7 @@ describe('dissertation §10.2.1 pipelining', () => {
     expect(progressOf(leader, 'n2')).toMatchObject({ state: 'replicate', match: 0, next: 5, inFlight: 3 });
   });
 
-  it('no more messages than the window holds are unanswered; what gathers leaves in one when it opens', () => {
+  it('the window limits unacknowledged messages, and queued entries are sent in one batch when it opens', () => {
     const leader = streaming({ maxInflightMessages: 2 });
     leader.propose('a');
     leader.propose('b');
@@ -43,7 +43,7 @@ describe('dissertation §10.2.1 pipelining', () => {
     expect(progressOf(leader, 'n2')).toMatchObject({ match: 1, next: 5, inFlight: 2 });
   });
 
-  it('one answer may open the whole window', () => {
+  it('a single reply can free the whole window', () => {
     const leader = streaming({ maxInflightMessages: 3, maxEntriesPerMessage: 1 });
     leader.propose('a', 'b', 'c', 'd', 'e');
     expect(progressOf(leader, 'n2').inFlight).toBe(3);
@@ -53,7 +53,7 @@ describe('dissertation §10.2.1 pipelining', () => {
     ]);
   });
 
-  it('the window is bounded in characters too, but one message always fits', () => {
+  it('the window also has a size limit, but always allows one message', () => {
     const leader = streaming({ maxInflightBytes: 100, maxBytesPerMessage: 50 });
     leader.propose('x'.repeat(500));
     expect(progressOf(leader, 'n2')).toMatchObject({ inFlight: 1 });
@@ -63,14 +63,14 @@ describe('dissertation §10.2.1 pipelining', () => {
     expect(progressOf(leader, 'n2')).toMatchObject({ inFlight: 0, inFlightBytes: 0 });
   });
 
-  it('a window of one is no pipelining', () => {
+  it('a window of one disables pipelining', () => {
     const leader = streaming({ maxInflightMessages: 1 });
     leader.propose('a');
     expect(sentTo(leader.propose('b'), 'n2')).toEqual([]);
     expect(sentTo(leader.acknowledge('n2', 1), 'n2')).toEqual([[1, ['b']]]);
   });
 
-  it('a slow follower does not hold up another', () => {
+  it('a slow follower does not delay other followers', () => {
     const leader = streaming({ maxInflightMessages: 1 });
     leader.acknowledge('n3', 0);
     leader.propose('a');
@@ -80,8 +80,8 @@ describe('dissertation §10.2.1 pipelining', () => {
   });
 });
 
-describe('what is lost is found out by the next heartbeat', () => {
-  it('a heartbeat speaks of the entry before the next one to be sent; a follower that lacks it is probed from where it says', () => {
+describe('recovery from lost messages', () => {
+  it('a follower that lacks the entry before nextIndex rejects the heartbeat and is probed from its conflict index', () => {
     const leader = streaming();
     leader.propose('a');
     leader.propose('b');
@@ -93,7 +93,7 @@ describe('what is lost is found out by the next heartbeat', () => {
     expect(sentTo(effects, 'n2')).toEqual([[0, ['a', 'b']]]);
   });
 
-  it('a heartbeat that arrives where everything has, ends the probing and empties the window', () => {
+  it('an acknowledged heartbeat empties the window if the follower has all entries', () => {
     const leader = streaming();
     leader.propose('a');
     leader.propose('b');
@@ -102,7 +102,7 @@ describe('what is lost is found out by the next heartbeat', () => {
     expect(progressOf(leader, 'n2')).toMatchObject({ state: 'replicate', match: 2, next: 3, inFlight: 0 });
   });
 
-  it('a probe that is lost is repeated once the follower answers a heartbeat, not before', () => {
+  it('a lost probe is resent only after the follower replies to a heartbeat', () => {
     const leader = new SingleReplica({ options: { termStartNoOp: false } });
     leader.becomeLeader();
     leader.propose('a');
@@ -111,7 +111,7 @@ describe('what is lost is found out by the next heartbeat', () => {
     expect(sentTo(leader.acknowledge('n2', 0, 2), 'n2')).toEqual([[0, ['a', 'b']]]);
   });
 
-  it('a refusal that an earlier heartbeat earned does not disturb a newer probe', () => {
+  it('a stale rejection does not disturb a newer probe', () => {
     const leader = streaming();
     leader.propose('a', 'b', 'c');
     leader.timeout();
@@ -121,7 +121,7 @@ describe('what is lost is found out by the next heartbeat', () => {
     );
   });
 
-  it('without hints a leader goes back one entry at a time (Figure 2)', () => {
+  it('without conflict hints, a leader backs up one entry at a time (Figure 2)', () => {
     const leader = new SingleReplica({
       terms: [1, 1, 1, 1],
       term: 1,
@@ -137,7 +137,7 @@ describe('what is lost is found out by the next heartbeat', () => {
     expect(visited).toEqual([3, 2, 1, 0]);
   });
 
-  it('a follower that gives no hints says only that it refused', () => {
+  it('with conflict hints disabled, a rejection carries no conflict index or term', () => {
     const follower = new SingleReplica({ terms: [1, 1], options: { conflictHints: false } });
     const [reply] = sentIn(follower.append('n2', 2, { prevLogIndex: 5, prevLogTerm: 2 }));
     expect(reply?.body).toEqual({
@@ -145,13 +145,13 @@ describe('what is lost is found out by the next heartbeat', () => {
       prevLogIndex: 5,
       matchIndex: 0,
       round: 1,
-      reason: 'no entry 5: log ends at 2@1',
+      reason: 'entry 5 is missing: the log ends at 2@1',
     });
   });
 });
 
 describe('dissertation §10.2.1 writing in parallel', () => {
-  it('§10.2.1 a leader sends before its own write, or after it where that is wanted', () => {
+  it('§10.2.1 a leader sends entries before its own write, unless overlapPersistence is off', () => {
     const parallel = streaming().propose('a');
     expect([parallel.send.length, parallel.sendAfterPersist.length]).toEqual([2, 0]);
     const leader = new SingleReplica({ options: { termStartNoOp: false, overlapPersistence: false } });
@@ -160,7 +160,7 @@ describe('dissertation §10.2.1 writing in parallel', () => {
     expect([serial.send.length, serial.sendAfterPersist.length]).toEqual([0, 2]);
   });
 
-  it('§10.2.1 a follower takes the next entries while it writes the last ones', () => {
+  it('§10.2.1 a follower accepts more entries while a write is in flight', () => {
     const follower = new SingleReplica();
     const entry = (index: number) => ({ index, term: 1, kind: 'command' as const, data: 'x' });
     follower.append('n2', 1, { entries: [entry(1)] });
@@ -170,7 +170,7 @@ describe('dissertation §10.2.1 writing in parallel', () => {
     expect(follower.persistOne().apply.map(({ index }) => index)).toEqual([2]);
   });
 
-  it('a write that is reported late vouches for all before it', () => {
+  it('a completed write also marks all earlier writes as durable', () => {
     const follower = new SingleReplica();
     const entry = (index: number) => ({ index, term: 1, kind: 'command' as const, data: 'x' });
     follower.append('n2', 1, { entries: [entry(1)] });
@@ -184,20 +184,20 @@ describe('dissertation §10.2.1 writing in parallel', () => {
   });
 });
 
-describe('etcd-io/raft the limit on what is uncommitted', () => {
+describe('etcd-io/raft the limit on uncommitted entries', () => {
   const options = { termStartNoOp: false, maxUncommittedBytes: 100 };
 
-  it('proposals that would exceed it are refused for certain, and one always fits into nothing', () => {
+  it('rejects proposals that would exceed it, but allows one of any size if nothing is uncommitted', () => {
     const leader = new SingleReplica({ options });
     leader.becomeLeader();
     leader.propose('x'.repeat(500));
     expect(leader.propose('y').replies).toEqual([
-      { kind: 'refused', id: 'c1/y', reason: 'more than 100 characters would be uncommitted' },
+      { kind: 'refused', id: 'c1/y', reason: 'uncommitted entries would exceed the limit of 100 characters' },
     ]);
     expect(leader.status.lastIndex).toBe(1);
   });
 
-  it('of several, those that fit are taken in order', () => {
+  it('accepts the proposals of a batch in order until the limit is reached', () => {
     const leader = new SingleReplica({ options });
     leader.becomeLeader();
     const effects = leader.propose('a', 'b', 'c', 'd');
@@ -205,7 +205,7 @@ describe('etcd-io/raft the limit on what is uncommitted', () => {
     expect(leader.status.lastIndex).toBe(2);
   });
 
-  it('what has committed makes room again', () => {
+  it('frees space when entries are committed', () => {
     const leader = new SingleReplica({ options });
     leader.becomeLeader();
     leader.propose('a', 'b');
@@ -215,7 +215,7 @@ describe('etcd-io/raft the limit on what is uncommitted', () => {
     expect(leader.propose('d', 'e').replies).toMatchObject([{ id: 'c1/e' }]);
   });
 
-  it('what an earlier term left, and what the protocol adds, does not count', () => {
+  it('ignores entries from earlier terms and entries that the protocol adds', () => {
     const leader = new SingleReplica({ terms: [1, 1, 1, 1], term: 1, options: { maxUncommittedBytes: 100 } });
     leader.becomeLeader();
     expect(leader.propose('a', 'b').replies).toEqual([]);

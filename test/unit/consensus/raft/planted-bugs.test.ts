@@ -31,7 +31,7 @@ interface Symptom {
 const SYMPTOMS: readonly Symptom[] = [
   {
     bug: 'commit-old-term',
-    rule: '§5.4.2 an entry of an earlier term on a majority is not committed',
+    rule: '§5.4.2 an entry from an earlier term is not committed by counting replicas',
     sound: 0,
     broken: 2,
     see(setup) {
@@ -50,14 +50,14 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'vote-not-durable',
-    rule: 'Figure 2: the vote is on disk before the answer leaves',
+    rule: 'Figure 2: a vote is on disk before the reply is sent',
     sound: 0,
     broken: 1,
     see: (setup) => new SingleReplica(setup).requestVote('n2', 1, 0, 0).send.length,
   },
   {
     bug: 'step-down-clears-vote',
-    rule: '§5.2 a candidate that falls back within its term has voted in it',
+    rule: '§5.2 a candidate that reverts to follower in the same term keeps its vote',
     sound: 'n1',
     broken: null,
     see(setup) {
@@ -69,7 +69,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'append-truncates-match',
-    rule: '§5.3 a late AppendEntries removes nothing that matches',
+    rule: '§5.3 a delayed AppendEntries does not remove matching entries',
     sound: 3,
     broken: 2,
     see(setup) {
@@ -80,7 +80,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'change-without-own-commit',
-    rule: 'no change before an entry of the own term has committed',
+    rule: 'a leader commits an entry in its own term before it changes the membership',
     sound: 3,
     broken: 4,
     see(setup) {
@@ -96,7 +96,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'config-at-apply',
-    rule: '§6 a configuration is in force from when it is in the log',
+    rule: '§6 a configuration takes effect as soon as it is in the log',
     sound: 1,
     broken: 0,
     see(setup) {
@@ -108,7 +108,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'prevote-deadlock',
-    rule: 'a PreVote for a term that is over is answered',
+    rule: 'a PreVote for an old term gets a reply',
     sound: [{ type: 'PreVoteReply', term: 9 }],
     broken: [],
     see(setup) {
@@ -118,7 +118,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'no-check-quorum',
-    rule: 'dissertation §6.2 a leader that hears nobody steps down',
+    rule: 'dissertation §6.2 a leader that gets no replies steps down',
     sound: 'follower',
     broken: 'leader',
     see(setup) {
@@ -130,7 +130,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'snapshot-drops-log',
-    rule: '§7 a snapshot removes nothing newer than itself',
+    rule: '§7 a snapshot does not remove later entries',
     sound: 3,
     broken: 1,
     see(setup) {
@@ -142,7 +142,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'stale-read',
-    rule: 'dissertation §6.4 a read needs a round that begins after it',
+    rule: 'dissertation §6.4 a read needs a heartbeat round that starts after it',
     sound: 0,
     broken: 1,
     see(setup) {
@@ -162,7 +162,7 @@ const SYMPTOMS: readonly Symptom[] = [
   },
   {
     bug: 'wiped-node-rejoins',
-    rule: 'a disk that the configuration does not know has no vote',
+    rule: 'a node with a replaced disk does not vote',
     sound: false,
     broken: true,
     see(setup) {
@@ -174,13 +174,13 @@ const SYMPTOMS: readonly Symptom[] = [
 ];
 
 describe.each(SYMPTOMS)('$bug', ({ bug, rule, sound, broken, see }) => {
-  it(`is seen where the rule matters: ${rule}`, () => {
+  it(`violates the rule: ${rule}`, () => {
     expect(see({})).toEqual(sound);
     expect(see({ bug })).toEqual(broken);
   });
 });
 
-describe('the randomised safety test can fail', () => {
+describe('the randomised safety test', () => {
   const SCHEDULES = 1500;
 
   /** Runs the same schedules for every bug. They are generated lazily, up to the first violation. */
@@ -202,15 +202,15 @@ describe('the randomised safety test can fail', () => {
   }
 
   it.each(['vote-not-durable', 'snapshot-drops-log', 'ack-before-durable', 'wiped-node-rejoins'] as const)(
-    'and does with %s',
+    'detects %s',
     (bug) => {
       expect(findsViolation(bug)).toBe(true);
     },
   );
 });
 
-describe('what a planted bug leaves alone', () => {
-  it('a refused change says why, with the rule broken as with it whole', () => {
+describe('the scope of a planted bug', () => {
+  it('change-without-own-commit still rejects a second change while the first is uncommitted', () => {
     const leader = new SingleReplica({ bug: 'change-without-own-commit' });
     leader.becomeLeader();
     const remove = {
@@ -220,7 +220,7 @@ describe('what a planted bug leaves alone', () => {
     } as const;
     leader.operator(remove);
     expect(transitionsOf(leader.operator(remove), 'refuse')).toMatchObject([
-      { reason: 'the change of entry 2 is not committed yet' },
+      { reason: 'the membership change in entry 2 is not committed yet' },
     ]);
   });
 });

@@ -11,8 +11,8 @@ function answerIn(effects: Effects): RequestVoteReplyBody & { term: Term } {
   return { term: reply.term, ...(reply.body as RequestVoteReplyBody) };
 }
 
-describe('dissertation §9.6 PreVote: who asks', () => {
-  it('§9.6 a server whose timeout runs out asks first, and changes neither its term nor its disk', () => {
+describe('dissertation §9.6 PreVote: the pre-candidate', () => {
+  it('§9.6 requests pre-votes on an election timeout, without changing its term or writing to disk', () => {
     const replica = new SingleReplica({ voters: FIVE, terms: [1, 3], term: 4, options: PRE_VOTE });
     const effects = replica.timeout();
     expect(replica.status).toMatchObject({ role: 'pre-candidate', term: 4, votedFor: null });
@@ -27,7 +27,7 @@ describe('dissertation §9.6 PreVote: who asks', () => {
     );
   });
 
-  it('§9.6 with a majority of pre-votes it enters the next term and stands for election', () => {
+  it('§9.6 increments its term and starts an election after a majority of pre-votes', () => {
     const replica = new SingleReplica({ voters: FIVE, term: 4, options: PRE_VOTE });
     replica.timeout();
     replica.preVoteReply('n2', 5);
@@ -38,7 +38,7 @@ describe('dissertation §9.6 PreVote: who asks', () => {
     expect(transitionsOf(effects, 'tally')).toMatchObject([{ pre: true, term: 5, votes: 3, needed: 3 }]);
   });
 
-  it('§9.6 a server that cannot win goes back to following, its term as it was', () => {
+  it('§9.6 reverts to follower in the same term if it cannot win', () => {
     const replica = new SingleReplica({ term: 4, options: PRE_VOTE });
     replica.timeout();
     replica.preVoteReply('n2', 4, false);
@@ -47,7 +47,7 @@ describe('dissertation §9.6 PreVote: who asks', () => {
     expect(replica.status).toMatchObject({ role: 'follower', term: 4 });
   });
 
-  it('a refusal of a higher term is obeyed, a grant for one is not: nobody has entered it', () => {
+  it('adopts the higher term of a rejection, but not of a grant, whose term has not started', () => {
     const replica = new SingleReplica({ term: 4, options: PRE_VOTE });
     replica.timeout();
     replica.preVoteReply('n2', 9);
@@ -56,7 +56,7 @@ describe('dissertation §9.6 PreVote: who asks', () => {
     expect(replica.status).toMatchObject({ role: 'follower', term: 9 });
   });
 
-  it('a pre-candidate follows a leader of its term that speaks up', () => {
+  it('follows a leader in its own term', () => {
     const replica = new SingleReplica({ term: 4, options: PRE_VOTE });
     replica.timeout();
     replica.append('n3', 4);
@@ -65,21 +65,21 @@ describe('dissertation §9.6 PreVote: who asks', () => {
     expect(replica.status.role).toBe('follower');
   });
 
-  it('a pre-candidate votes for a real candidate and is a follower again', () => {
+  it('votes for a real candidate and reverts to follower', () => {
     const replica = new SingleReplica({ term: 4, options: PRE_VOTE });
     replica.timeout();
     replica.requestVote('n2', 4, 0, 0);
     expect(replica.status).toMatchObject({ role: 'follower', votedFor: 'n2', term: 4 });
   });
 
-  it('a cluster of one asks nobody', () => {
+  it('needs no pre-votes in a single-node cluster', () => {
     const replica = new SingleReplica({ voters: ['n1'], options: PRE_VOTE });
     replica.timeout();
     replica.persistAll();
     expect(replica.status).toMatchObject({ role: 'leader', term: 1 });
   });
 
-  it('§3.10 whom the leader hands over to asks no pre-votes', () => {
+  it('§3.10 is skipped during a leadership transfer', () => {
     const replica = new SingleReplica({ term: 4, options: PRE_VOTE });
     replica.append('n2', 4);
     const timeoutNow = { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 4, body: {} };
@@ -90,8 +90,8 @@ describe('dissertation §9.6 PreVote: who asks', () => {
   });
 });
 
-describe('dissertation §9.6 PreVote: who is asked', () => {
-  it('§9.6 says what it would vote, gives no vote away, enters no term and puts no election off', () => {
+describe('dissertation §9.6 PreVote: the voter', () => {
+  it('§9.6 replies without changing its vote, its term or its election timer', () => {
     const replica = new SingleReplica({ term: 4, options: PRE_VOTE });
     replica.now = 100;
     const { deadline } = replica;
@@ -102,42 +102,44 @@ describe('dissertation §9.6 PreVote: who is asked', () => {
     expect(replica.deadline).toBe(deadline);
   });
 
-  it('§9.6, §5.4.1 refuses a log that is behind its own', () => {
+  it('§9.6, §5.4.1 rejects a pre-candidate whose log is behind its own', () => {
     const replica = new SingleReplica({ terms: [1, 4], options: PRE_VOTE });
     expect(answerIn(replica.preVote('n2', 5, { lastLogIndex: 9, lastLogTerm: 3 }))).toEqual({
       term: 4,
       granted: false,
-      reason: 'log 9@3 behind 2@4',
+      reason: "the candidate's log ends at 9@3, behind the voter's at 2@4",
     });
   });
 
-  it('etcd-io/etcd #8501 answers a PreVote of a term that is over, and so tells the newer one', () => {
+  it('etcd-io/etcd #8501 replies to a PreVote for an old term with the current term', () => {
     const replica = new SingleReplica({ term: 9, options: PRE_VOTE });
     expect(answerIn(replica.preVote('n2', 5))).toEqual({
       term: 9,
       granted: false,
-      reason: 'term 5 is behind 9',
+      reason: 'term 5 is older than the current term 9',
     });
   });
 
-  it('refuses one for its own term where that has a leader or its vote is given', () => {
+  it('rejects a PreVote for its current term if it has voted or knows a leader', () => {
     const replica = new SingleReplica({ term: 5, votedFor: 'n3', options: PRE_VOTE });
     expect(answerIn(replica.preVote('n2', 5)).reason).toBe('already voted for n3 in term 5');
     const follower = new SingleReplica({ term: 5, options: PRE_VOTE });
     follower.append('n3', 5);
-    expect(answerIn(follower.preVote('n2', 5)).reason).toBe('n3 leads term 5');
+    expect(answerIn(follower.preVote('n2', 5)).reason).toBe('n3 is the leader of term 5');
   });
 
-  it('§9.6, §4.2.3 with CheckQuorum, refuses while it hears from a leader, and so does the leader', () => {
+  it('§9.6, §4.2.3 with CheckQuorum, rejects a PreVote if it has recently heard from a leader or is the leader', () => {
     const options = { preVote: true, checkQuorum: true };
     const follower = new SingleReplica({ term: 5, options });
     follower.append('n3', 5);
     follower.now += 149;
-    expect(answerIn(follower.preVote('n2', 6)).reason).toBe('loyal to n3, heard 149 ms ago');
+    expect(answerIn(follower.preVote('n2', 6)).reason).toBe(
+      'heard from n3 only 149 ms ago (leader stickiness)',
+    );
     follower.now += 1;
     expect(answerIn(follower.preVote('n2', 6)).granted).toBe(true);
     const leader = new SingleReplica({ options });
     leader.becomeLeader();
-    expect(answerIn(leader.preVote('n2', 2)).reason).toBe('n1 leads term 1');
+    expect(answerIn(leader.preVote('n2', 2)).reason).toBe('n1 is the leader of term 1');
   });
 });
