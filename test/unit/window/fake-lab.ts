@@ -143,7 +143,7 @@ function traceInfo(of: RunSummary): TraceInfo {
 
 type Answer = (params: never) => unknown;
 
-/** A lab without a cluster: it answers what a test tells it to, when the test tells it to. */
+/** A fake lab with no cluster. The test decides what it responds with, and when. */
 export class FakeLab implements WindowBridge {
   readonly host = 'browser';
   connection: ConnectionState = 'connected';
@@ -185,12 +185,15 @@ export class FakeLab implements WindowBridge {
   push(snapshot: LiveSnapshot): void {
     this.#live.get(snapshot.runId)?.(snapshot);
   }
-  /** Says how a check that a window asked for comes along, or why it came to nothing. */
+  /**
+   * Sends a progress snapshot to the window's running check or, given a string, ends the check with that
+   * error.
+   */
   tellCheck(snapshot: CheckSnapshot | string): void {
     if (typeof snapshot === 'string') this.#check?.onEnd?.(snapshot);
     else this.#check?.onSnapshot(snapshot);
   }
-  /** Says what experiments there are and which one runs, if a window looks. */
+  /** Sends the list of experiments and the running one to the window, if it is subscribed. */
   tellExperiments(snapshot: StreamSnapshot<'experiments'>): void {
     this.#onExperiments?.(snapshot);
   }
@@ -251,7 +254,7 @@ export class FakeLab implements WindowBridge {
     return () => this.#live.delete(runId);
   }) as LabBridge['subscribe'];
 
-  /** Names of files that were sent together. */
+  /** The file names passed to each call of `openFile`. */
   readonly opened: string[][] = [];
   openFile(...files: readonly WindowFile[]): Promise<{ runId: string }> {
     this.opened.push(files.map(({ name }) => name));
@@ -271,7 +274,7 @@ export class FakeLab implements WindowBridge {
   }
 }
 
-/** Frames that come when the test says so. */
+/** Fake animation frames that the test advances manually. */
 export class Frames {
   #nowMs = 1_000;
   #next: ((nowMs: number) => void) | null = null;
@@ -297,7 +300,7 @@ export class Frames {
   }
 }
 
-/** A new window on a new fake lab. */
+/** Sets up fresh window stores connected to a new fake lab. */
 export function openWindow(): { lab: FakeLab; frames: Frames } {
   const lab = new FakeLab();
   const frames = new Frames();
@@ -312,7 +315,7 @@ export function openWindow(): { lab: FakeLab; frames: Frames } {
   return { lab, frames };
 }
 
-/** Lets everything that promises wait for happen. */
+/** Flushes pending promise callbacks. */
 export async function settle(): Promise<void> {
   for (let turn = 0; turn < 30; turn++) await Promise.resolve();
 }

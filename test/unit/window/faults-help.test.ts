@@ -1,4 +1,4 @@
-/** What the window says of faults: every one is offered, explained and named. */
+/** Checks that the window offers, documents and names every fault. */
 import { describe, expect, it } from 'vitest';
 import { faultSchema } from '../../../src-main/api/index.ts';
 import page from '../../../resources/docs/faults.md?raw';
@@ -18,7 +18,7 @@ const sections = new Map(
     .map((section) => [section.slice(0, section.indexOf('\n')), section]),
 );
 const types = faultSchema.options.map((option) => option.shape.type.value);
-/** What operators do: the page speaks of it too. */
+/** Operator actions, which the page also documents. */
 const OPERATIONS = ['add', 'remove', 'promote', 'transfer', 'snapshot', 'campaign', 'client retry'];
 
 describe('the page of faults', () => {

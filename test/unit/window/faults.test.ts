@@ -1,4 +1,4 @@
-/** Partitions, links and words of faults in the window. */
+/** Tests how the window handles partitions and links, and how it describes faults. */
 import { describe, expect, it } from 'vitest';
 import { allLinks } from '../../../src-main/api/index.ts';
 import { layoutTopology } from '../../../src-renderer/features/cluster/topology/layout.ts';

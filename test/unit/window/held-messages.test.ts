@@ -75,7 +75,7 @@ describe('what a held message would do', () => {
     expect(said('Prepare', { from: 1 }, 401)).toBe('n2 promises ballot 4.n1');
     expect(said('Prepare', { from: 1 }, 201)).toBe('n2 refuses: it has promised ballot 3.n2');
     expect(said('Accept', carrying(7, 7, 401), 401)).toBe('n2 accepts slot 7 in ballot 4.n1');
-    // The inspector says the rest, in its own words, too.
+    // The inspector's other texts use the protocol's vocabulary too.
     expect(messageBodyFacts(message('Prepare', { from: 1 }, { term: 401 }), protocol)).toEqual([
       { name: 'slots from', value: '1' },
     ]);
@@ -134,7 +134,7 @@ describe('held messages', () => {
     expect(told(mergeRowsInPlace(delivered, [], 100 + PLACEHOLDER_MS, true))).toEqual(
       told(mergeRowsInPlace(delivered, [], 200)),
     );
-    // Each has its own time, however much goes on changing.
+    // Each placeholder expires on its own schedule, even if the list keeps changing.
     expect(
       told(
         mergeRowsInPlace(mergeRowsInPlace(delivered, listed('df'), 200), listed('df'), 100 + PLACEHOLDER_MS),

@@ -1,4 +1,4 @@
-/** A run that was made of the logs of real servers, and what the window does otherwise with it. */
+/** Tests how the window treats a run imported from the logs of real servers. */
 import { beforeEach, expect, it } from 'vitest';
 import { forkCommands } from '../../../src-renderer/features/fork/fork-commands.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';

@@ -1,4 +1,4 @@
-/** Seeded runs whose faults strike in the very nanosecond of an election or a commit. */
+/** Seeded runs in which faults are injected in the same nanosecond as an election or a commit. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -29,7 +29,10 @@ const FAULTS = [
   'hold: { on: all }',
 ];
 
-/** The first fault follows the first election at once, and each later one an election or a commit. */
+/**
+ * The first fault immediately follows the first election. Each later fault immediately follows an election or
+ * a commit.
+ */
 function scenarioText(seed: number): string {
   const random = randomStream(seed);
   const pick = <T>(choices: readonly T[]): T => choices[Math.floor(random() * choices.length)]!;
@@ -78,7 +81,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     });
     const traceFile = path.join(folder, 'run.qlab');
 
-    // As `lab run` does.
+    // Compute the leaderless time as `quorum-lab run` does.
     const result = await runSimulated({ scenario, header, options, folder, traceFile });
     expect(result).toMatchObject({ failure: null, findings: [] });
     const periods = expectSqlToAgree(traceFile);
@@ -86,7 +89,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     expect(result.leaderless.map(({ ms }) => ms)).toEqual(lengthsMs);
     expect(Math.max(...lengthsMs.map(Number))).toBeGreaterThan(15);
 
-    // As an experiment does: from the events as they happen.
+    // Compute it as an experiment does, from the events as they happen.
     const happened: TraceEvent[] = [];
     const plan = { scenario, nodes: header.nodes, protocol, options, seed };
     await new VirtualRun(plan, (event) => happened.push(event)).perform();
@@ -97,7 +100,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     expect([...readAllEvents(database)].map(eventId)).toEqual(happened.map(eventId));
     database.close();
 
-    // As the window does.
+    // Compute it as the window does.
     const trace = openTrace(traceFile);
     const { leaderless } = trace.query('leaderless', {});
     const { elections } = trace.query('elections', {});

@@ -8,7 +8,7 @@ const root = path.resolve(import.meta.dirname, '../../../src-renderer');
 
 it('no key means two things wherever one is', async () => {
   openWindow();
-  // A view has keys of its own beside them, which hold there alone.
+  // App.vue defines the global commands. A view can add its own keys, which apply only in that view.
   const everywhere = readFileSync(path.join(root, 'App.vue'), 'utf8');
   const files = globSync('**/*-commands.ts', { cwd: root });
   expect(files.length).toBeGreaterThan(10);

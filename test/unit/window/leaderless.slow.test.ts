@@ -1,6 +1,7 @@
 /**
- * Seven ways in which a cluster loses its leader, each as one simulated run: whoever is asked how long nobody could commit says the same.
- * The experiment reads it off the events as they come, all others from the trace.
+ * Simulates the different ways in which a cluster can lose its leader, and checks that every part of the lab
+ * reports the same leaderless time. The experiment computes it from the event stream, and all other parts
+ * from the trace.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -87,7 +88,10 @@ async function run(name: string, text: string) {
 
 type Run = Awaited<ReturnType<typeof run>>;
 
-/** Asks everybody for the stretch that began first, and holds what they say against the experiment. */
+/**
+ * Checks that every source agrees with the experiment on the length of the first leaderless period, and
+ * returns that length in ms.
+ */
 function agreed({ result, measured, info, elections, leaderless, figures }: Run): number {
   const [stretch] = leaderless;
   if (stretch === undefined) throw new Error('no leader was lost');

@@ -60,7 +60,7 @@ describe('the logs of all nodes', () => {
   });
 });
 
-/** Slots 1 to 4: n1 leads ballot 2.n1, of which n3 has heard nothing. */
+/** Slots 1 to 4. n1 is the leader in ballot 2.n1, which n3 has not seen. */
 const SLOTS: LogWindow = {
   firstIndex: 1,
   lastIndex: 4,
