@@ -57,7 +57,7 @@ const outcome: ResultsOutcome = {
   description: '',
   seed: 1,
   quantiles: [50],
-  measures: [{ id: 'election', title: 'Until another leader took office', unit: 'ms' }],
+  measures: [{ id: 'election', title: 'Time to elect a new leader', unit: 'ms' }],
   points: [point],
   reference: null,
   published: null,
@@ -84,7 +84,7 @@ beforeEach(() => {
 });
 
 describe('the results of an experiment', () => {
-  it('show their points and trials, and ask for no measure that was not taken', async () => {
+  it('show their configurations and trials, and request only measures that were collected', async () => {
     const store = useOutcomeStore();
     useExperimentsStore().openId = ID;
     await nextTick();
@@ -99,7 +99,7 @@ describe('the results of an experiment', () => {
     expect(store.selected.map(({ trial }) => trial)).toEqual([3]);
   });
 
-  it('show points that come in later, too, until somebody chooses', async () => {
+  it('show newly arriving configurations until the user changes the selection', async () => {
     const store = useOutcomeStore();
     useExperimentsStore().openId = ID;
     await nextTick();
@@ -115,7 +115,7 @@ describe('the results of an experiment', () => {
     expect(store.shown).toEqual([null, 1]);
   });
 
-  it('are asked for once at a time, however often they change meanwhile', async () => {
+  it('have one request in flight at a time, however often they are refreshed', async () => {
     const store = useOutcomeStore();
     useExperimentsStore().openId = ID;
     await nextTick();
@@ -126,7 +126,7 @@ describe('the results of an experiment', () => {
     expect(asked() - before).toBe(2);
   });
 
-  it('lead from a trial to the moment at which its leader was lost', async () => {
+  it('open a trial at the time when its leader was lost', async () => {
     const lost = {
       number: 2,
       lostNs: 2e9,
@@ -151,7 +151,7 @@ describe('the results of an experiment', () => {
     expect(useSelectionStore().item).toEqual({ kind: 'election', id: '2' });
   });
 
-  it('say why a trace cannot be had', async () => {
+  it('report why the trace of a trial is not available', async () => {
     lab.on('openTrial', () => {
       throw new Error('No trace of trial 2 was kept.');
     });
@@ -165,8 +165,8 @@ describe('the results of an experiment', () => {
   });
 });
 
-describe('the points of an experiment', () => {
-  it('are compared with the one that is chosen', async () => {
+describe('the configurations of an experiment', () => {
+  it('are compared with the selected reference', async () => {
     const both = { ...outcome, points: [point, { ...point, point: 1 }] };
     lab.on('experimentOutcome', ({ reference = 0 }: { reference?: number }) => ({ ...both, reference }));
     const store = useOutcomeStore();
@@ -182,7 +182,7 @@ describe('the points of an experiment', () => {
 });
 
 describe('claims', () => {
-  it('are measured where they stand, and told anew when one is through', async () => {
+  it('can be measured from their list, which reloads when the measurement ends', async () => {
     const listed = () => lab.calls.filter(({ method }) => method === 'listClaims').length;
     lab.on('listClaims', () => ({ claims: [] }));
     lab.on('measureClaims', () => {
@@ -208,7 +208,7 @@ describe('claims', () => {
 });
 
 describe('the list of results', () => {
-  it('stays the same while nothing in it changes, and an error goes when the lab has it no more', () => {
+  it('keeps its identity while it is unchanged, and clears an error that the lab no longer reports', () => {
     const store = useExperimentsStore();
     const running = { id: ID, done: 1, wanted: 3, secondsLeft: 4, stopping: false };
     store.look();
@@ -222,26 +222,26 @@ describe('the list of results', () => {
   });
 });
 
-describe('an experiment that ends', () => {
-  it('is announced, as done or as interrupted', async () => {
+describe('the end of an experiment', () => {
+  it('is announced as finished or interrupted', async () => {
     const store = useExperimentsStore();
     const running = { id: ID, done: 1, wanted: 3, secondsLeft: 4, stopping: false };
     store.look();
     lab.tellExperiments({ results: [{ ...results, state: 'running' }], running, error: null });
     expect(store.running).toEqual(running);
     lab.tellExperiments({ results: [results], running: null, error: null });
-    expect(useAnnouncer().text).toBe('“Election latency” is done.');
+    expect(useAnnouncer().text).toBe('“Election latency” has finished.');
     lab.tellExperiments({ results: [], running, error: null });
     lab.tellExperiments({ results: [{ ...results, state: 'interrupted' }], running: null, error: null });
     expect(useAnnouncer().text).toBe('The experiment was interrupted.');
   });
 });
 
-describe('a file that is dropped on the window', () => {
+describe('a file dropped on the window', () => {
   const own = { name: 'mine', title: 'Mine', isOwn: true, flaw: null };
   const file = (name: string, text: string) => new File([text], name);
 
-  it('joins the experiments if it is one, in the place of an earlier one', async () => {
+  it('is added to the experiments if it is one, replacing an earlier version', async () => {
     const store = useExperimentsStore();
     lab.on('addExperiment', () => ({ experiment: own }));
     await useLibraryStore().openFile(file('mine.yaml', 'title: Mine'));
@@ -254,7 +254,7 @@ describe('a file that is dropped on the window', () => {
     expect(store.chosen).toEqual(own);
   });
 
-  it('runs if it is a scenario, and says on Home why it cannot', async () => {
+  it('is run if it is a scenario, with any error shown on Home', async () => {
     const library = useLibraryStore();
     const text = 'format: quorum-lab/scenario\ntitle: Mine';
     lab.on('startOwnScenario', () => {
@@ -268,7 +268,7 @@ describe('a file that is dropped on the window', () => {
     expect(library.error).toEqual({ task: 'scenario', text: 'mine.yaml:2:1: unknown field "titel".' });
   });
 
-  it('is read in the encoding that it is saved in, or refused by name', async () => {
+  it('is read as UTF-16 if saved that way, and rejected with its file name if the encoding is unsupported', async () => {
     const library = useLibraryStore();
     const text = 'format: quorum-lab/scenario\ntitle: Zwölf';
     const sent = () => lab.calls.find(({ method }) => method === 'startOwnScenario')?.params;
@@ -281,14 +281,14 @@ describe('a file that is dropped on the window', () => {
     expect(sent()).toMatchObject({ text });
   });
 
-  it('goes to the lab with the others if they may be logs of servers', async () => {
+  it('is sent to the lab together with the other files that may be server logs', async () => {
     lab.on('addExperiment', () => ({ experiment: own }));
     const files = ['n1.log', 'mine.yaml', 'n2.log', 'a.qlab', 'n3.log.1'];
     await useLibraryStore().openFiles(files.map((name) => file(name, 'title: Mine')));
     expect(lab.opened).toEqual([['a.qlab'], ['n1.log', 'n2.log', 'n3.log.1']]);
   });
 
-  it('says what is wrong with it, whatever else is loaded meanwhile', async () => {
+  it('keeps its error visible while other data loads', async () => {
     const store = useExperimentsStore();
     lab.on('addExperiment', () => {
       throw new Error('mine.yaml:3:1: unknown field "trails".');
@@ -303,7 +303,7 @@ describe('a file that is dropped on the window', () => {
   });
 });
 
-describe('what came out of two points', () => {
+describe('the comparison of two configurations', () => {
   const compared = (p50: number, largerP: number): PointOutcome => ({
     ...point,
     ...{ point: 1, labels: { range: '150-155' } },
@@ -336,9 +336,9 @@ describe('what came out of two points', () => {
     expect(describeComparison([point, { ...point, point: 1 }], 'election', 'ms')).toBeNull();
   });
 
-  it('can be taken along trial by trial, or says why not', async () => {
+  it('exports one row per trial, or reports why it cannot', async () => {
     const table = await buildTrialsTable(useBridge(), outcome);
-    expect(table.columns.map(({ name }) => name)).toEqual(['range', 'trial', 'given up', 'election ms']);
+    expect(table.columns.map(({ name }) => name)).toEqual(['range', 'trial', 'timed out', 'election ms']);
     expect(table.rows.map(({ cells }) => cells)).toEqual([
       ['150-300', 1, 'no', 120],
       ['150-300', 2, 'no', 400],

@@ -215,15 +215,15 @@ export class FakeLab implements WindowBridge {
       const { runId, query, params: asked } = params as { runId: string; query: QueryName; params: object };
       if (query === 'info') {
         const of = this.#runs.find((run) => run.runId === runId);
-        if (!of) throw new Error('There is no run of this id.');
+        if (!of) throw new Error('No run has this id.');
         return traceInfo(of);
       }
       const answer = this.#queries.get(query);
-      if (!answer) throw new Error(`The test answers no ${query}.`);
+      if (!answer) throw new Error(`The fake lab has no handler for the query ${query}.`);
       return answer(asked as never);
     }
     const answer = this.#methods.get(method);
-    if (!answer) throw new Error(`The test answers no ${method}.`);
+    if (!answer) throw new Error(`The fake lab has no handler for the method ${method}.`);
     return answer(params as never);
   }) as LabBridge['call'];
 
@@ -258,7 +258,7 @@ export class FakeLab implements WindowBridge {
   readonly opened: string[][] = [];
   openFile(...files: readonly WindowFile[]): Promise<{ runId: string }> {
     this.opened.push(files.map(({ name }) => name));
-    return Promise.reject(new Error('The test opens no file.'));
+    return Promise.reject(new Error('The fake lab cannot open files.'));
   }
   readonly reports: WindowReport[] = [];
   saveReport(report: WindowReport): Promise<{ saved: boolean }> {

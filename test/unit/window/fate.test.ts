@@ -42,8 +42,8 @@ const held = (of: EntryStory): string =>
     .nodes.map(({ node, holding }) => `${node} ${holding}`)
     .join(', ');
 
-describe('the fate of an entry', () => {
-  it('is when it was committed, and who has it', () => {
+describe('the outcome of an entry', () => {
+  it('says when it was committed and which nodes have it', () => {
     expect(summarizeEntryOutcome(committed, raft)).toMatchObject({
       ...{ isCommitted: true, tone: 'ok' },
       sentence: 'Committed at 1.014 s, 14.0 ms after n1 wrote it.',
@@ -54,9 +54,9 @@ describe('the fate of an entry', () => {
     );
   });
 
-  it('is who removed it, once nobody has it', () => {
+  it('says which node removed it if no node has it any more', () => {
     expect(summarizeEntryOutcome(removed, raft).sentence).toBe(
-      'Never committed, and nobody has it. n1 truncated it.',
+      'Never committed, and no node has it. n1 truncated it.',
     );
     expect(held(removed)).toBe('n1 removed, n2 never, n3 never');
     expect(summarizeEntryOutcome(story([moment('n1', 'created', 1_000)]), raft).sentence).toBe(
@@ -65,7 +65,7 @@ describe('the fate of an entry', () => {
   });
 });
 
-describe('the fate of a client’s write', () => {
+describe('the outcome of a client’s write', () => {
   const fate = (outcome: 'ok' | 'fail' | 'unknown' | 'open', entries: EntryStory[], call = 'put') => {
     const of = {
       operation: { call, outcome, invokedNs: 0, completedNs: 36.1e6 },
@@ -78,14 +78,16 @@ describe('the fate of a client’s write', () => {
     )?.sentence;
   };
 
-  it('is whether it took effect, and whether its client knows', () => {
-    expect(fate('ok', [removed, committed])).toBe('It took effect, and its client was told after 36.1 ms.');
-    expect(fate('unknown', [committed])).toBe('It took effect, but its client was never told.');
-    expect(fate('unknown', [removed])).toBe('It took no effect.');
-    expect(fate('unknown', [story([moment('n1', 'created', 1_000)])])).toBe(
-      'It may still take effect: a node has it.',
+  it('says whether it took effect and whether the client knows', () => {
+    expect(fate('ok', [removed, committed])).toBe(
+      'It took effect, and the client got the reply after 36.1 ms.',
     );
-    expect(fate('ok', [removed])).toBe('Its client was told that it took effect, and it is not committed.');
+    expect(fate('unknown', [committed])).toBe('It took effect, but the client never got a reply.');
+    expect(fate('unknown', [removed])).toBe('It did not take effect.');
+    expect(fate('unknown', [story([moment('n1', 'created', 1_000)])])).toBe(
+      'It may still take effect, because at least one node has it.',
+    );
+    expect(fate('ok', [removed])).toBe('The client was told that it succeeded, but it is not committed.');
     expect(fate('ok', [committed, { ...committed, index: 9 }])).toMatch(
       /more than once, as entries 7 and 9\.$/,
     );
@@ -93,8 +95,8 @@ describe('the fate of a client’s write', () => {
   });
 });
 
-describe('steps that were never taken', () => {
-  it('are said once of several nodes', () => {
+describe('missing steps', () => {
+  it('are merged when several nodes miss the same step', () => {
     const { missing } = story([], ['n1', 'n3', 'n4']);
     expect(formatMissingSteps([{ node: null, text: 'never committed' }, ...missing])).toEqual([
       'never committed',

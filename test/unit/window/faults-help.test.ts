@@ -21,12 +21,12 @@ const types = faultSchema.options.map((option) => option.shape.type.value);
 /** Operator actions, which the page also documents. */
 const OPERATIONS = ['add', 'remove', 'promote', 'transfer', 'snapshot', 'campaign', 'client retry'];
 
-describe('the page of faults', () => {
-  it('has a section for every fault and every operation, and none for anything else', () => {
+describe('the help page on faults', () => {
+  it('has exactly one section for each fault and each operation', () => {
     expect([...sections.keys()].sort()).toEqual([...types, ...OPERATIONS].sort());
   });
   it.each([...types, ...OPERATIONS])(
-    'says of %s what it does, what is promised and what to look for',
+    'documents the effect of %s, its guarantee and what to look for',
     (type) => {
       const section = sections.get(type) ?? '';
       for (const part of ['**Effect.**', '**Guarantee.**', '**Look for.**'])
@@ -35,25 +35,25 @@ describe('the page of faults', () => {
   );
 });
 
-describe('the catalogue of the window', () => {
+describe('the fault catalogue', () => {
   it('offers every fault once', () => {
     expect(FAULT_CATALOGUE.map(({ type }) => type).sort()).toEqual([...types].sort());
   });
-  it('gives each a key of its own', () => {
+  it('gives each fault a unique key', () => {
     expect(new Set(FAULT_CATALOGUE.map(({ key }) => key)).size).toBe(FAULT_CATALOGUE.length);
   });
-  it.each(FAULT_CATALOGUE)('offers $type with parameters that can be injected as they stand', (entry) => {
+  it.each(FAULT_CATALOGUE)('offers $type with valid default parameters', (entry) => {
     const targets = getFaultScope(entry) === 'node' ? ['n1'] : ['n1>n2', 'n2>n1'];
     expect(draftFault(entry, targets, defaultFaultParameters(entry))).toHaveProperty(
       'fault.type',
       entry.type,
     );
   });
-  it('calls each by a name that no other has', () => {
+  it('gives each fault a unique title', () => {
     expect(new Set(FAULT_CATALOGUE.map(fullFaultTitle)).size).toBe(FAULT_CATALOGUE.length);
     expect(FAULT_GROUPS.every((group) => FAULT_CATALOGUE.some((one) => one.group === group))).toBe(true);
   });
-  it('says which parameter is wrong in the words of the model', () => {
+  it('reports an invalid parameter with the message from the schema', () => {
     const delay = FAULT_CATALOGUE.find(({ type }) => type === 'delay');
     if (!delay) throw new Error('no delay');
     const parameters = { delay: { kind: 'fixed', ms: -5 } };
@@ -65,7 +65,7 @@ describe('the catalogue of the window', () => {
       flaw: 'Choose at least one link.',
     });
   });
-  it('asks for a length only where a fault has one', () => {
+  it('asks for a duration only if the fault has one', () => {
     const without = FAULT_CATALOGUE.filter(({ type }) => !acceptsDuration(type)).map(({ type }) => type);
     expect(without).toContain('kill');
     expect(without).toContain('clock-step');

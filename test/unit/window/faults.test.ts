@@ -27,26 +27,26 @@ import { node } from './fake-lab.ts';
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 describe('dragging a node', () => {
-  it('away from a whole cluster leaves it alone', () => {
+  it('away from a connected cluster isolates it', () => {
     const after = regroup([FIVE], 'n1', { kind: 'alone' });
     expect(formatGroups(after)).toBe('n1 | n2 n3 n4 n5');
     expect(partitionFromGroups(after, FIVE).links).toHaveLength(8);
   });
-  it('onto another of its group takes both apart', () => {
+  it('onto another node of its group puts both in a new group', () => {
     expect(formatGroups(regroup([FIVE], 'n1', { kind: 'apart', with: 'n4' }))).toBe('n1 n4 | n2 n3 n5');
   });
-  it('into another group joins it, and out of the last one makes the cluster whole', () => {
+  it('into another group joins that group, and heals the partition if only one group remains', () => {
     const divided = [['n1'], ['n2', 'n3', 'n4', 'n5']];
     expect(formatGroups(regroup(divided, 'n2', { kind: 'group', with: 'n1' }))).toBe('n1 n2 | n3 n4 n5');
     expect(regroup(divided, 'n1', { kind: 'group', with: 'n3' })).toEqual([FIVE]);
   });
-  it('into the group where it is changes nothing', () => {
+  it('into its own group changes nothing', () => {
     expect(regroup([FIVE], 'n1', { kind: 'group', with: 'n2' })).toEqual([FIVE]);
   });
 });
 
 describe('a partition', () => {
-  it('is read back from the links that it cuts', () => {
+  it('is reconstructed from its blocked links', () => {
     const cut = partitionFromGroups(
       [
         ['n1', 'n2'],
@@ -60,7 +60,7 @@ describe('a partition', () => {
       ['n3', 'n4', 'n5'],
     ]);
   });
-  it('says before it is made who can still decide', () => {
+  it('previews which nodes will keep a quorum', () => {
     const say = (links: string[]): string => describePartition({ links, shape: '' }, FIVE, FIVE);
     expect(say(partitionFromPreset('halves', FIVE, 'n4').links)).toBe(
       'Cuts 12 links; n2, n3, n5 keep the quorum.',
@@ -76,7 +76,7 @@ describe('a partition', () => {
       'Cuts 4 links; every node can still be reached through others.',
     );
   });
-  it('halves with the leader in the minority, a ring in which each hears a majority', () => {
+  it('has presets for halves with the leader in the minority, and for a ring in which each node reaches a majority', () => {
     expect(partitionFromPreset('halves', FIVE, 'n4').shape).toBe('n1 n4 | n2 n3 n5');
     const ring = new Set(partitionFromPreset('majority-ring', FIVE, 'n1').links);
     for (const to of FIVE)
@@ -90,7 +90,7 @@ describe('a partition', () => {
 describe('a fault', () => {
   const title = (type: string, targets: string[], parameters: object = {}): string =>
     faultTitle({ type, targets, parameters });
-  it('is named with its measure and its targets', () => {
+  it('is named with its parameters and targets', () => {
     expect(
       title('delay', ['n3>n4', 'n4>n3'], { delay: { kind: 'normal', meanMs: 200, deviationMs: 40 } }),
     ).toBe('delay 200 ± 40 ms n3 ⇄ n4');
@@ -103,23 +103,23 @@ describe('a fault', () => {
     expect(title('clock-drift', ['n3'], { rate: 0.5 })).toBe('clock drift 0.5 × n3');
     expect(title('partition', ['n1>n2'], { shape: 'n1 | n2 n3' })).toBe('partition n1 | n2 n3');
   });
-  it('of a foreign trace is named by what is understood of it', () => {
+  it('from an external trace is named after the fields that are recognized', () => {
     expect(title('partition', ['n1>n2'])).toBe('partition n1 → n2');
     expect(describeFaultEffect({ type: 'delay', parameters: { delay: 7, share: 'x' } })).toBe('delay');
   });
 });
 
-describe('a link on the topology', () => {
+describe('a link in the topology view', () => {
   const layout = layoutTopology(2, { width: 900, height: 600 }, 16);
   const links = placeLinks(['n1', 'n2'], layout, 16);
-  it('is the direction nearest to the pointer, within reach', () => {
+  it('is picked as the direction nearest to the pointer, within a maximum distance', () => {
     for (const { name, line } of links) {
       const middle = { x: (line.from.x + line.to.x) / 2, y: (line.from.y + line.to.y) / 2 };
       expect(linkAt(links, middle, 16)).toBe(name);
     }
     expect(linkAt(links, { x: 5, y: 5 }, 16)).toBeNull();
   });
-  it('shows what acts on it and what it holds', () => {
+  it('shows its active faults and the number of held messages', () => {
     const held = { id: 'n1/1/9', from: 'n1', type: 'AppendEntries', term: 2, sinceNs: 5 };
     const found = collectLinkFaults(
       [
@@ -134,7 +134,7 @@ describe('a link on the topology', () => {
   });
 });
 
-describe('a cluster that is frozen', () => {
+describe('a frozen cluster', () => {
   const freeze = (id: string, of: string) => ({
     id,
     type: 'clock-freeze',
@@ -145,12 +145,12 @@ describe('a cluster that is frozen', () => {
   const hold = { id: 'f3', type: 'hold', targets: ['n1>n2', 'n2>n1'], parameters: {}, startedNs: 0 };
   const nodes = [node('n1'), node('n2'), node('n3', { status: 'killed' })];
 
-  it('is one in which every clock that runs stands still and messages are held', () => {
+  it('is one in which the clocks of all running nodes are frozen and all messages are held', () => {
     expect(isClusterFrozen(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2'), hold])).toBe(true);
     expect(isClusterFrozen(nodes, [freeze('f1', 'n1'), hold])).toBe(false);
     expect(isClusterFrozen(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2')])).toBe(false);
   });
-  it('is none while only some messages are held, or some links are open', () => {
+  it('is not reported if only some message types or some links are held', () => {
     const frozen = [freeze('f1', 'n1'), freeze('f2', 'n2')];
     const votes = { ...hold, parameters: { messages: ['RequestVote'] } };
     expect(isClusterFrozen(nodes, [...frozen, votes])).toBe(false);
@@ -162,17 +162,17 @@ describe('a cluster that is frozen', () => {
       'f3',
     ]);
   });
-  it('is one thing to mend, beside what else is broken', () => {
+  it('is listed as a single problem, next to any others', () => {
     const list = listActiveProblems(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2'), hold]);
     expect(list.map(({ text, remedy }) => [text, remedy?.command])).toEqual([
       ['n3 killed', { kind: 'restart', node: 'n3' }],
-      ['frozen, step by step', { kind: 'stepping', on: false }],
+      ['frozen (step by step)', { kind: 'stepping', on: false }],
     ]);
   });
 });
 
-describe('a fault that lasts for a time', () => {
-  it('says until when', () => {
+describe('a fault with a duration', () => {
+  it('shows when it ends', () => {
     const loss = {
       id: 'f1',
       type: 'loss',

@@ -91,7 +91,7 @@ const DELIVER = detail(
   8,
   2_001,
   { kind: 'deliver', message: SENT.id, from: 'n1', type: 'AppendEntries', term: 1 },
-  'n2 takes it in',
+  'n2 processes it',
 );
 
 let lab: FakeLab;
@@ -111,12 +111,12 @@ afterEach(() => {
 
 function command(id: string): { state: boolean | string; run: () => unknown } {
   const found = followingCommands().find((candidate) => candidate.id === id);
-  if (!found) throw new Error(`there is no command ${id}`);
+  if (!found) throw new Error(`unknown command ${id}`);
   return { state: found.when?.() ?? true, run: found.run };
 }
 
-describe('an entry that is followed', () => {
-  it('gives the drawing its messages and marked moments, and the list what is missing', async () => {
+describe('a followed entry', () => {
+  it('provides its messages and marked steps for drawing, and lists its missing steps', async () => {
     const following = useFollowingStore();
     await following.follow({ kind: 'entry', index: 7, term: null });
     expect(following.followed).toMatchObject({
@@ -136,7 +136,7 @@ describe('an entry that is followed', () => {
     expect(useAnnouncer().text).toBe('Following: Entry 7 of term 2.');
   });
 
-  it('goes through the ballots of Paxos, each with who proposed it and who accepted it', () => {
+  it('shows each Paxos ballot with its proposer and acceptors', () => {
     const story: EntryStory = {
       ...{ ...ENTRY, term: 103 },
       moments: [
@@ -155,14 +155,14 @@ describe('an entry that is followed', () => {
     expect(title).toBe('Slot 7 of ballot 1.n3');
     expect(moments.map(({ node, label, tone }) => `${node} ${label} (${tone})`)).toEqual([
       'n3 proposed in 1.n3 (begun)',
-      'n1 proposed again in 2.n1 (begun)',
+      'n1 re-proposed in 2.n1 (begun)',
       'n2 accepted in 2.n1 (plain)',
       'n1 chosen (ok)',
-      'n3 taught as chosen (ok)',
+      'n3 learned from a peer (ok)',
     ]);
   });
 
-  it('is walked step by step both ways, and stays followed meanwhile', async () => {
+  it('can be stepped through in both directions, and stays followed', async () => {
     const following = useFollowingStore();
     const cursor = useCursorStore();
     await following.follow({ kind: 'entry', index: 7, term: 2 });
@@ -176,7 +176,7 @@ describe('an entry that is followed', () => {
     expect(following.followed?.title).toBe('Entry 7 of term 2');
   });
 
-  it('goes back to the moment before the cursor where it stands between two', async () => {
+  it('moves to the adjacent step when the cursor is between two steps', async () => {
     const following = useFollowingStore();
     await following.follow({ kind: 'entry', index: 7, term: 2 });
     useCursorStore().seek(2_500);
@@ -187,21 +187,21 @@ describe('an entry that is followed', () => {
     expect(useCursorStore().atNs).toBe(3_000);
   });
 
-  it('that nobody held says so', async () => {
+  it('reports an error if no node ever had it', async () => {
     const following = useFollowingStore();
     await following.follow({ kind: 'entry', index: 99, term: 3 });
     expect(following.followed).toBeNull();
     expect(following.error).toBe('Entry 99 of term 3 is not in this trace.');
   });
 
-  it('is let go of with its run', async () => {
+  it('is no longer followed when another run opens', async () => {
     await useFollowingStore().follow({ kind: 'entry', index: 7, term: 2 });
     await useRunStore().open(OTHER_RUN);
     expect(useFollowingStore().target).toBeNull();
     expect(useFollowingStore().followed).toBeNull();
   });
 
-  it('is shown on a live run, however long the trace takes to answer', async () => {
+  it('is shown for a live run even if the query is slow', async () => {
     lab.setRuns(summary({ status: 'live', durationNs: 0 }));
     await settle();
     const answers: ((story: typeof ENTRY) => void)[] = [];
@@ -214,7 +214,7 @@ describe('an entry that is followed', () => {
     expect(useAnnouncer().text).toBe('Following: Entry 7 of term 2.');
   });
 
-  it('is looked at again while its run goes on', async () => {
+  it('is refreshed while its run is live', async () => {
     await useFollowingStore().follow({ kind: 'entry', index: 7, term: 2 });
     lab.setRuns(summary({ status: 'live', durationNs: 0 }));
     lab.onQuery('entryStory', () => ({ ...ENTRY, missing: [] }));
@@ -230,8 +230,8 @@ describe('an entry that is followed', () => {
   });
 });
 
-describe('cause and effects', () => {
-  it('are pinned by C and let go of by C', async () => {
+describe('causes and effects', () => {
+  it('are pinned and unpinned with the same command', async () => {
     const following = useFollowingStore();
     expect(command('follow.pin').state).toBe('select a message, an event or an operation first.');
     useSelectionStore().select('message', SENT.id);
@@ -249,7 +249,7 @@ describe('cause and effects', () => {
     expect(following.followed).toBeNull();
   });
 
-  it('are walked to from whatever is selected: the cause, and what is taken in rather than that it arrived', async () => {
+  it('can be navigated from the selection, going to the delivery of a message rather than its arrival', async () => {
     const following = useFollowingStore();
     useSelectionStore().select('message', SENT.id);
     await following.walk('effect');
@@ -260,18 +260,18 @@ describe('cause and effects', () => {
     expect(useSelectionStore().item).toEqual({ kind: 'event', id: FIRED.id });
   });
 
-  it('say when there is nothing further', async () => {
+  it('report when there is no further cause or effect', async () => {
     lab.onQuery('chain', () => ({ causes: [FIRED], effects: [], messages: [] }));
     useSelectionStore().select('event', FIRED.id);
     await useFollowingStore().walk('cause');
-    expect(useAnnouncer().text).toBe('Nothing recorded led to it.');
+    expect(useAnnouncer().text).toBe('No cause was recorded.');
     await useFollowingStore().walk('effect');
-    expect(useAnnouncer().text).toBe('Nothing recorded came of it.');
+    expect(useAnnouncer().text).toBe('No effect was recorded.');
   });
 });
 
-describe('what is followed, in words', () => {
-  it('is read back from how links name it', () => {
+describe('the follow target', () => {
+  it('round-trips through its link format', () => {
     for (const text of ['entry:1353@5', 'entry:7', 'operation:c1/7', 'message:n3/1/204']) {
       const target = parseFollowTarget(text);
       expect(target && formatFollowTarget(target)).toBe(text);

@@ -8,8 +8,8 @@ beforeEach(() => ({ lab } = openWindow()));
 
 const run = (protocol: string) => ({ runId: RUN, title: 'A run', protocol });
 
-describe('handing a run over', () => {
-  it('offers the formats that can tell of its protocol', () => {
+describe('exporting a run', () => {
+  it('offers the formats that support its protocol', () => {
     const exchange = useExchangeStore();
     const offered = (): string[] => exchange.formats.map(({ format }) => format);
     exchange.open(run('raft'));
@@ -20,7 +20,7 @@ describe('handing a run over', () => {
     expect(exchange.format).toBe('ndjson');
   });
 
-  it('gives the trace itself unless said otherwise, and shows the file in its folder', async () => {
+  it('exports the trace file by default, and can show it in its folder', async () => {
     const answer = { name: 'a-run.qlab', bytes: 9, events: 3, download: null, shownAs: 'that-file' };
     lab.on('exportTrace', () => answer);
     lab.on('showExport', () => {

@@ -45,35 +45,50 @@ const heartbeat = {
   entries: { count: 0, first: null, last: null, terms: [] },
 };
 
-describe('what a held message would do', () => {
+describe('the predicted effect of a held message', () => {
   it.each([
     ['RequestVote', { lastLogIndex: 6, lastLogTerm: 2 }, {}, 'n2 votes for n1'],
-    ['RequestVote', { lastLogIndex: 9, lastLogTerm: 1 }, {}, 'n2 refuses: its log is newer than n1’s was'],
+    [
+      'RequestVote',
+      { lastLogIndex: 9, lastLogTerm: 1 },
+      {},
+      'n2 denies its vote: its log is more up to date than n1’s',
+    ],
     [
       'RequestVote',
       { lastLogIndex: 6, lastLogTerm: 2 },
       { votedFor: 'n3' },
-      'n2 refuses: it has voted for n3',
+      'n2 denies its vote: it has already voted for n3',
     ],
-    ['RequestVote', { lastLogIndex: 6, lastLogTerm: 2 }, { term: 4 }, 'n2 refuses: it is in term 4'],
-    ['RequestVoteReply', { granted: true }, {}, 'n2 has the vote of n1'],
+    [
+      'RequestVote',
+      { lastLogIndex: 6, lastLogTerm: 2 },
+      { term: 4 },
+      'n2 rejects it: it is already in term 4',
+    ],
+    ['RequestVoteReply', { granted: true }, {}, 'n2 gets n1’s vote'],
     ['AppendEntries', carrying(7, 9, 3), {}, 'n2 appends entries 7 to 9'],
-    ['AppendEntries', carrying(5, 5, 3), {}, 'n2 replaces what it has with entry 5'],
+    ['AppendEntries', carrying(5, 5, 3), {}, 'n2 replaces its conflicting entries with entry 5'],
     ['AppendEntries', carrying(5, 6, 2), {}, 'n2 has entries 5 to 6 already'],
-    ['AppendEntries', carrying(9, 9, 3), {}, 'n2 refuses: it lacks entry 7'],
-    ['AppendEntries', heartbeat, {}, 'n2 hears that n1 leads'],
-    ['AppendEntries', { ...heartbeat, leaderCommit: 9 }, {}, 'n2 learns that all up to entry 6 is committed'],
-    ['AppendEntriesReply', { success: true, matchIndex: 9 }, {}, 'n2 learns that n1 has all up to entry 9'],
-  ])('is said of %s %j', (type, body, changed, words) => {
+    ['AppendEntries', carrying(9, 9, 3), {}, 'n2 rejects it: it is missing entry 7'],
+    ['AppendEntries', heartbeat, {}, 'n2 learns that n1 is the leader'],
+    ['AppendEntries', { ...heartbeat, leaderCommit: 9 }, {}, 'n2 learns that entries up to 6 are committed'],
+    [
+      'AppendEntriesReply',
+      { success: true, matchIndex: 9 },
+      {},
+      'n2 learns that n1’s log matches up to entry 9',
+    ],
+  ])('is described for %s %j', (type, body, changed, words) => {
     expect(predictDeliveryEffect(message(type, body), { ...receiver, ...changed })).toBe(words);
   });
 
-  it.each(['paxos', 'basic-paxos'])('is said in the words of %s', (protocol) => {
+  it.each(['paxos', 'basic-paxos'])('uses the vocabulary of %s', (protocol) => {
     const to = { ...receiver, term: 302 };
     const said = (type: string, body: object, term: number): string =>
       predictDeliveryEffect(message(type, body, { term }), to, protocol);
     expect(said('Prepare', { from: 1 }, 401)).toBe('n2 promises ballot 4.n1');
-    expect(said('Prepare', { from: 1 }, 201)).toBe('n2 refuses: it has promised ballot 3.n2');
+    expect(said('Prepare', { from: 1 }, 201)).toBe('n2 rejects it: it has promised ballot 3.n2');
     expect(said('Accept', carrying(7, 7, 401), 401)).toBe('n2 accepts slot 7 in ballot 4.n1');
     // The inspector's other texts use the protocol's vocabulary too.
     expect(messageBodyFacts(message('Prepare', { from: 1 }, { term: 401 }), protocol)).toEqual([
@@ -107,12 +122,12 @@ describe('held messages', () => {
         `${link}: ${rows.map((row) => row.messages.map(({ id }) => id).join('+')).join(' ')}`,
     );
 
-  it('stand link by link, with heartbeats folded where the trace has told that they are some', () => {
+  it('are grouped by link, and those known to be heartbeats are collapsed', () => {
     expect(shown([])).toEqual(['n1>n2: a+e c d', 'n1>n3: b']);
     expect(shown(['n1>n2'])).toEqual(['n1>n2: a c d e', 'n1>n3: b']);
   });
 
-  it('keep their place when others are delivered or come', () => {
+  it('keep their position when other messages are delivered or arrive', () => {
     const told = (links: readonly HeldLink[]): string[] =>
       links.map(
         ({ link, rows }) =>

@@ -22,7 +22,7 @@ function beMadeOfLogs(): void {
     };
 }
 
-it('shows the time of day, as other logs do, until somebody wants another', () => {
+it('shows wall-clock time, as the logs do, until the user selects another ruler mode', () => {
   const timeline = useTimelineStore();
   expect(timeline.rulerMode).toBe('absolute');
   beMadeOfLogs();
@@ -36,5 +36,5 @@ it('cannot be forked, and says why', () => {
   const [fork] = forkCommands();
   expect(fork?.when?.()).toBe(true);
   beMadeOfLogs();
-  expect(fork?.when?.()).toMatch(/^this run was imported/);
+  expect(fork?.when?.()).toMatch(/^an imported run cannot be forked/);
 });

@@ -60,7 +60,7 @@ ${[...steps, '{ after: 700ms, end: run }'].map((step) => `  - ${step}`).join('\n
 }
 
 it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
-  'seed %i: the trace keeps the order of events, and everything agrees on leaderless time',
+  'seed %i: the trace preserves the event order, and all sources agree on the leaderless time',
   async (seed) => {
     const folder = mkdtempSync(path.join(tmpdir(), 'instant-faults-'));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

@@ -6,7 +6,7 @@ import { openWindow } from './fake-lab.ts';
 
 const root = path.resolve(import.meta.dirname, '../../../src-renderer');
 
-it('no key means two things wherever one is', async () => {
+it('binds no key to two global commands', async () => {
   openWindow();
   // App.vue defines the global commands. A view can add its own keys, which apply only in that view.
   const everywhere = readFileSync(path.join(root, 'App.vue'), 'utf8');

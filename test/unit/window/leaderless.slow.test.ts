@@ -31,13 +31,13 @@ const WAYS: [name: string, steps: string, lasts: { atLeast: number; atMost: numb
   ['a pause', 'pause: $old', { atLeast: 150, atMost: 900 }, true],
   ['a partition', `partition: ${CUT_OFF}`, { atLeast: 150, atMost: 900 }, true],
   [
-    'a one-way cut',
+    'a one-way partition',
     'partition: { oneWay: { from: $old, to: followers } }',
     { atLeast: 150, atMost: 900 },
     true,
   ],
   [
-    'a one-way cut that the leader noticed itself',
+    'a one-way partition that the leader detects itself',
     'partition: { oneWay: { from: followers, to: $old } }',
     { atLeast: 150, atMost: 900 },
     true,
@@ -115,7 +115,7 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
   return ms;
 }
 
-describe('leaderless time is one number everywhere', () => {
+describe('all sources report the same leaderless time', () => {
   it.each(WAYS)('after %s', async (name, steps, { atLeast, atMost }, hasElection) => {
     const told = await run(name, scenarioOf(steps));
     const ms = agreed(told);
@@ -124,14 +124,14 @@ describe('leaderless time is one number everywhere', () => {
     expect(ms).toBeLessThan(atMost);
   });
 
-  it('after a kill that was armed long before: it counts from the death, not from the arming', async () => {
+  it('after a kill that was armed much earlier, counting from the crash and not from the arming', async () => {
     const told = await run('armed', scenarioOf('kill: { node: $old, at: append-before-write, nth: 100 }'));
     expect(agreed(told)).toBeLessThan(900);
     const waited = (told.leaderless[0]?.fromNs ?? 0) - (told.faults[0]?.fromNs ?? Infinity);
     expect(waited).toBeGreaterThan(200e6);
   });
 
-  it('after a member came back with a higher term: it counts from when the leader stepped down', async () => {
+  it('after a member rejoins with a higher term, counting from when the leader steps down', async () => {
     const text = scenarioOf('partition: { isolate: $other }\n    for: 1s\n    as: cut');
     const told = await run('returning', text);
     expect(agreed(told)).toBeLessThan(900);

@@ -24,15 +24,15 @@ const WINDOW: LogWindow = {
 };
 const INDEXES = [4, 5, 6, 7];
 
-describe('the logs of all nodes', () => {
-  it('mark what each node knows to be committed, and the last entry it has applied', () => {
+describe('the log matrix', () => {
+  it('marks the entries that each node knows to be committed, and its last applied entry', () => {
     const [first] = buildMatrixRows(WINDOW, INDEXES);
     expect(first?.cells.map(({ committed }) => committed)).toEqual([true, true, true, false]);
     expect(first?.cells.find(({ commitMark }) => commitMark)?.index).toBe(6);
     expect(first?.cells.find(({ appliedMark }) => appliedMark)?.index).toBe(5);
   });
 
-  it('say of each entry its term, what it holds and how far it has come', () => {
+  it('shows the term, command and state of each entry', () => {
     const [first, second] = buildMatrixRows(WINDOW, INDEXES);
     expect(first?.cells.map(({ title }) => title)).toEqual([
       'n1, entry 4 of term 1 (committed, applied)',
@@ -47,7 +47,7 @@ describe('the logs of all nodes', () => {
     expect(second?.snapshot?.columns).toBe(2);
   });
 
-  it('are walked with arrow keys, past what is empty', () => {
+  it('can be navigated with the arrow keys, skipping empty cells', () => {
     const logs = buildMatrixRows(WINDOW, INDEXES);
     expect(findAdjacentCell('ArrowRight', logs, 'n1', 5)).toEqual({ node: 'n1', index: 6 });
     expect(findAdjacentCell('ArrowDown', logs, 'n1', 6)).toEqual({ node: 'n2', index: 6 });
@@ -85,7 +85,7 @@ const SLOTS: LogWindow = {
   commands: ['put lamp on', 'delete lamp', 'no-op', 'put door shut'],
 };
 
-describe('the slots of Paxos', () => {
+describe('Paxos slots', () => {
   const words = getVocabulary('paxos');
   const rows = buildMatrixRows(
     SLOTS,
@@ -95,12 +95,12 @@ describe('the slots of Paxos', () => {
   const marked = (of: (cell: MatrixCell) => boolean): number[][] =>
     rows.map(({ cells }) => cells.filter(of).map(({ index }) => index));
 
-  it('are solid where the node knows them as chosen, whatever it lacks before them', () => {
+  it('are solid if the node knows that they are chosen, even after a hole', () => {
     expect(marked(({ committed }) => committed)).toEqual([[1, 2], [1, 3], []]);
     expect(marked(({ hole }) => hole)).toEqual([[], [2], []]);
   });
 
-  it('have a ring where a value is chosen and the node does not know, and a tick where it promised more', () => {
+  it('have a ring if the node does not know that a value is chosen, and a tick if it has since promised a higher ballot', () => {
     expect(marked(({ unknownHere }) => unknownHere)).toEqual([[3], [2], [1, 2, 3]]);
     expect(marked(({ outbid }) => outbid)).toEqual([[], [], []]);
     const older = SLOTS.nodes.map((node) => ({ ...node, promise: 302 }));
@@ -111,7 +111,7 @@ describe('the slots of Paxos', () => {
     );
   });
 
-  it('say the same in their titles', () => {
+  it('describe the same states in their tooltips', () => {
     expect(rows.map(({ cells }) => cells.map(({ title }) => title))).toEqual([
       [
         'n1, slot 1 of ballot 1.n3: put lamp on (chosen, applied)',
@@ -134,7 +134,7 @@ describe('the slots of Paxos', () => {
     ]);
   });
 
-  it('have what is chosen at their foot, short enough for a column', () => {
+  it('show the chosen value in the footer, shortened to fit the column', () => {
     expect([0, 1, 2, 3].map((at) => chosenValue(SLOTS, at)?.short)).toEqual([
       'on',
       'delete',
@@ -145,7 +145,7 @@ describe('the slots of Paxos', () => {
     expect(chosenValue(filled, 0)?.short).toBe('c1/34');
   });
 
-  it('are told in words, the newest first', () => {
+  it('are described in text, newest first', () => {
     const told = describeSlots(SLOTS, rows, [1, 2, 3, 4, 5], words);
     expect(told.map(({ index, value, term }) => [index, value, term])).toEqual([
       [4, 'none yet', 201],
