@@ -1,4 +1,4 @@
-/** What the window says of members, snapshots, leases, transfers and reads. */
+/** Tests how the window shows membership, snapshots, leases, leadership transfers and reads. */
 import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createSSRApp } from 'vue';
@@ -76,7 +76,7 @@ function render(component: Component, props: Record<string, unknown>): Promise<s
   return renderToString(createSSRApp(component, props));
 }
 
-/** What a reader would see of it. */
+/** Returns the visible text of an HTML string. */
 function textOf(html: string): string {
   return html
     .replace(/<!--.*?-->/g, '')

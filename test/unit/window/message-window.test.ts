@@ -60,7 +60,8 @@ describe('messages under way while a saved trace plays', () => {
     const messages = scope.run(useMessagesInFlight);
     const cursor = useCursorStore();
     cursor.setRate(rate);
-    // Early in a message's flight forwards, late in it backwards: 400 ms of the watcher's time.
+    // An animation lasts 400 ms of wall-clock time. Start near its beginning when playing forwards, and near
+    // its end when playing backwards.
     cursor.seek(4_000 * MS + 400 * MS * rate * (direction > 0 ? 0.05 : 0.95));
     cursor.play(direction);
     await settle();

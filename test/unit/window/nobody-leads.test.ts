@@ -1,4 +1,4 @@
-/** What the window says of a run in which nobody leads. */
+/** Tests how the window describes a run of basic Paxos, which has no leader. */
 import { expect, it } from 'vitest';
 import { getVocabulary } from '../../../src-main/api/index.ts';
 import { nodeFacts } from '../../../src-renderer/wording/node-facts.ts';

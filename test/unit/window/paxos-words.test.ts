@@ -58,7 +58,7 @@ describe('a slot to be followed', () => {
   it('is named by its ballot, if it must be', () => {
     expect(parseEntryTarget('1353@5.n2', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: 502 });
     expect(parseEntryTarget('1353', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: null });
-    // Several ballots have this round.
+    // A round alone is ambiguous, because several ballots share it.
     expect(parseEntryTarget('1353@5', PAXOS)).toBeNull();
     expect(parseEntryTarget('1353@5.n2')).toBeNull();
   });

@@ -1,4 +1,4 @@
-/** Colours that tests of drawings tell apart. */
+/** A distinct value for each colour token, so that drawing tests can tell them apart. */
 import type { ColourName } from '../../../src-renderer/drawing/tokens.ts';
 
 export const colour: Record<ColourName, string> = {

@@ -213,7 +213,10 @@ describe('the cursor', () => {
       firstCommitNs: 3.02e9,
       firstCommitMs: 10,
     });
-    /** Plays until nothing moves any more; a frame that is worth 250 ms at most passes 1.25 ms of the run. */
+    /**
+     * Plays until playback stops. A frame counts for at most 250 ms, which is 1.25 ms of the run at speed
+     * 1/200.
+     */
     function playOut(cursor: { playing: boolean }): void {
       for (let frame = 0; frame < 100 && cursor.playing; frame++) frames.pass(250);
     }

@@ -1,6 +1,6 @@
-/** A canvas that keeps what is drawn on it, for tests of drawing functions. */
+/** A fake canvas that records its calls, for testing drawing functions. */
 
-/** A call, and the look that held at that moment. */
+/** A canvas call and the styles that were set at the time. */
 export interface DrawnCall {
   readonly call: string;
   readonly args: readonly unknown[];

@@ -182,7 +182,7 @@ describe('the page of a report', () => {
     });
     expect(text).not.toMatch(/<script|<img src=x|\u202e/);
     expect(text.split(escapeMarkup(HOSTILE)).length - 1).toBeGreaterThanOrEqual(8);
-    // Nothing in it runs or loads.
+    // The page must not run scripts or load resources.
     const ours = text.replaceAll(escapeMarkup(HOSTILE), '');
     expect(ours).not.toMatch(/<(script|link|iframe|object|embed|form)\b|\son\w+=|url\(|javascript:/i);
     expect(text).toContain("default-src 'none'");
@@ -240,7 +240,7 @@ describe('the page of a report', () => {
     expect(text.indexOf('id="findings"')).toBeLessThan(text.indexOf('id="elections"'));
     expect(text.match(/id="findings"/g)).toHaveLength(1);
     expect(text).toContain('the read ends');
-    // More pictures of the same rule teach nothing.
+    // Only one image per rule is included, because more would add nothing.
     expect(text.split(PIXEL).length - 1).toBe(1);
   });
 

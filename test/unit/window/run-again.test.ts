@@ -1,4 +1,7 @@
-/** A run once more with another protocol: both are compared when the second has ended, unless somebody looks elsewhere then. */
+/**
+ * Tests running a run again with another protocol. When the second run ends, the window compares the two,
+ * unless the user has moved to another view.
+ */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { RerunPlan } from '../../../src-main/api/index.ts';
 import { useRerunStore } from '../../../src-renderer/features/runs/rerun-store.ts';
@@ -28,7 +31,7 @@ beforeEach(() => {
   });
 });
 
-/** With what the dialog offers. */
+/** Runs the run again with the dialog's defaults. */
 async function runAgain(): Promise<ReturnType<typeof useRerunStore>> {
   const again = useRerunStore();
   again.begin(RUN);
@@ -106,7 +109,7 @@ describe('a simulation whose dialog is closed', () => {
     );
   });
 
-  /** While the first one is being simulated, its dialog is closed and that of another run opened. */
+  /** Starts a simulation, closes its dialog while it runs, and opens the dialog again. */
   async function closed(): Promise<{ again: ReturnType<typeof useRerunStore>; over: Promise<void> }> {
     const again = useRerunStore();
     again.begin(RUN);

@@ -1,4 +1,4 @@
-/** The verdict of a scenario, where the window speaks of its cluster. */
+/** Tests how the cluster inspector shows the verdict of a scenario. */
 import { beforeEach, expect, it } from 'vitest';
 import { createSSRApp } from 'vue';
 import { renderToString } from 'vue/server-renderer';

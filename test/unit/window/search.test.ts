@@ -77,7 +77,7 @@ describe('what is found by its name', () => {
       },
       { id: 'a.draw', title: 'Draw a cut', group: 'View', keys: [], run: kill },
     ]);
-    // Files of tests share their modules, and with them the commands.
+    // Test files share their modules, and therefore the command registry.
     onTestFinished(dispose);
     lab.setRuns(summary({ title: 'The cut of Tuesday' }));
     useRunsStore().scenarios = [

@@ -1,4 +1,4 @@
-/** The sides of a partition on the topology, and leaders that can no longer commit. */
+/** Tests how the topology view shows the sides of a partition, and which leaders can no longer commit. */
 import { describe, expect, it } from 'vitest';
 import type { ActiveFault } from '../../../src-main/api/index.ts';
 import {

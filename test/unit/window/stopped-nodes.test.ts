@@ -1,4 +1,4 @@
-/** Nodes that ended with their run: the window does not mistake them for lost ones. */
+/** The window must not mistake nodes that shut down at the end of a run for failed nodes. */
 import { beforeEach, expect, it } from 'vitest';
 import { createSSRApp } from 'vue';
 import { renderToString } from 'vue/server-renderer';

@@ -348,7 +348,7 @@ describe('the announcement of elections', () => {
     lab.push(snapshotAt(4e9, { elections: [ELECTION] }));
     await settle();
     expect(useAnnouncer().text).toBe('');
-    // Its first commit belongs to the time without a leader, and is not known yet.
+    // The leaderless time lasts until the first commit, which has not happened yet.
     const next = { ...ELECTION, number: ELECTION.number + 1, firstCommitNs: null, firstCommitMs: null };
     lab.push(snapshotAt(5e9, { elections: [ELECTION, next] }));
     await settle();
