@@ -85,8 +85,8 @@ function textOf(html: string): string {
     .trim();
 }
 
-describe('who takes part', () => {
-  it('is what the leader of the highest term goes by, else the newest that is known committed', () => {
+describe('the cluster configuration', () => {
+  it('is that of the leader with the highest term, or else the newest one known to be committed', () => {
     const old = node('n1', { role: 'leader', term: 3, configuration: inForce(NOBODY) });
     const first = inForce({ ...NOBODY, voters: ['n1', 'n2'] }, 0);
     const next = inForce({ ...NOBODY, voters: ['n1', 'n2', 'n3'] }, 7, false);
@@ -97,31 +97,31 @@ describe('who takes part', () => {
     expect(getClusterConfiguration([node('n1')])).toBeNull();
   });
 
-  it('is told of each node where its role does not tell it', () => {
+  it('adds a label to each node whose membership is not clear from its role', () => {
     const joint = inForce(JOINT);
     const words = ['n1', 'n2', 'n4', 'n5', 'n6'].map((id) => membershipLabel(node(id), joint));
-    expect(words).toEqual(['leaving', null, 'joining', null, 'no member']);
+    expect(words).toEqual(['leaving', null, 'joining', null, 'not a member']);
     expect(membershipLabel(node('n6', { lastIndex: 3 }), joint)).toBe('left');
   });
 
-  it('decides what a quorum is: a majority of both halves while joint', () => {
+  it('requires majorities of both the old and the new voters while joint', () => {
     const with_ = (...there: string[]): boolean => isQuorum(JOINT, (id) => there.includes(id));
     expect(with_('n2', 'n3')).toBe(true);
     expect(with_('n1', 'n2', 'n5')).toBe(false);
     expect(with_('n1', 'n2', 'n4')).toBe(true);
   });
 
-  it('is shown with both halves, the learners and where it comes from', async () => {
+  it('is shown with its old and new voters, its learners and its origin', async () => {
     const shown = textOf(await render(MemberList, { inForce: inForce(JOINT, 14, false) }));
     expect(shown).toContain('old voters n1 n2 n3 new voters n2 n3 n4 learners n5');
     expect(shown).toContain('entry 14, not committed yet');
-    expect(shown).toContain('a majority of the old voters and one of the new');
+    expect(shown).toContain('a majority of both the old and the new voters');
     expect(describeConfigurationOrigin(inForce(JOINT, 0))).toBe('as the cluster began');
   });
 });
 
 describe('a node', () => {
-  it('has a form of its own as a learner, a pre-candidate and a candidate', async () => {
+  it('has a distinct glyph for each role', async () => {
     const forms = await Promise.all(
       ['learner', 'pre-candidate', 'candidate', 'follower', 'leader'].map((role) =>
         render(RoleGlyph, { node: { role, status: 'running' } }),
@@ -130,7 +130,7 @@ describe('a node', () => {
     expect(new Set(forms).size).toBe(5);
   });
 
-  it('says in its box that it learns, leaves, hands over or receives a snapshot', async () => {
+  it('shows in its box that it is leaving, holds a lease, transfers leadership or receives a snapshot', async () => {
     const box = async (changes: Parameters<typeof node>[1]): Promise<string> =>
       textOf(
         await render(NodeBox, {
@@ -148,22 +148,22 @@ describe('a node', () => {
       await box({ role: 'leader', lastIndex: 10, commit: 9, lease: { sinceNs: 0, forMs: 90 } }),
     ).toContain('commit 9 · lease');
     const transfer = { to: 'n2', sinceNs: 0, asked: false };
-    expect(await box({ role: 'leader', lastIndex: 10, transfer })).toContain('hands over to n2');
+    expect(await box({ role: 'leader', lastIndex: 10, transfer })).toContain('transfer to n2');
     const incoming = { from: 'n2', index: 9, bytes: 64, total: 100 };
     expect(await box({ role: 'learner', incoming })).toContain('snapshot 64 %');
     expect(nodeDetail(node('n5', { role: 'learner', leader: 'n2' }), 0, 0)).toBe('hears n2');
     expect(nodeDetail(node('n5', { role: 'pre-candidate', votes: ['n5'] }), 0, 0)).toBe('1 promise');
   });
 
-  it('says whose log is which where it refused a vote', () => {
+  it('shows the ends of both logs if it denied a vote', () => {
     const refusedLogs = { candidate: { index: 11, term: 3 }, voter: { index: 9, term: 6 } };
     const facts = new Map(nodeFacts(node('n2', { error: 'any text', refusedLogs }), 0, false));
-    expect(facts.get('refused a vote')).toBe(
-      "the candidate's log ended with entry 11 of term 3, its own with entry 9 of term 6",
+    expect(facts.get('denied a vote')).toBe(
+      "the candidate's log ended at entry 11 (term 3), but this node's ended at entry 9 (term 6)",
     );
   });
 
-  it('tells its log, its snapshot and its lease in the inspector', () => {
+  it('shows its log, snapshot and lease in the inspector', () => {
     const facts = new Map(
       nodeFacts(
         node('n1', {
@@ -177,12 +177,12 @@ describe('a node', () => {
         false,
       ),
     );
-    expect(facts.get('log')).toBe('841 – 1,366, before that a snapshot');
+    expect(facts.get('log')).toBe('841 – 1,366, after a snapshot');
     expect(facts.get('snapshot')).toBe('of entry 860 @ term 4');
     expect(facts.get('lease')).toBe('held for 2.0 s, 812 ms each');
   });
 
-  it('shows as a leader how it sends to each of the others', async () => {
+  it('shows the replication progress of each follower if it is the leader', async () => {
     const leader = node('n1', {
       role: 'leader',
       lastIndex: 900,
@@ -201,13 +201,13 @@ describe('a node', () => {
 });
 
 describe('the timeline', () => {
-  it('tells a pre-candidacy from a candidacy by its form', () => {
+  it('draws a pre-candidate differently from a candidate', () => {
     const asks = segment({ role: 'pre-candidate', term: 4 });
     expect([getLaneShape(asks), segmentLabel(asks)]).toEqual(['pre-candidate', 'pre-candidate · term 4']);
     expect(segmentLabel(segment({ role: 'learner', term: 4 }))).toBe('learner · term 4');
   });
 
-  it('marks changes of members on the lane where they happened, and says how many fall together', () => {
+  it('marks membership changes on the node’s lane, and counts those that overlap', () => {
     const layout = layoutTimeline({ widthPx: 1_124, heightPx: 400, nodes: ['n1', 'n2'], faultRows: 1 });
     const view = { fromNs: 0, toNs: 1e9 };
     const marks = [
@@ -222,29 +222,33 @@ describe('the timeline', () => {
     if (!hit) throw new Error('nothing was hit');
     expect(tooltipText({ kind: 'mark', placed: hit }, [])).toEqual({
       title: 'n2: configuration adopted',
-      lines: ['at 0.5000 s', 'n1 adopts the configuration of entry 13: n1 n2 n3', 'and 2 more here: zoom in'],
+      lines: [
+        'at 0.5000 s',
+        'n1 adopts the configuration of entry 13: n1 n2 n3',
+        'and 2 more: zoom in to see them',
+      ],
     });
     expect(findMarkAt(placed, 520, layout.lanes[1]?.stripPx ?? 0)).toBeUndefined();
   });
 
-  it('shows what a snapshot holds as one block in the logs', () => {
+  it('shows compacted entries as one block in the log matrix', () => {
     const indexes = [836, 837, 838, 839, 840, 841, 842];
     const row = { node: 'n4', compacted: 841, snapshot: 860 };
     expect(snapshotBlock(row, indexes)).toEqual({
       columns: 6,
       text: '1–841 in a snapshot',
-      title: 'n4: entries 1 to 841 are in the log no more; its snapshot of entry 860 holds what they led to',
+      title: 'n4: entries 1 to 841 were compacted into its snapshot at entry 860',
     });
     expect(snapshotBlock({ ...row, compacted: 0, snapshot: null }, indexes)).toBeUndefined();
   });
 });
 
-describe('the messages beyond Figure 2', () => {
+describe('messages beyond Figure 2 of the Raft paper', () => {
   function detail(type: string, body: object, given: Partial<MessageDetail> = {}): MessageDetail {
     return { ...message({ from: 'n1', to: 'n4', type, term: 5 }), body, ...given };
   }
 
-  it('are drawn each in a style of its own', () => {
+  it('are each drawn in their own style', () => {
     const types = ['PreVote', 'TimeoutNow', 'InstallSnapshot', 'ReadIndex', 'AppendEntries'];
     expect(types.map((type) => getMessageStyle(message({ type })))).toEqual([
       'pre-vote',
@@ -256,16 +260,16 @@ describe('the messages beyond Figure 2', () => {
     expect(isElectionMessage(message({ type: 'TimeoutNow' }))).toBe(true);
   });
 
-  it('are named on their way for what they mean', () => {
+  it('are labelled by their meaning while in flight', () => {
     const label = (type: string, granted: boolean | null): string => flightLabel(message({ type, granted }));
     expect(label('PreVoteReply', true)).toBe('promise');
-    expect(label('PreVoteReply', false)).toBe('no promise');
+    expect(label('PreVoteReply', false)).toBe('no pre-vote');
     expect(label('InstallSnapshotReply', null)).toBe('chunk');
     expect(label('InstallSnapshotReply', true)).toBe('installed');
     expect(label('ReadIndexReply', true)).toBe('read index');
   });
 
-  it('explain themselves, with the section that they come from', () => {
+  it('are explained, with a citation of the relevant section', () => {
     const chunk = detail('InstallSnapshot', {
       lastIndex: 840,
       lastTerm: 4,
@@ -277,7 +281,7 @@ describe('the messages beyond Figure 2', () => {
       round: 7,
     });
     expect(messageBodyFacts(chunk)).toEqual([
-      { name: 'snapshot of', value: '840 @ term 4' },
+      { name: 'snapshot at', value: '840 @ term 4' },
       { name: 'bytes', value: '262,144 – 362,144 of 400,000' },
       { name: 'members', value: 'n1 n2' },
       { name: 'round', value: '7' },
@@ -285,7 +289,7 @@ describe('the messages beyond Figure 2', () => {
     expect(explainMessage(chunk, [])).toMatchObject({ sections: ['7'], dissertation: ['5.1'] });
     expect(explainMessage(detail('TimeoutNow', {}), [])).toMatchObject({ dissertation: ['3.10'] });
     const promise = explainMessage(detail('PreVoteReply', { granted: true }), []);
-    expect(promise.text).toContain('a promise binds nobody');
+    expect(promise.text).toContain('A pre-vote is not binding');
     const refused = explainMessage(
       detail('ReadIndexReply', { context: 3, index: null, reason: 'n1 does not lead' }),
       [],
@@ -323,7 +327,7 @@ describe('commands', () => {
     disposers.push(defineCommands(clusterCommands()));
   }
 
-  it('hand the leadership to a voter, and say why not to others', async () => {
+  it('transfer leadership to a voter, and explain why other nodes are not eligible', async () => {
     await openLive();
     const selection = useSelectionStore();
     selection.select('node', 'n2');
@@ -331,13 +335,13 @@ describe('commands', () => {
     await settle();
     expect(sent()).toMatchObject({ command: { kind: 'transfer', node: 'n2' } });
     selection.select('node', 'n3');
-    expect(commandState('cluster.transfer')).toBe('n3 has no vote.');
-    expect(commandState('cluster.campaign')).toBe('n3 has no vote, so it cannot stand for election.');
+    expect(commandState('cluster.transfer')).toBe('n3 is not a voter.');
+    expect(commandState('cluster.campaign')).toBe('n3 is not a voter, so it cannot start an election.');
     selection.select('node', 'n1');
-    expect(commandState('cluster.transfer')).toBe('n1 leads already.');
+    expect(commandState('cluster.transfer')).toBe('n1 is already the leader.');
   });
 
-  it('take a snapshot where something was applied since the last', async () => {
+  it('take a snapshot only if the node has applied entries since its last one', async () => {
     await openLive();
     const selection = useSelectionStore();
     selection.select('node', 'n1');
@@ -345,10 +349,12 @@ describe('commands', () => {
     await settle();
     expect(sent()).toMatchObject({ command: { kind: 'snapshot', node: 'n1' } });
     selection.select('node', 'n2');
-    expect(commandState('cluster.snapshot')).toBe('n2 has applied nothing since its snapshot of entry 9.');
+    expect(commandState('cluster.snapshot')).toBe(
+      'n2 has not applied anything since its snapshot at entry 9.',
+    );
   });
 
-  it('pass the door of the lab', () => {
+  it('pass the lab’s API validation', () => {
     const execute = (command: object): unknown => parseCall('execute', { runId: RUN, command }).params;
     const changes = [{ kind: 'add-learner', node: 'n4' }];
     for (const command of [
@@ -364,7 +370,7 @@ describe('commands', () => {
 });
 
 describe('a fault on links', () => {
-  it('is named by what its links are together, however many', () => {
+  it('summarizes its links, however many there are', () => {
     expect(formatFaultTargets(['n1', 'n2'])).toBe('n1, n2');
     expect(formatFaultTargets(['n1>n2'])).toBe('n1 → n2');
     expect(formatFaultTargets(['n2>n1', 'n1>n2'])).toBe('n1 ⇄ n2');
@@ -376,7 +382,7 @@ describe('a fault on links', () => {
 });
 
 describe('a read in the console', () => {
-  it('says how it is to be made', () => {
+  it('accepts a flag for the read mode', () => {
     const read = (line: string): unknown => parseConsoleLine(line, ['n1', 'n2']);
     expect(read('get lamp --read-index')).toEqual({
       kind: 'command',
@@ -386,7 +392,7 @@ describe('a read in the console', () => {
     expect(read('get lamp --fast')).toMatchObject({ kind: 'error' });
   });
 
-  it('follows what was chosen, and its answer is labelled', async () => {
+  it('uses the selected read mode, and labels the result with it', async () => {
     lab.setRuns(summary({ status: 'live', durationNs: 0 }));
     useCursorStore();
     useClusterState();
@@ -407,7 +413,7 @@ describe('a read in the console', () => {
     console_.reads = 'lease';
     await console_.enter('get lamp');
     expect(sent()).toMatchObject({ command: { kind: 'get', key: 'lamp', read: 'lease' } });
-    expect(console_.lines.at(-1)).toMatchObject({ lead: 'on', text: 'index 9 · 1.5 ms · n2 · by the lease' });
+    expect(console_.lines.at(-1)).toMatchObject({ lead: 'on', text: 'index 9 · 1.5 ms · n2 · via lease' });
     console_.reads = 'stale';
     useSelectionStore().select('node', 'n3');
     await console_.enter('get lamp');

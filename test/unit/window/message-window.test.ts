@@ -45,7 +45,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-describe('messages under way while a saved trace plays', () => {
+describe('messages in flight during playback of a saved trace', () => {
   it.each([
     [1, 1],
     [1, -1],
@@ -55,7 +55,7 @@ describe('messages under way while a saved trace plays', () => {
     [1 / 1_000, -1],
     [10, 1],
     [10, -1],
-  ] as const)('are seen at %f times its speed, direction %i, in every frame', async (rate, direction) => {
+  ] as const)('are visible in every frame at speed %f, direction %i', async (rate, direction) => {
     const scope = effectScope();
     const messages = scope.run(useMessagesInFlight);
     const cursor = useCursorStore();
@@ -75,7 +75,7 @@ describe('messages under way while a saved trace plays', () => {
     scope.stop();
   });
 
-  it('move towards their receiver forwards, and back to their sender backwards', async () => {
+  it('move towards the receiver when playing forwards, and towards the sender when playing backwards', async () => {
     const scope = effectScope();
     const messages = scope.run(useMessagesInFlight);
     const cursor = useCursorStore();

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { numberDuplicateTitles } from '../../../src-renderer/features/runs/duplicate-titles.ts';
 import { summary } from './fake-lab.ts';
 
-it('runs of the same name are counted from the second on, in the order of their starts', () => {
+it('numbers runs with the same title by start time, from the second one on', () => {
   const [first, second] = ['2025-11-23T09:00:00.000Z', '2025-11-23T09:00:20.000Z'];
   const runs = [
     summary({ runId: 'b', startedAt: second }),

@@ -17,16 +17,16 @@ const ownBallot = {
 } as const;
 const proposer = node('n2', { role: 'proposer', term: 501, votedFor: 'n1', ownBallot });
 
-it('a node is told by its own ballot, and by no leader', () => {
-  expect(nodeDetail(proposer, 0, 0, WORDS)).toBe('outbid by 5.n1');
+it('describes a node by its own ballot, and does not mention a leader', () => {
+  expect(nodeDetail(proposer, 0, 0, WORDS)).toBe('preempted by 5.n1');
   expect(describeNodeStatus(proposer, 2e9, WORDS)).toMatch(/^proposer for /);
-  expect(nodeAriaLabel(proposer, 0, 0, null, WORDS)).toBe('n2, proposer, outbid by 5.n1');
+  expect(nodeAriaLabel(proposer, 0, 0, null, WORDS)).toBe('n2, proposer, preempted by 5.n1');
   const facts = new Map(nodeFacts(proposer, 0, false, WORDS));
-  expect(facts.get('own ballot')).toBe('4.n2 for slot 7, outbid by 5.n1');
+  expect(facts.get('own ballot')).toBe('4.n2 for slot 7, preempted by 5.n1');
   expect([...facts.keys()]).not.toContain('leader');
 });
 
-it('before the first ballot there is none, and no ballot 0', () => {
+it('mentions neither ballot 0 nor a leader before the first ballot', () => {
   const { ownBallot: _, ...idle } = node('n3', { role: 'proposer', term: 0, votedFor: null });
   const said = [
     describeNodeStatus(idle, 0, WORDS),

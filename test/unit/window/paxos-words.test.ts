@@ -26,14 +26,14 @@ function event(payload: object): TraceEvent {
 }
 
 describe('a ballot', () => {
-  it('is written with its round and whose it is', () => {
+  it('is written as its round and proposer', () => {
     const ballot = nextBallot(407, 'n2');
     expect(PAXOS.number(ballot)).toBe(`5.${proposerOf(ballot)}`);
     expect(PAXOS.number(ballot)).toBe('5.n2');
     expect(getVocabulary('raft').number(502)).toBe('502');
   });
 
-  it('stands in tables as it is written, where a term stays a number', () => {
+  it('is written the same way in table cells, where a Raft term stays a number', () => {
     expect([termToCell(PAXOS, 502), termToCell(getVocabulary('raft'), 502)]).toEqual(['5.n2', 502]);
   });
 
@@ -42,20 +42,20 @@ describe('a ballot', () => {
     expect(PAXOS.hue(502)).not.toBe(PAXOS.hue(503));
   });
 
-  it('is found by its name, or with all others of its round', () => {
+  it('can be filtered by name or by round', () => {
     expect(parseFilter('ballot:5.n2', KNOWN).filter).toEqual({ terms: [502] });
     expect(parseFilter('ballot:502', KNOWN).filter).toEqual({ terms: [502] });
     expect(parseFilter('ballot:5', KNOWN).filter?.terms).toEqual([
       501, 502, 503, 504, 505, 506, 507, 508, 509,
     ]);
     expect(parseFilter('ballot:five', KNOWN).error).toBe(
-      '“five” is no ballot; write ballot:5.n2, ballot:4.n1,5.n2 or ballot:2-5.',
+      '“five” is not a valid ballot. Use ballot:5.n2, ballot:4.n1,5.n2 or ballot:2-5.',
     );
   });
 });
 
-describe('a slot to be followed', () => {
-  it('is named by its ballot, if it must be', () => {
+describe('a slot to follow', () => {
+  it('can be qualified with a ballot', () => {
     expect(parseEntryTarget('1353@5.n2', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: 502 });
     expect(parseEntryTarget('1353', PAXOS)).toEqual({ kind: 'entry', index: 1353, term: null });
     // A round alone is ambiguous, because several ballots share it.
@@ -64,8 +64,8 @@ describe('a slot to be followed', () => {
   });
 });
 
-describe('a filter line over a run of Paxos', () => {
-  it('offers ballots instead of terms, and only messages that Paxos has', () => {
+describe('the filter line for a Paxos run', () => {
+  it('offers ballots instead of terms, and only Paxos messages', () => {
     expect(completionsAt('', 0, KNOWN).map(({ text }) => text)).toEqual([
       'node:',
       'type:',
@@ -77,7 +77,7 @@ describe('a filter line over a run of Paxos', () => {
     expect(types).not.toContain('type:PreVote');
   });
 
-  it('knows kinds of events by their names in Paxos, and by those that traces give them', () => {
+  it('accepts both the Paxos name and the trace name of an event kind', () => {
     expect(completionsAt('type:prom', 9, KNOWN).map(({ text }) => text)).toEqual([
       'type:Promise',
       'type:promised',
@@ -87,7 +87,7 @@ describe('a filter line over a run of Paxos', () => {
   });
 });
 
-describe('an event of a run of Paxos', () => {
+describe('an event of a Paxos run', () => {
   it.each([
     [
       { kind: 'role', from: 'follower', to: 'candidate', term: 301, reason: 'no leader known in ballot 203' },
@@ -111,11 +111,11 @@ describe('an event of a run of Paxos', () => {
       { kind: 'compact', to: 4, term: 201 },
       'n1 removes the slots up to 4 from its log: a snapshot holds what they led to',
     ],
-  ])('%o is told as "%s"', (payload, sentence) => {
+  ])('%o is described as "%s"', (payload, sentence) => {
     expect(describeEvent(event(payload), 'paxos')).toBe(sentence);
   });
 
-  it('has no word of Raft among its facts', () => {
+  it('uses no Raft terms in its details', () => {
     const started = { term: 202, votedFor: 'n2', lastIndex: 9, applied: 4, log: [], pid: 1 };
     const snapshot = { index: 4, term: 101, hash: 7 };
     const configuration = { voters: ['n1', 'n2'], outgoing: [], learners: [], learnersNext: [] };
@@ -128,7 +128,7 @@ describe('an event of a run of Paxos', () => {
     expect(eventFacts(role, PAXOS)).toContainEqual({ name: 'to', value: 'preparing' });
   });
 
-  it('has its ballots among its facts', () => {
+  it('lists its ballots in its details', () => {
     expect(eventFacts(event({ kind: 'accept', first: 4, last: 4, term: 201, ballot: 303 }), PAXOS)).toEqual([
       { name: 'first', value: '4' },
       { name: 'last', value: '4' },
@@ -138,7 +138,7 @@ describe('an event of a run of Paxos', () => {
   });
 });
 
-describe('a node of Paxos', () => {
+describe('a Paxos node', () => {
   const preparing: NodeState = node('n2', {
     role: 'candidate',
     term: 502,
@@ -155,7 +155,7 @@ describe('a node of Paxos', () => {
     expect([...facts.keys()].join()).not.toMatch(/vote|commit|term/);
   });
 
-  it('has a lane that says so', () => {
+  it('has lane labels that name its ballot', () => {
     const lane = {
       node: 'n2',
       fromNs: 0,
@@ -172,7 +172,7 @@ describe('a node of Paxos', () => {
   });
 });
 
-describe('a message of Paxos', () => {
+describe('a Paxos message', () => {
   const promise: MessageDetail = {
     id: 'n3/1/8',
     from: 'n3',
@@ -194,13 +194,13 @@ describe('a message of Paxos', () => {
     },
   };
 
-  it('says which slots it tells of, and cites the paper', () => {
+  it('lists the slots that it reports, and cites the paper', () => {
     expect(messageBodyFacts(promise, 'paxos')).toContainEqual({
       name: 'had accepted',
       value: 'slots 4 to 5',
     });
     const { text, sections } = explainMessage(promise, [], 'paxos');
-    expect(text).toContain('n3 promises n2 to accept nothing below ballot 5.n2');
+    expect(text).toContain('n3 promises n2 not to accept anything below ballot 5.n2');
     expect(sections).toContain('2.2');
   });
 
@@ -208,7 +208,7 @@ describe('a message of Paxos', () => {
     expect(explainMessage({ ...promise, type: 'Reject', body: {} }, [], 'paxos').sections).toEqual(['2.2']);
   });
 
-  it('says why it was refused, with ballots as people write them', () => {
+  it('explains why it was rejected, with ballots in readable form', () => {
     const refused: EventDetail = {
       id: 'n2/1/9',
       event: event({
@@ -226,7 +226,7 @@ describe('a message of Paxos', () => {
   });
 });
 
-describe('the window over a run of Paxos', () => {
+describe('the window with a Paxos run open', () => {
   let lab: FakeLab;
   beforeEach(async () => {
     ({ lab } = openWindow());
@@ -238,8 +238,8 @@ describe('the window over a run of Paxos', () => {
     vi.restoreAllMocks();
   });
 
-  it('says why Paxos takes no change of members and no transfer, and lacks what the protocol refuses', () => {
-    expect(useControlStore().lacks('transfer')).toMatch(/nobody hands over/);
+  it('explains that Paxos has no leadership transfer, and disables every command that the protocol rejects', () => {
+    expect(useControlStore().lacks('transfer')).toMatch(/Paxos has no leadership transfer/);
     expect(useControlStore().lacks('campaign')).toBeNull();
     const refused = Object.keys(PROTOCOLS.paxos.refuses ?? {});
     expect(refused).toContain('change-membership');

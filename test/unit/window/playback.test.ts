@@ -7,20 +7,20 @@ import { election } from './timeline-rows.ts';
 import { openWindow, RUN, settle, snapshotAt, summary } from './fake-lab.ts';
 import type { FakeLab, Frames } from './fake-lab.ts';
 
-describe('the arithmetic of playback', () => {
-  it('moves as much as time passed, times the rate', () => {
+describe('playback arithmetic', () => {
+  it('advances by the elapsed time multiplied by the speed', () => {
     const frame = { atNs: 1e9, direction: 1, elapsedMs: 100, endNs: 8e9 } as const;
     expect(advanceCursor({ ...frame, rate: 1 })).toEqual({ atNs: 1.1e9, met: null });
     expect(advanceCursor({ ...frame, rate: 1 / 200 })).toEqual({ atNs: 1e9 + 500_000, met: null });
     expect(advanceCursor({ ...frame, rate: 1, direction: -1 })).toEqual({ atNs: 0.9e9, met: null });
   });
 
-  it('moves by whole nanoseconds, and by one at least', () => {
+  it('advances by whole nanoseconds, and by at least one', () => {
     const moved = advanceCursor({ atNs: 5, rate: 1e-9, direction: 1, elapsedMs: 30, endNs: 100 });
     expect(moved).toEqual({ atNs: 6, met: null });
   });
 
-  it('stops at both ends and says which it met', () => {
+  it('stops at either end and reports which one it reached', () => {
     expect(advanceCursor({ atNs: 7.99e9, rate: 1, direction: 1, elapsedMs: 100, endNs: 8e9 })).toEqual({
       atNs: 8e9,
       met: 'end',
@@ -31,7 +31,7 @@ describe('the arithmetic of playback', () => {
     });
   });
 
-  it('names rates as people say them', () => {
+  it('formats and describes speeds', () => {
     expect([100, 1, 1 / 10, 1 / 200, 1 / 10_000].map(formatSpeed)).toEqual([
       '100×',
       '1×',
@@ -42,7 +42,7 @@ describe('the arithmetic of playback', () => {
     expect(describeSpeed(1 / 200)).toBe('shown 200× slower');
     expect(describeSpeed(100)).toBe('shown 100× faster');
     expect(describeSpeed(1 / 10_000)).toBe('shown 10,000× slower');
-    expect(describeSpeed(1)).toBe('as it happened');
+    expect(describeSpeed(1)).toBe('real time');
   });
 });
 
@@ -71,7 +71,7 @@ describe('the cursor', () => {
     await settle();
   }
 
-  it('follows the edge of a live run', async () => {
+  it('follows the live position of a run', async () => {
     await openLive();
     const cursor = useCursorStore();
     expect(cursor.atEdge).toBe(true);
@@ -81,7 +81,7 @@ describe('the cursor', () => {
     expect(cursor.behindNs).toBe(0);
   });
 
-  it('falls behind a live run through a slow lens, and End brings it back', async () => {
+  it('falls behind a live run at a slow speed, and can jump back to the live position', async () => {
     await openLive();
     const cursor = useCursorStore();
     cursor.setRate(1 / 200);
@@ -98,7 +98,7 @@ describe('the cursor', () => {
     expect(frames.waiting).toBe(false);
   });
 
-  it('stands still on pause while the run goes on', async () => {
+  it('stays in place when paused while the run continues', async () => {
     await openLive();
     const cursor = useCursorStore();
     cursor.pause();
@@ -107,7 +107,7 @@ describe('the cursor', () => {
     expect(cursor.behindNs).toBe(3e9);
   });
 
-  it('opens a saved trace at its start, and plays to its end, where it stops asking for frames', async () => {
+  it('opens a saved trace at its start, plays to its end, and then stops requesting frames', async () => {
     await openSaved();
     const cursor = useCursorStore();
     expect(cursor.atNs).toBe(0);
@@ -121,7 +121,7 @@ describe('the cursor', () => {
     expect(frames.waiting).toBe(false);
   });
 
-  it('plays a saved trace again from its start when it stands at its end', async () => {
+  it('restarts a saved trace when played from its end', async () => {
     await openSaved();
     const cursor = useCursorStore();
     cursor.toEdge();
@@ -130,7 +130,7 @@ describe('the cursor', () => {
     expect(cursor.atNs).toBe(0.1e9);
   });
 
-  it('skips what passed while no frame came, a hidden window for instance', async () => {
+  it('does not jump after a long gap between frames, as when the window is hidden', async () => {
     await openSaved();
     const cursor = useCursorStore();
     cursor.play();
@@ -138,7 +138,7 @@ describe('the cursor', () => {
     expect(cursor.atNs).toBe(0.25e9);
   });
 
-  it('moves with every frame through a saved trace, and no more than 30 times a second on a live run', async () => {
+  it('moves on every frame for a saved trace, and at most 30 times per second for a live run', async () => {
     await openSaved();
     const cursor = useCursorStore();
     cursor.play();
@@ -153,7 +153,7 @@ describe('the cursor', () => {
   });
 
   it.each([100, 10, 1, 1 / 10, 1 / 50, 1 / 200, 1 / 1_000, 1 / 10_000])(
-    'plays %f times as fast as it happened, forwards and backwards, and comes back to where it began',
+    'plays forwards and backwards at speed %f, and returns to its starting point',
     async (rate) => {
       await openSaved();
       const cursor = useCursorStore();
@@ -173,7 +173,7 @@ describe('the cursor', () => {
     },
   );
 
-  it('turns round while it plays', async () => {
+  it('reverses direction while playing', async () => {
     await openSaved();
     const cursor = useCursorStore();
     cursor.seek(4e9);
@@ -185,7 +185,7 @@ describe('the cursor', () => {
     expect(cursor.playing).toBe(true);
   });
 
-  it('keeps to the recording', async () => {
+  it('is clamped to the recording', async () => {
     await openSaved();
     const cursor = useCursorStore();
     cursor.seek(99e9);
@@ -194,7 +194,7 @@ describe('the cursor', () => {
     expect(cursor.atNs).toBe(0);
   });
 
-  it('stays where the run stopped when a live run becomes a trace', async () => {
+  it('stays in place when a live run stops', async () => {
     await openLive();
     lab.setRuns(summary({ status: 'complete', durationNs: 2.5e9 }));
     await settle();
@@ -221,7 +221,7 @@ describe('the cursor', () => {
       for (let frame = 0; frame < 100 && cursor.playing; frame++) frames.pass(250);
     }
 
-    it('goes slowly from its candidacy to shortly after its end, pauses there and has the speed from before', async () => {
+    it('plays slowly from the first candidacy to just after the end, then pauses and restores the speed', async () => {
       await openSaved();
       const cursor = useCursorStore();
       cursor.setRate(10);
@@ -234,7 +234,7 @@ describe('the cursor', () => {
       expect(cursor.atNs).toBeLessThan(3.04e9);
     });
 
-    it('goes on slowly after a pause, and begins anew with the same speed to come back to', async () => {
+    it('stays slow after a pause, and restores the original speed even if restarted', async () => {
       await openSaved();
       const cursor = useCursorStore();
       replayElection(crash, cursor);
@@ -247,7 +247,7 @@ describe('the cursor', () => {
       expect(cursor.rate).toBe(1);
     });
 
-    it('does so with any stretch, which is always shown slower than it happened', async () => {
+    it('can replay any time range, always slower than real time', async () => {
       await openSaved();
       const cursor = useCursorStore();
       const rates = [1e6, 3e9, 7e9].map((lastsNs) => {
@@ -259,7 +259,7 @@ describe('the cursor', () => {
       expect([cursor.rate, cursor.atNs, cursor.playing]).toEqual([1 / 2, 1e9, true]);
     });
 
-    it('is over for whoever plays from the start, or goes to the end', async () => {
+    it('ends when the user jumps to the start or the end', async () => {
       await openSaved();
       const cursor = useCursorStore();
       for (const leave of [() => cursor.seek(0), () => cursor.toEdge()]) {
@@ -270,7 +270,7 @@ describe('the cursor', () => {
       }
     });
 
-    it('ends with a recording that ends first', async () => {
+    it('stops at the end of the recording if that comes first', async () => {
       await openSaved();
       const cursor = useCursorStore();
       replayElection(
@@ -282,7 +282,7 @@ describe('the cursor', () => {
     });
   });
 
-  it('shows a recording that is opened as it happened, also the one that is open already', async () => {
+  it('resets to real-time speed when a run is opened, even the run that is already open', async () => {
     await openSaved();
     const cursor = useCursorStore();
     cursor.setRate(1 / 200);

@@ -131,8 +131,8 @@ async function page(
   return renderReportPage(data, chosen, TOKENS);
 }
 
-describe('the page of a report', () => {
-  it('shows what server logs do not record as unknown or as a bound, and lists their crashes', async () => {
+describe('the report page', () => {
+  it('shows values that server logs do not record as unknown or as bounds, and lists the crashes', async () => {
     const info = { ...(await trace()('info', {})), coverage: formatCoverage('server-logs', true) };
     const election = {
       ...{
@@ -159,15 +159,15 @@ describe('the page of a report', () => {
     expect(text).toContain('1.9000 s unknown 900 ms unknown at least 900 ms unknown unknown at least n1');
     expect(text).toContain('Unknown: the trace does not record client operations.');
     expect(text).toContain('n2 has crashed');
-    expect(text).not.toMatch(/never ended|0\.00 ms|\d B\b|Nothing was injected|No client operation/);
+    expect(text).not.toMatch(/never completed|0\.00 ms|\d B\b|No faults were injected|No client operation/);
   });
 
-  it('shows a rule that compared nothing as not exercised', async () => {
+  it('shows a rule that checked nothing as not exercised', async () => {
     const check = traceCheck(null, [rule('configuration', { checked: 0 })]);
     expect(await page({}, {}, { check })).toMatch(/Configuration<\/th>\s*<td class="muted">not exercised/);
   });
 
-  it('never takes a title, a note, a reason or a finding for markup', async () => {
+  it('escapes markup in titles, notes, reasons and findings', async () => {
     const info = (await trace()('info', {})) as object;
     const text = await page({
       info: { ...info, title: HOSTILE, status: 'truncated', statusReason: HOSTILE, scenario: HOSTILE },
@@ -189,7 +189,7 @@ describe('the page of a report', () => {
     expect(text.startsWith('<!doctype html>')).toBe(true);
   });
 
-  it('shows the marked moments in order, each with note, picture, states and a link to it', async () => {
+  it('shows bookmarks in order, each with its note, image, node states and link', async () => {
     const text = await page({
       bookmarks: { bookmarks: [bookmark(1.25e9, 'First', 'two\n  lines'), bookmark(2e9, 'Second')] },
     });
@@ -202,7 +202,7 @@ describe('the page of a report', () => {
     expect(text).toMatch(/<td class="down">\s*killed\s*<\/td>/);
   });
 
-  it('says what the run was, and the figures of its operations and messages', async () => {
+  it('describes the run, with metrics for its operations and messages', async () => {
     const text = await page();
     for (const said of ['2025-11-23 09:00:02 UTC', 'linux, one, 2 cores', 'quorum-lab 1.0.0', RUN, 'kill n2'])
       expect(text).toContain(said);
@@ -212,18 +212,18 @@ describe('the page of a report', () => {
     expect(text).not.toContain('class="warning"');
   });
 
-  it('warns of a recording that was cut off or has gaps', async () => {
+  it('warns if the recording is truncated or has gaps', async () => {
     const info = (await trace()('info', {})) as object;
     const text = await page({ info: { ...info, status: 'truncated', statusReason: 'killed', gaps: 2 } });
-    expect(text).toContain('The recording was cut off: killed.');
+    expect(text).toContain('The recording is truncated: killed.');
     expect(text).toContain('The recording has 2 gaps');
   });
 
-  it('holds the verdicts of all rules, the findings and the drawing of what has no order', async () => {
+  it('includes the verdicts of all rules, the findings and the diagram of a linearizability violation', async () => {
     const text = await page({}, {}, { check: traceCheck(staleRead()) });
     expect(text).toMatch(/Election safety<\/th>\s*<td class="holds">\s*holds/);
     expect(text).toMatch(/Linearizability<\/th>\s*<td class="violated">\s*violated/);
-    expect(text).toContain('no order from here on');
+    expect(text).toContain('no valid order from here');
     expect(text).toMatch(/<text[^>]*>\s*write off\s*<\/text/);
     expect(text).toContain(`select=operation%3Ac2%2F7`);
     const redacted = await page({}, { redacted: true }, { check: traceCheck(staleRead()) });
@@ -231,7 +231,7 @@ describe('the page of a report', () => {
     expect(redacted).not.toContain('write off');
   });
 
-  it('begins with what was found broken, in words and with a picture of the moment', async () => {
+  it('starts with the violations, each described and shown in an image', async () => {
     const stale = { rule: 'lease-and-read-index', atNs: 2e9, event: 'load/1/9', text: 'An old value.' };
     const shown = { id: 'load/1/9', text: 'the read ends', event: { kind: 'complete', atNs: 2e9 } };
     const found = [stale, { ...stale, atNs: 3e9 }].map((one) => ({ ...one, events: ['load/1/9'] }));
@@ -244,30 +244,30 @@ describe('the page of a report', () => {
     expect(text.split(PIXEL).length - 1).toBe(1);
   });
 
-  it('leaves out of what was found all that tells what clients wrote, however it was found', async () => {
+  it('redacts every finding and reason that could reveal what clients wrote', async () => {
     const telling = ['linearizability', 'lease-and-read-index', 'state-machine-safety', 'a-rule-of-tomorrow'];
     const found = [...telling, 'election-safety'].map((rule, at) => ({
       ...{ rule, atNs: at, event: null, events: [] },
       text: `${rule}: read c1.4 of door returned "4711"`,
     }));
-    const doubt = { verdict: 'unknown' as const, reason: 'of the key door not everything could be judged' };
+    const doubt = { verdict: 'unknown' as const, reason: 'key door could not be fully checked' };
     const check = traceCheck();
     const checked = { check: { ...check, linearizability: { ...check.linearizability, ...doubt } } };
     const findings = { findings: { findings: found } };
-    expect(await page(findings, {}, checked)).toMatch(/linearizability: read .* of the key door/s);
+    expect(await page(findings, {}, checked)).toMatch(/linearizability: read .* key door/s);
     const redacted = await page(findings, { redacted: true }, checked);
     for (const rule of telling) expect(redacted).not.toContain(`${rule}: read`);
-    expect(redacted).not.toContain('of the key door');
+    expect(redacted).not.toContain('key door');
     expect(redacted).toContain('election-safety: read');
   });
 
-  it('says why there are no verdicts', async () => {
+  it('explains why there are no verdicts', async () => {
     expect(await page({}, {}, { error: 'It took too much.' })).toContain(
       'The run could not be checked: It took too much.',
     );
   });
 
-  it('leaves out the sections that are not wanted, and what clients wrote', async () => {
+  it('omits deselected sections, and redacts what clients wrote', async () => {
     const invoked: EventDetail = {
       id: 'load/1/4',
       text: 'client c1 begins c1.1: put secret 42',
@@ -281,14 +281,14 @@ describe('the page of a report', () => {
     expect(await page(marked)).toContain('put lamp on');
     const redacted = await page(marked, { redacted: true });
     expect(redacted).not.toMatch(/put secret 42|put lamp on/);
-    expect(redacted).toContain('was left out');
+    expect(redacted).toContain('are redacted');
     const few = await page(marked, { sections: ['faults'] });
     expect(few.match(/<h2 id="[a-z]+">/g)).toEqual(['<h2 id="faults">']);
   });
 });
 
-describe('text in a page', () => {
-  it('is text, in content and in attributes, unless it was made as markup', () => {
+describe('text in an HTML template', () => {
+  it('is escaped in content and attributes, unless it is already markup', () => {
     const inner = html`<b>${'<i>'}</b>`;
     expect(html`<p title="${'"'}">${inner}${[1, '&']}${null}</p>`.text).toBe(
       '<p title="&quot;"><b>&lt;i&gt;</b>1&amp;</p>',
@@ -296,8 +296,8 @@ describe('text in a page', () => {
   });
 });
 
-describe('the door of the desktop', () => {
-  it('takes a report by a name that is no path', () => {
+describe('the desktop’s validation of reports', () => {
+  it('accepts a plain file name, and rejects paths and other invalid fields', () => {
     const report = { name: 'a-run-report', format: 'pdf', html: '<p>' };
     expect(parseReport(report)).toEqual(report);
     for (const wrong of [

@@ -12,7 +12,7 @@ import { useRunStore } from '../../../src-renderer/stores/run.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary, type FakeLab } from './fake-lab.ts';
 
-const LEFT_OUT = 'Left out, because Paxos does not have it: preVote.';
+const LEFT_OUT = 'Options ignored because Paxos does not have them: preVote.';
 const PLAN: RerunPlan = {
   ...{ protocol: 'paxos', profile: 'etcd', seed: 7, nodes: 3, simulated: false },
   notes: [LEFT_OUT],
@@ -47,8 +47,8 @@ async function secondEnds(): Promise<void> {
   await settle();
 }
 
-describe('a run that is run again', () => {
-  it('has the other protocol unless another choice is made, and shows what was left out', async () => {
+describe('running a run again', () => {
+  it('uses the other protocol by default, and shows which options were ignored', async () => {
     await runAgain();
     expect(lab.calls.find(({ method }) => method === 'runAgain')?.params).toMatchObject({
       runId: RUN,
@@ -58,14 +58,14 @@ describe('a run that is run again', () => {
     expect(useNoticesStore().text).toBe(LEFT_OUT);
   });
 
-  it('is compared with the first one when it has ended', async () => {
+  it('compares the two runs when the second has ended', async () => {
     await runAgain();
     await secondEnds();
     expect(useViewStore().name).toBe('compare');
     expect([useRunStore().runId, useOtherRunStore().runId]).toEqual([RUN, OTHER_RUN]);
   });
 
-  it('waits for who looks at something else meanwhile', async () => {
+  it('only offers the comparison if the user has moved to another view', async () => {
     const again = await runAgain();
     const view = useViewStore();
     view.show('home');
@@ -78,7 +78,7 @@ describe('a run that is run again', () => {
     expect(again.offered).toBeNull();
   });
 
-  it('does not begin when the other protocol cannot do what was done, and says why', async () => {
+  it('does not start if the other protocol lacks a step of the run, and says why', async () => {
     lab.on('planAgain', () => {
       throw new Error('Paxos has no step "add".');
     });
@@ -123,7 +123,7 @@ describe('a simulation whose dialog is closed', () => {
     return { again, over };
   }
 
-  it('is ended, and says nothing in the dialog that is open by then', async () => {
+  it('is cancelled, and reports nothing in a dialog that was opened later', async () => {
     const { again, over } = await closed();
     expect(lab.calls).toContainEqual({ method: 'cancelAgain', params: { runId: RUN } });
     end('cancelled');
@@ -131,7 +131,7 @@ describe('a simulation whose dialog is closed', () => {
     expect(again).toMatchObject({ problem: null, offered: null, draft: { runId: RUN } });
   });
 
-  it('is offered where it had just come to its end, and whatever is looked at stays', async () => {
+  it('is offered for comparison if it had just finished, without changing the view', async () => {
     const { again, over } = await closed();
     const view = useViewStore();
     const before = view.name;

@@ -26,7 +26,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it('the sample opens in the Timeline at its first caption that shows a stretch, and says what the cursor has come to', async () => {
+it('opens the sample in the Timeline at its first caption with a time range, and shows the caption for the cursor position', async () => {
   const sample = useSampleStore();
   const cursor = useCursorStore();
   await sample.open();
@@ -45,7 +45,7 @@ it('the sample opens in the Timeline at its first caption that shows a stretch, 
   expect(sample.caption).toBeNull();
 });
 
-it('the bookmarks of another run are no captions', async () => {
+it('does not use the bookmarks of another run as captions', async () => {
   const sample = useSampleStore();
   await sample.open();
   await useRunStore().open(OTHER_RUN);
@@ -53,7 +53,7 @@ it('the bookmarks of another run are no captions', async () => {
   expect(sample.caption).toBeNull();
 });
 
-it('a sample that cannot be opened leaves the window where it was, with the reason', async () => {
+it('stays on the current view and shows the error if the sample cannot be opened', async () => {
   lab.on('openSample', () => {
     throw new Error('The sample is missing.');
   });

@@ -16,11 +16,11 @@ async function shown(more: Parameters<typeof summary>[0]): Promise<string> {
   return renderToString(createSSRApp(ClusterInspector));
 }
 
-it('is told once the run is over', async () => {
-  const text = 'It was ended before its steps were done. Not judged: no finding.';
+it('shows the verdict once the run has ended', async () => {
+  const text = 'The run was stopped before all steps had finished.';
   expect(await shown({ verdict: { ok: false, text } })).toContain(`Scenario: ${text}`);
 });
 
-it('is not spoken of where there was no scenario', async () => {
+it('shows no verdict for a run without a scenario', async () => {
   expect(await shown({})).not.toContain('Scenario:');
 });

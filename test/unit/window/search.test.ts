@@ -38,8 +38,8 @@ beforeEach(() => {
   }));
 });
 
-describe('a page of Help', () => {
-  it('is its sections, without the marks of Markdown', () => {
+describe('a Help page', () => {
+  it('is split into sections, with Markdown syntax removed', () => {
     expect(splitIntoSections(PAGES[1]!, FAULTS)).toMatchObject([
       { id: 'faults', title: 'Faults', text: 'What can go wrong on purpose.' },
       {
@@ -51,7 +51,7 @@ describe('a page of Help', () => {
     ]);
   });
 
-  it('is found by a word of its text, by its beginning, and with a slip', async () => {
+  it('is found by a word of its text, by a prefix, and despite a typo', async () => {
     const help = useHelpStore();
     await help.prepare();
     const found = (typed: string): (string | undefined)[] => help.find(typed, 5).map(({ id }) => id);
@@ -63,8 +63,8 @@ describe('a page of Help', () => {
   });
 });
 
-describe('what is found by its name', () => {
-  it('is everything that has one, what cannot be done now last, with the reason', async () => {
+describe('the command palette', () => {
+  it('finds commands, runs, scenarios and Help, and lists disabled commands last with the reason', async () => {
     const kill = vi.fn();
     const dispose = defineCommands([
       {

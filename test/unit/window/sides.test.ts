@@ -39,7 +39,7 @@ function fault(type: string, targets: string[], parameters: object = {}): Active
 describe('a leader', () => {
   it.each([
     ['alone', partitionFromPreset('isolate-leader', FIVE, 'n1').links, true],
-    ['heard by nobody', partitionFromPreset('one-way', FIVE, 'n1').links, true],
+    ['whose outgoing links are blocked', partitionFromPreset('one-way', FIVE, 'n1').links, true],
     [
       'in the minority',
       partitionFromGroups(
@@ -63,11 +63,11 @@ describe('a leader', () => {
       false,
     ],
     ['that is the bridge', partitionFromPreset('bridge', FIVE, 'n1').links, false],
-  ])('%s: whether it is cut off', (_, links, expected) => {
+  ])('%s: detects whether it has lost its quorum', (_, links, expected) => {
     expect(isCutOff([fault('partition', [...links])])).toBe(expected);
   });
 
-  it('is cut off by deaths as by cuts, and goes by the quorum of its run', () => {
+  it('loses its quorum through killed nodes too, using the quorum size of its run', () => {
     const two = running.map((node) => (node.id > 'n2' ? { ...node, status: 'killed' as const } : node));
     expect(isCutOff([], two)).toBe(true);
     expect(isCutOff([], two, 2)).toBe(false);
@@ -79,11 +79,11 @@ describe('a leader', () => {
     ['hold', {}, true],
     ['clog', { messages: ['AppendEntries'] }, true],
     ['clog', { messages: ['RequestVote'] }, false],
-  ])('under %s with %j: whether it is cut off', (type, parameters, expected) => {
+  ])('under %s with %j: detects whether it has lost its quorum', (type, parameters, expected) => {
     expect(isCutOff([fault(type, ['n1>n2', 'n1>n3', 'n1>n4'], parameters)])).toBe(expected);
   });
 
-  it('is cut off when a majority is in a later term', () => {
+  it('has lost its quorum if a majority is in a later term', () => {
     expect(
       isCutOff(
         [],
@@ -93,18 +93,18 @@ describe('a leader', () => {
   });
 });
 
-it('counts a link as stopped only where every message is', () => {
+it('counts a link as blocked only if it blocks every message', () => {
   const some = fault('clog', ['n1>n2'], { messages: ['heartbeat'] });
   const slow = fault('latency', ['n2>n3'], { ms: 10 });
   const node = fault('kill', ['n4']);
   expect([...findBlockedLinks([some, slow, node, fault('half-open', ['n3>n1'])])]).toEqual(['n3>n1']);
 });
 
-describe('the ground of a side', () => {
+describe('the background region of a side', () => {
   const { centres, box } = layoutTopology(5, { width: 840, height: 560 }, 16);
   const places = new Map(FIVE.flatMap((node, at) => (centres[at] ? [[node, centres[at]] as const] : [])));
 
-  it('is one shape where the side stands together', () => {
+  it('is a single shape if the nodes of the side are adjacent', () => {
     const grounds = computePartitionRegions(
       [
         ['n1', 'n2'],
@@ -116,7 +116,7 @@ describe('the ground of a side', () => {
     expect(grounds).toHaveLength(2);
   });
 
-  it('is one a box of the smaller side where two would lie over each other', () => {
+  it('is one shape per node of the smaller side if the two regions would overlap', () => {
     const grounds = computePartitionRegions(
       [
         ['n1', 'n4'],
@@ -128,7 +128,7 @@ describe('the ground of a side', () => {
     expect(grounds).toHaveLength(2);
   });
 
-  it('is convex, without the points inside', () => {
+  it('is the convex hull, without interior points', () => {
     const square = [
       [0, 0],
       [4, 0],

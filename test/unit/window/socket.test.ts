@@ -44,8 +44,8 @@ beforeEach(() => {
   });
 });
 
-describe('the WebSocket carrier', () => {
-  it('sends a call made before it was connected as soon as it is', async () => {
+describe('the WebSocket bridge', () => {
+  it('queues a call until it is connected', async () => {
     const answer = bridge.call('listRuns', {});
     last().onopen?.();
     expect(last().sent).toEqual([{ t: 'call', id: 1, method: 'listRuns', params: {} }]);
@@ -53,31 +53,31 @@ describe('the WebSocket carrier', () => {
     expect(await answer).toEqual({ runs: [] });
   });
 
-  it('puts a report among the downloads, and says why it makes no PDF', async () => {
+  it('downloads an HTML report, and explains why it cannot create a PDF', async () => {
     const report = { name: 'a-run', html: '<p>' } as const;
     expect(await bridge.saveReport({ ...report, format: 'html' })).toEqual({ saved: true });
     await expect(bridge.saveReport({ ...report, format: 'pdf' })).rejects.toThrow('print it');
     expect(handedOut).toEqual([{ name: 'a-run.html', html: '<p>' }]);
   });
 
-  it('rejects with the lab’s sentence', async () => {
+  it('rejects with the lab’s error message', async () => {
     last().onopen?.();
     const answer = bridge.call('stopRun', { runId: RUN });
     last().receive({ t: 'error', id: 1, message: 'This run is not live.' });
     await expect(answer).rejects.toThrow('This run is not live.');
   });
 
-  it('fails calls that were under way when the connection was lost, and says so', async () => {
+  it('fails calls in flight when the connection is lost, and reports the loss', async () => {
     last().onopen?.();
     const states: string[] = [];
     bridge.onConnection((state) => states.push(state));
     const answer = bridge.call('listRuns', {});
     last().close();
-    await expect(answer).rejects.toThrow('nobody knows whether this took effect');
+    await expect(answer).rejects.toThrow('may or may not have taken effect');
     expect(states).toEqual(['lost']);
   });
 
-  it('connects again, waiting longer each time, and renews its subscriptions', () => {
+  it('reconnects with backoff, and renews its subscriptions', () => {
     last().onopen?.();
     const seen: unknown[] = [];
     bridge.subscribe('live', { runId: RUN }, (snapshot) => seen.push(snapshot.atNs));
@@ -94,15 +94,15 @@ describe('the WebSocket carrier', () => {
     expect(bridge.connection).toBe('connected');
   });
 
-  it('gives up a call that waited too long for the connection', async () => {
+  it('times out a call that waits too long for the connection', async () => {
     const answer = bridge.call('listRuns', {});
     timers.shift()?.task();
-    await expect(answer).rejects.toThrow('The lab cannot be reached');
+    await expect(answer).rejects.toThrow('Cannot reach the lab');
     last().onopen?.();
     expect(last().sent).toEqual([]);
   });
 
-  it('acknowledges a snapshot when the window draws, not before', () => {
+  it('acknowledges a snapshot only when the window draws', () => {
     last().onopen?.();
     bridge.subscribe('live', { runId: RUN }, () => undefined);
     last().receive({ t: 'snapshot', id: 1, value: snapshotAt(5) });
@@ -111,7 +111,7 @@ describe('the WebSocket carrier', () => {
     expect(last().sent.at(-1)).toEqual({ t: 'ack', id: 1 });
   });
 
-  it('neither hears nor acknowledges what it no longer subscribes to', () => {
+  it('neither delivers nor acknowledges snapshots after unsubscribing', () => {
     last().onopen?.();
     const seen: unknown[] = [];
     const end = bridge.subscribe('live', { runId: RUN }, (snapshot) => seen.push(snapshot));
@@ -122,7 +122,7 @@ describe('the WebSocket carrier', () => {
     expect(frames).toEqual([]);
   });
 
-  it('passes on links and the end of a stream', () => {
+  it('forwards links and the end of a stream', () => {
     last().onopen?.();
     const heard: string[] = [];
     bridge.onOpenLink((link) => heard.push(link));
@@ -137,12 +137,12 @@ describe('the WebSocket carrier', () => {
     expect(heard).toEqual([`quorum-lab://run/${RUN}/cluster`, 'stopped']);
   });
 
-  it('tells what the lab said of an uploaded file', async () => {
+  it('reports the lab’s response to an uploaded file', async () => {
     const file = { name: 'a.qlab', size: 0, arrayBuffer: () => Promise.resolve(new ArrayBuffer(0)) };
     uploaded = { runId: RUN };
     expect(await bridge.openFile(file)).toEqual({ runId: RUN });
-    uploaded = { error: 'a.qlab is no trace.' };
-    await expect(bridge.openFile(file)).rejects.toThrow('a.qlab is no trace.');
+    uploaded = { error: 'a.qlab is not a trace.' };
+    await expect(bridge.openFile(file)).rejects.toThrow('a.qlab is not a trace.');
     uploaded = 'nonsense';
     await expect(bridge.openFile(file)).rejects.toThrow('did not say');
   });

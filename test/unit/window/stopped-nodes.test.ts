@@ -26,15 +26,15 @@ async function told(
   return renderToString(createSSRApp(ClusterInspector));
 }
 
-it('is no lack of a quorum, whether another node was killed before or some still run', async () => {
+it('does not report a lost quorum at the end of a run, even if a node was killed earlier or some still run', async () => {
   expect(await told(['stopped', 'killed', 'stopped'])).toContain('The run has ended');
   expect(await told(['running', 'stopped', 'stopped'])).toContain('The run has ended');
 });
 
-it('is one where a fault stopped them', async () => {
+it('reports a lost quorum if faults stopped the nodes', async () => {
   const stop = (id: string, target: string) => ({
     ...{ id, type: 'stop', targets: [target], parameters: {}, startedNs: 0 },
   });
   const text = await told(['running', 'stopped', 'stopped'], [stop('f1', 'n2'), stop('f2', 'n3')]);
-  expect(text).toContain('fewer than the 2 that make a quorum');
+  expect(text).toContain('A quorum needs 2');
 });

@@ -66,7 +66,7 @@ const ELECTION = {
 };
 
 describe('the run', () => {
-  it('watches a live run, and lets go of it once it has stopped', async () => {
+  it('subscribes to a live run, and unsubscribes once it has stopped', async () => {
     await openLive();
     const run = useRunStore();
     expect(run.live).toBe(true);
@@ -80,7 +80,7 @@ describe('the run', () => {
     expect(run.info?.status).toBe('complete');
   });
 
-  it('starts to watch when the list of runs says only later that it lives', async () => {
+  it('subscribes if the run list only later reports the run as live', async () => {
     lab.setRuns(summary({ status: 'recording' }));
     await useRunStore().open(RUN);
     expect(useRunStore().live).toBe(false);
@@ -93,10 +93,10 @@ describe('the run', () => {
   it('says why a run cannot be opened', async () => {
     lab.setRuns();
     await useRunStore().open(RUN);
-    expect(useRunStore().error).toBe('There is no run of this id.');
+    expect(useRunStore().error).toBe('No run has this id.');
   });
 
-  it('drops the answer of a run that was left meanwhile', async () => {
+  it('ignores the response for a run that is no longer open', async () => {
     lab.setRuns(summary(), summary({ runId: OTHER_RUN, title: 'Another' }));
     const run = useRunStore();
     const first = run.open(RUN);
@@ -107,7 +107,7 @@ describe('the run', () => {
 });
 
 describe('the state at the cursor', () => {
-  it('is the snapshot at the live edge, without asking', async () => {
+  it('comes from the snapshot at the live position, without a query', async () => {
     await openLive();
     lab.calls.length = 0;
     lab.push(snapshotAt(3e9));
@@ -116,14 +116,14 @@ describe('the state at the cursor', () => {
     expect(lab.calls.filter(({ params }) => 'query' in params && params.query === 'stateAt')).toEqual([]);
   });
 
-  it('is asked of the trace anywhere else', async () => {
+  it('is queried from the trace at any other position', async () => {
     await openSaved();
     useCursorStore().seek(1.5e9);
     await settle();
     expect(useClusterState().state?.atNs).toBe(1.5e9);
   });
 
-  it('asks one question at a time and skips moments that the cursor has left', async () => {
+  it('keeps one query in flight, and skips positions that the cursor has already left', async () => {
     await openSaved();
     const asked: number[] = [];
     const answers: (() => void)[] = [];
@@ -145,7 +145,7 @@ describe('the state at the cursor', () => {
     expect(useClusterState().state?.atNs).toBe(3e9);
   });
 
-  it('knows the running leader of the highest term', async () => {
+  it('identifies the running leader with the highest term', async () => {
     await openLive();
     const nodes = [
       node('n1', { role: 'leader', term: 4 }),
@@ -158,7 +158,7 @@ describe('the state at the cursor', () => {
 });
 
 describe('control of the cluster', () => {
-  it('is given at the live edge', async () => {
+  it('is available at the live position', async () => {
     await openLive();
     lab.on('execute', () => ({ text: 'n1 was killed.' }));
     expect(useControlStore().ready).toBe(true);
@@ -167,21 +167,21 @@ describe('control of the cluster', () => {
     expect(lab.calls.at(-1)?.params).toEqual({ runId: RUN, command: { kind: 'kill', node: 'n1' } });
   });
 
-  it('is refused in the past, with the reason and the way back', async () => {
+  it('is disabled while viewing the past, with the reason and how to return', async () => {
     await openLive();
     useCursorStore().seek(0.5e9);
-    expect(useControlStore().ready).toBe('you are viewing 1.5 s ago; End returns to the present.');
+    expect(useControlStore().ready).toBe('you are viewing 1.5 s ago. Press End to follow live.');
     await expect(useControlStore().execute({ kind: 'heal' })).rejects.toThrow('viewing 1.5 s ago');
   });
 
-  it('is refused for saved traces and while the lab is out of reach', async () => {
+  it('is disabled for saved traces and while the lab is unreachable', async () => {
     await openSaved();
-    expect(useControlStore().ready).toBe('this is a saved trace; its cluster no longer runs.');
+    expect(useControlStore().ready).toBe('this is a saved trace, so its cluster is no longer running.');
     lab.lose();
     expect(useControlStore().ready).toBe('the connection to the lab is lost.');
   });
 
-  it('keeps the lab’s own words of a failure', async () => {
+  it('keeps the lab’s error message', async () => {
     await openLive();
     lab.on('execute', () => {
       throw new Error('n1 is not running.');
@@ -192,7 +192,7 @@ describe('control of the cluster', () => {
 });
 
 describe('stepping', () => {
-  it('moves the cursor, selects what was met and says it', async () => {
+  it('moves the cursor, and selects and announces the event', async () => {
     await openSaved();
     lab.onQuery('step', () => ({ atNs: 2.460112e9, id: 'n3/1/12', text: 'n3 leader of term 5' }));
     await useSteppingStore().step('event', 'next');
@@ -201,7 +201,7 @@ describe('stepping', () => {
     expect(useAnnouncer().text).toBe('2.460112 s: n3 leader of term 5');
   });
 
-  it('goes on from the event it stands on, among several of one moment', async () => {
+  it('continues from the current event if several share a timestamp', async () => {
     await openSaved();
     const asked: object[] = [];
     lab.onQuery('step', (params: object) => {
@@ -213,7 +213,7 @@ describe('stepping', () => {
     expect(asked[1]).toEqual({ atNs: 2e9, direction: 'next', kind: 'event', id: 'n1/1/1' });
   });
 
-  it('selects an election by its number, because a step answers with its event', async () => {
+  it('selects an election by its number, although the query returns its event', async () => {
     lab.onQuery('elections', () => ({ elections: [ELECTION] }));
     await openSaved();
     useRunHistoryStore();
@@ -223,7 +223,7 @@ describe('stepping', () => {
     expect(useSelectionStore().item).toEqual({ kind: 'election', id: '1' });
   });
 
-  it('shows the election that made up for a leader while the cursor is in its loss', async () => {
+  it('shows the election that replaced a lost leader while the cursor is in the leaderless period', async () => {
     const next = { ...ELECTION, number: 2, startedNs: 5e9, firstCandidacyNs: 6e9, electedNs: 6.1e9 };
     lab.onQuery('elections', () => ({ elections: [ELECTION, next] }));
     lab.onQuery('leaderless', () => ({
@@ -239,7 +239,7 @@ describe('stepping', () => {
     expect(shown).toEqual([1, 2, 2]);
   });
 
-  it('searches on part by part until something passes, and no longer once the cursor has gone elsewhere', async () => {
+  it('searches range by range until an event matches, and stops if the cursor is moved', async () => {
     await openSaved();
     useTimelineFilterStore().set('"rare words"');
     const asked: number[] = [];
@@ -258,7 +258,7 @@ describe('stepping', () => {
     expect(useCursorStore().atNs).toBe(5e8);
   });
 
-  it('says that there is nothing further', async () => {
+  it('reports when there is nothing further to step to', async () => {
     await openSaved();
     lab.onQuery('step', () => null);
     await useSteppingStore().step('election', 'previous');
@@ -267,7 +267,7 @@ describe('stepping', () => {
 });
 
 describe('the library of runs', () => {
-  it('shows the cluster of a run it started', async () => {
+  it('shows the cluster of a run that it started', async () => {
     lab.setRuns(summary({ status: 'live' }));
     lab.on('startRun', () => ({ runId: RUN }));
     await useLibraryStore().start({ nodes: 5, profile: 'workshop' });
@@ -275,7 +275,7 @@ describe('the library of runs', () => {
     expect(useViewStore().name).toBe('cluster');
   });
 
-  it('leaves somebody there who has chosen another view while the cluster started', async () => {
+  it('does not switch views if the user chose another view while the cluster was starting', async () => {
     lab.on('startRun', () => {
       useViewStore().show('help');
       return { runId: RUN };
@@ -285,7 +285,7 @@ describe('the library of runs', () => {
     expect(useViewStore().name).toBe('help');
   });
 
-  it('has the settings that a window at another address kept, and keeps what is changed here', async () => {
+  it('loads the settings that a window at another URL saved, and saves changes', async () => {
     lab.on('settings', () => ({ text: writeSettings({ ...defaultSettings(), density: 'projector' }) }));
     const kept: string[] = [];
     lab.on('keepSettings', ({ text }: { text: string }) => {
@@ -301,7 +301,7 @@ describe('the library of runs', () => {
     expect(readSettings(kept.at(-1) ?? '')).toMatchObject({ density: 'projector', sizes: { logs: 12 } });
   });
 
-  it('starts runs whose traces become no larger than the settings allow', async () => {
+  it('applies the trace size limit from the settings to new runs', async () => {
     lab.on('startRun', () => ({ runId: RUN }));
     await useLibraryStore().start({ nodes: 5, profile: 'workshop' });
     useSettingsStore().traceGbMax = 5;
@@ -312,7 +312,7 @@ describe('the library of runs', () => {
     expect(parseCall('startRun', limited?.params).params).toEqual(limited?.params);
   });
 
-  it('stays on Home with the reason when a run fails to start', async () => {
+  it('stays on Home and shows the error if a run fails to start', async () => {
     lab.on('startRun', () => {
       throw new Error('Port 20001 is taken.');
     });
@@ -322,14 +322,14 @@ describe('the library of runs', () => {
     expect(useLibraryStore().busy).toBeNull();
   });
 
-  it('does not open a trace that the lab refused', async () => {
+  it('does not open a trace that the lab rejected', async () => {
     lab.setRuns(summary({ status: 'refused', error: 'No trace.' }));
     useRunStore();
     await useLibraryStore().open(RUN);
     expect(useRunStore().runId).toBeNull();
   });
 
-  it('lets go of the run it deleted', async () => {
+  it('closes a run that it deletes', async () => {
     await openSaved();
     lab.on('deleteRun', () => ({}));
     await useLibraryStore().remove(RUN);
@@ -338,7 +338,7 @@ describe('the library of runs', () => {
 });
 
 describe('the announcement of elections', () => {
-  it('says each new election once, and none of those before the window opened', async () => {
+  it('announces each new election once, but none from before the window opened', async () => {
     const stop = announceElections();
     await openLive();
     lab.push(snapshotAt(3e9, { elections: [ELECTION] }));
