@@ -12,11 +12,11 @@ import { answerTo, type Call, type Script, type SessionChanges } from './scripte
 const secret = new Uint8Array(32).fill(3);
 
 interface Changes extends SessionChanges {
-  /** The first of the nodes are in the address book, the others not yet. */
+  /** The number of nodes that the session initially knows. Defaults to all of them. */
   readonly known?: number;
 }
 
-/** Nodes that answer clients by script over real sockets, and a session connected to them. */
+/** Starts nodes that send scripted replies over real sockets, and connects a client session to them. */
 export async function nodesOverTcp(scripts: Record<string, Script>, changes: Changes = {}) {
   const { known, ...session } = changes;
   const members: PeerAddress[] = [];

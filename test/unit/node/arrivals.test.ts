@@ -4,7 +4,10 @@ import { VirtualTimeline } from '../../../src-main/simulation/engine/timeline.ts
 
 const MS = 1e6;
 
-/** 100 operations a second for so many clients; how long one takes, the time says at which it was called. */
+/**
+ * Creates an open-loop load of 100 operations per second. `tookMs` returns the latency of an operation, given
+ * its start time.
+ */
 function load(clients: number, tookMs: (atMs: number) => number) {
   const timeline = new VirtualTimeline();
   const calls: { readonly atMs: number; readonly waitedMs: number }[] = [];

@@ -16,7 +16,7 @@ const newFolder = temporaryFolders();
 let folder: string;
 beforeEach(() => (folder = newFolder()));
 
-/** A no-op and four puts, two of them to the same key, the last one a retry of the one before. */
+/** A no-op and four puts. Three puts write the same key, and the last is a retry of the previous one. */
 const history: Entry[] = [
   { index: 1, term: 1, kind: 'no-op', data: '' },
   put(2, 1, 'c1/1', 'a'),
@@ -38,7 +38,7 @@ interface Event {
   body: object;
 }
 
-/** As leaders record what they append: in pieces of one term. */
+/** Returns the `append` events that leaders would record, one per entry. */
 function appends(entries: readonly Entry[], before: readonly Entry[] = []): Event[] {
   return entries.map((entry, at) => {
     const { index, term, id, data } = entry;
@@ -77,13 +77,13 @@ function trace(
 
 interface Held {
   entries: readonly Entry[];
-  /** Entries up to here are compacted; the snapshot is of the entry after. */
+  /** The last compacted index. The snapshot is at the following entry. */
   compacted?: number;
-  /** What the state machine has run, if not `entries`. */
+  /** The entries that the state machine has applied. Defaults to `entries`. */
   applied?: readonly Entry[];
 }
 
-/** Writes a disk with the node's own code. */
+/** Creates a node's disk with the real storage code. */
 function disk(node: string, { entries, compacted = 0, applied = entries }: Held): string {
   const own = path.join(folder, node);
   mkdirSync(own);
@@ -248,7 +248,7 @@ describe('an acknowledged write', () => {
         entries: [id === undefined ? { data } : { id, data }],
       },
     }));
-    // A value of a lower ballot, which was never chosen.
+    // A value from a lower ballot that was never chosen.
     const other = { first: 3, last: 3, term: 0.5, ballot: 0.5, entries: [{ id: 'c9/1', data: 'x' }] };
     const events = [...accepted, { kind: 'accept', body: other }, committed(history)];
     const result = auditDiskFolders(trace(events, told, 'paxos'), disks);

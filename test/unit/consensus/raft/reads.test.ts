@@ -4,10 +4,12 @@ import type { Effects } from '../../../../src-main/consensus/replica.ts';
 import { FIVE, sentOfType, SingleReplica, transitionsOf, type Setup } from './single-replica.ts';
 
 const LEASE = { reads: 'lease', checkQuorum: true, clockDriftBound: 0.05 } as const;
-/** 150 ms less twice the drift, as the leader's clock has it. */
+/**
+ * The 150 ms election timeout, shortened to allow for drift on both clocks. Measured on the leader's clock.
+ */
 const LEASE_MS = (150 * 0.95) / 1.05;
 
-/** A leader whose first entry has committed. */
+/** Returns a leader whose first entry is committed. */
 function leaderOf(setup: Setup = {}): SingleReplica {
   const replica = new SingleReplica(setup);
   replica.becomeLeader();

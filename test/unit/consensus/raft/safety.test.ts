@@ -4,7 +4,7 @@ import { membersOf } from '../../../../src-main/consensus/members.ts';
 import { Network } from './network.ts';
 import { carryOut, COMPLETE, complete, PLAIN, plain, WITH_WIPES } from './schedule.ts';
 
-/** Everybody up, connected and with a working disk, until all members agree on everything. */
+/** Restarts and reconnects every server, then runs until all members have converged. */
 function recover(network: Network): void {
   network.isolated.clear();
   for (const server of network.servers) server.start();
@@ -17,12 +17,12 @@ function recover(network: Network): void {
 }
 
 function haveConverged(network: Network): boolean {
-  // A removed leader may not know of the one that came after it.
+  // A removed leader may not know about its successor, so use the leader with the highest term.
   const leaders = network.servers.flatMap(({ replica }) =>
     replica?.status.role === 'leader' ? [replica.status] : [],
   );
   const leader = leaders.sort((left, right) => right.term - left.term)[0];
-  // Whoever is handing over takes no proposals.
+  // A leader rejects proposals during a leadership transfer.
   if (leader === undefined || leader.transferTo !== null) return false;
   const members = membersOf(leader.configuration.configuration);
   return network.servers.every(({ id, replica, machine }) => {
@@ -34,7 +34,7 @@ function haveConverged(network: Network): boolean {
   });
 }
 
-/** Two servers stand by, to be let in by a change. */
+/** The number of spare servers that a membership change can add. */
 const SPARE = 2;
 
 describe('Figure 3 under random schedules with lost, repeated and reordered messages, late writes and crashes', () => {
@@ -58,7 +58,7 @@ describe('Figure 3 under random schedules with lost, repeated and reordered mess
       ),
       { numRuns: 400, interruptAfterTimeLimit: 8_000 },
     );
-    // Schedules in which nothing happens would prove nothing. (A slow machine runs fewer of them.)
+    // Check that the schedules did real work. Use averages, because a slow machine runs fewer schedules.
     expect(elections / runs).toBeGreaterThan(2);
     expect(committed / runs).toBeGreaterThan(4);
     expect(truncations / runs).toBeGreaterThan(0.1);
@@ -124,7 +124,7 @@ describe('Figure 3 under random schedules with lost, repeated and reordered mess
             { electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 50 },
             seed,
           );
-          // A crash takes with it what a leader would have said about its proposals.
+          // Leave out crashes, because a crashed leader cannot report its proposals as uncertain.
           for (const step of schedule.filter(
             (step) => step.kind !== 'crash' && !(step.kind === 'stir' && step.crashes),
           ))

@@ -1,10 +1,10 @@
-/** What may happen in a random schedule of the network, and under which options. */
+/** Generators of random schedules and Raft options for the in-memory network. */
 import fc from 'fast-check';
 import type { MembershipChange, ReadMode } from '../../../../src-main/consensus/replica.ts';
 import type { Network } from './network.ts';
 import type { Server } from '../server.ts';
 
-/** One event of a schedule. `at` picks a server or a message, whatever number there are. */
+/** One action in a schedule. `at` selects a server or a message, modulo their number. */
 export type Action =
   | { kind: 'timer' | 'start' | 'isolate' | 'crash' | 'snapshot'; at: number }
   | { kind: 'deliver'; at: number; repeat: boolean }
@@ -13,7 +13,7 @@ export type Action =
   | { kind: 'next-timer' | 'heal' | 'leave-joint' }
   | { kind: 'settle'; rounds: number }
   | { kind: 'stir'; seed: number; count: number; crashes: boolean }
-  /** The server's timer runs out and only some servers hear of what follows. */
+  /** The server's election timer fires, and only the servers in `mask` take part in what follows. */
   | { kind: 'campaign'; at: number; mask: number; rounds: number }
   | { kind: 'read'; at: number; mode: ReadMode }
   | { kind: 'transfer'; to: number }
@@ -66,7 +66,9 @@ export const PLAIN: fc.WeightedArbitrary<Action>[] = [
   },
 ];
 
-/** What goes beyond the paper's first half: reads, snapshots by hand, transfers, another membership. */
+/**
+ * Adds the actions beyond basic Raft: reads, manual snapshots, leadership transfers and membership changes.
+ */
 export const COMPLETE: fc.WeightedArbitrary<Action>[] = [
   ...PLAIN,
   {
@@ -101,7 +103,7 @@ export const COMPLETE: fc.WeightedArbitrary<Action>[] = [
   { weight: 2, arbitrary: fc.record({ kind: only('leave-joint') }) },
 ];
 
-/** Rare, because a disk that was wiped has no vote until it is let in anew. */
+/** Adds disk wipes. They are rare, because a node with a wiped disk cannot vote until it is added again. */
 export const WITH_WIPES: fc.WeightedArbitrary<Action>[] = [
   ...COMPLETE,
   { weight: 1, arbitrary: fc.record({ kind: only('wipe'), at }) },
@@ -175,10 +177,10 @@ const basic = {
   maxEntriesPerMessage: fc.constantFrom(1, 2, 256),
   electionTimeoutMs: fc.constantFrom({ min: 150, max: 300 }, { min: 40, max: 60 }),
 };
-/** The paper's Raft. */
+/** Random cluster sizes and options for basic Raft, as described in the paper. */
 export const plain = fc.record({ size: fc.integer({ min: 1, max: 7 }), ...basic });
 
-/** Everything that a profile may turn on. */
+/** Random cluster sizes and options, including the extensions that a profile can enable. */
 export const complete = fc
   .record({
     size: fc.integer({ min: 1, max: 5 }),

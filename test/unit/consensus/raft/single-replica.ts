@@ -1,4 +1,4 @@
-/** One replica under test: its clock, its disk and the questions a test asks of it. */
+/** Drives a single Raft replica with a fake clock and disk, and inspects its effects. */
 import { votersOf } from '../../../../src-main/consensus/members.ts';
 import { chainHash } from '../../../../src-main/consensus/chain-hash.ts';
 import { createVoterConfiguration } from '../../../../src-main/consensus/configuration.ts';
@@ -37,28 +37,28 @@ export const THREE: readonly NodeId[] = ['n1', 'n2', 'n3'];
 export interface Setup {
   readonly id?: NodeId;
   readonly voters?: readonly NodeId[];
-  /** Instead of `voters`. */
+  /** Overrides `voters`. */
   readonly configuration?: Configuration;
   readonly storageId?: StorageId;
-  /** The term of each entry found on disk, from index 1 on. */
+  /** The term of each entry on disk, starting at index 1. */
   readonly terms?: readonly Term[];
-  /** The persisted current term; the last entry's unless given. */
+  /** The persisted current term. Defaults to the term of the last entry. */
   readonly term?: Term;
   readonly votedFor?: NodeId | null;
   readonly applied?: LogIndex;
   readonly options?: Partial<RaftOptionsInput>;
   readonly random?: () => number;
   readonly bug?: RaftBug;
-  /** Instead of `terms`, `term` and `votedFor`. */
+  /** Overrides `terms`, `term` and `votedFor`. */
   readonly rows?: readonly Row[];
 }
 
-/** Entry `index` as the leader of `term` would have made it. */
+/** Returns the entry that the leader of `term` would create at `index`. */
 export function entryOf(index: LogIndex, term: Term): Entry {
   return { index, term, kind: 'command', data: `command ${index}@${term}`, id: `c${term}/${index}` };
 }
 
-/** Entries that follow `prevLogIndex`, one a term given. */
+/** Returns the entries that follow `prevLogIndex`, one for each of `terms`. */
 export function entriesAfter(prevLogIndex: LogIndex, ...terms: Term[]): Entry[] {
   return terms.map((term, offset) => entryOf(prevLogIndex + 1 + offset, term));
 }
@@ -78,7 +78,7 @@ export class SingleReplica {
   readonly voters: readonly NodeId[];
   readonly raft: RaftReplica;
   now = 0;
-  /** Writes asked for and not yet reported durable. */
+  /** Writes that the replica has requested and that have not been reported as durable. */
   readonly outstanding: PersistId[] = [];
 
   constructor(setup: Setup = {}) {
@@ -122,7 +122,7 @@ export class SingleReplica {
     return effects;
   }
 
-  /** Lets the timer run out. */
+  /** Advances the clock to the deadline and fires the timer. */
   timeout(): Effects {
     this.now = Math.max(this.now, this.deadline);
     return this.step({ kind: 'timeout' });
@@ -136,7 +136,7 @@ export class SingleReplica {
     return this.step({ kind: 'operator', command });
   }
 
-  /** What the state machine answers. */
+  /** Delivers a response from the state machine. */
   machine(answer: StateMachineResponse): Effects {
     return this.step({ kind: 'machine', answer });
   }
@@ -145,7 +145,7 @@ export class SingleReplica {
     return this.step({ kind: 'read', reads: ids.map((id) => ({ id, mode })) });
   }
 
-  /** Applies everything handed out in `effects`. */
+  /** Reports every entry in `effects.apply` as applied. */
   applied(effects: Effects): Effects {
     const last = effects.apply.at(-1);
     if (last === undefined) throw new Error('nothing was handed out to apply');
@@ -212,7 +212,7 @@ export class SingleReplica {
     return this.receive({ type: 'AppendEntriesReply', from, to: this.id, term, body: whole });
   }
 
-  /** Entries up to `matchIndex` are on `from`'s disk. */
+  /** Delivers a successful reply from `from` that acknowledges the entries up to `matchIndex`. */
   acknowledge(from: NodeId, matchIndex: LogIndex, round = 1): Effects {
     return this.appendReply(from, this.status.term, { matchIndex, round });
   }
@@ -221,19 +221,22 @@ export class SingleReplica {
     return this.step({ kind: 'propose', proposals: datas.map((data) => ({ id: `c1/${data}`, data })) });
   }
 
-  /** Reports the oldest write durable. */
+  /** Reports the oldest pending write as durable. */
   persistOne(): Effects {
     const id = this.outstanding.shift();
     if (id === undefined) throw new Error('no write is outstanding');
     return this.step({ kind: 'persisted', id });
   }
 
-  /** Reports every write durable. */
+  /** Reports all pending writes as durable. */
   persistAll(): void {
     while (this.outstanding.length > 0) this.persistOne();
   }
 
-  /** Times out, asks for pre-votes if it must, persists its vote and wins with the votes of as many others as it needs. */
+  /**
+   * Wins an election: fires the timer, collects pre-votes if necessary, persists the replica's own vote, and
+   * collects just enough votes.
+   */
   becomeLeader(): Effects {
     this.timeout();
     for (const voter of this.voters) {
@@ -259,12 +262,12 @@ export function transitionsOf<Kind extends Transition['kind']>(
   );
 }
 
-/** Messages of one type sent in a step, and to whom. */
+/** Returns the messages of one type that a step sent. */
 export function sentOfType(effects: Effects, type: string): Message[] {
   return sentIn(effects).filter((message) => message.type === type);
 }
 
-/** Everything sent in a step, whenever it may leave. */
+/** Returns all messages that a step sent, including those that wait for a write. */
 export function sentIn(effects: Effects): Message[] {
   return [...effects.send, ...effects.sendAfterPersist];
 }

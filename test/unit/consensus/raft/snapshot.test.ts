@@ -19,7 +19,7 @@ import {
 const IMAGE = new Uint8Array([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
 const configuration = createVoterConfiguration(THREE);
 
-/** The chain hash of a log with entries of these terms. */
+/** Returns the chain hash of a log whose entries have these terms. */
 function hashOf(...terms: number[]): number {
   return entriesAfter(0, ...terms).reduce((hash, entry) => chainHash(hash, entry), 0);
 }
@@ -50,7 +50,7 @@ function chunksIn(effects: Effects): [number, number][] {
 }
 
 describe('§7 taking a snapshot', () => {
-  /** A follower with five entries, all applied. */
+  /** Returns a follower with five entries, all of them applied. */
   function applied(setup: Setup = {}): SingleReplica {
     return new SingleReplica({ terms: [1, 1, 1, 2, 2], applied: 5, ...setup });
   }
@@ -181,7 +181,7 @@ describe('Figure 13 receiving a snapshot', () => {
     ]);
   });
 
-  /** Everything has arrived and the image is durable. */
+  /** Returns a follower that has received the whole snapshot and made it durable. */
   function installed(setup: Setup = {}): { replica: SingleReplica; effects: Effects } {
     const replica = new SingleReplica({ term: 2, ...setup });
     replica.installSnapshot('n2', 2, chunk(0, 10));
@@ -265,7 +265,7 @@ describe('Figure 13 receiving a snapshot', () => {
 });
 
 describe('Figure 13 sending a snapshot', () => {
-  /** A leader whose log begins behind entry 5, and a follower that has nothing. */
+  /** Returns a leader whose log is compacted up to entry 5, and whose follower n2 has an empty log. */
   function sending(options: Setup['options'] = {}): { leader: SingleReplica; effects: Effects } {
     const leader = new SingleReplica({
       terms: [1, 1, 1, 2, 2],
