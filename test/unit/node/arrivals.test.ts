@@ -32,14 +32,14 @@ function load(clients: number, tookMs: (atMs: number) => number) {
   return { arrivals, calls, runTo };
 }
 
-describe('the operations of an open loop', () => {
-  it('are due at even distances, whether or not those before were answered', () => {
+describe('an open-loop scheduler', () => {
+  it('starts operations at regular intervals without waiting for earlier replies', () => {
     const { calls, runTo } = load(3, () => 25);
     runTo(60);
     expect(calls).toEqual([5, 15, 25, 35, 45, 55].map((atMs) => ({ atMs, waitedMs: 0 })));
   });
 
-  it('wait while all clients are busy, none is left out, and each tells since when it was due', () => {
+  it('queues operations while all clients are busy, skips none, and reports how long each one waited', () => {
     const { calls, runTo } = load(2, (atMs) => (atMs < 20 ? 100 : 1));
     runTo(130);
     expect(calls.map(({ atMs, waitedMs }) => atMs - waitedMs)).toEqual(
@@ -49,7 +49,7 @@ describe('the operations of an open loop', () => {
     expect(calls.at(-1)).toEqual({ atMs: 125, waitedMs: 0 });
   });
 
-  it('are off once it has ended, which gives back the clients that were free', () => {
+  it('stops scheduling when it ends, and returns the idle clients', () => {
     const { arrivals, calls, runTo } = load(3, () => 100);
     runTo(20);
     expect(arrivals.end()).toEqual([3]);

@@ -122,7 +122,7 @@ const told = [
 const whole = [...appends(history), committed(history)];
 
 describe('an acknowledged write', () => {
-  it('is held by a log that has it where it was acknowledged', () => {
+  it('is found in a log that has it at the acknowledged index', () => {
     const disks = [
       disk('n1', { entries: history }),
       disk('n2', { entries: history }),
@@ -141,7 +141,7 @@ describe('an acknowledged write', () => {
     ]);
   });
 
-  it('is held by the state behind which a compacted log begins', () => {
+  it('is found in the state machine if the log is compacted', () => {
     const disks = [
       disk('n1', { entries: history, compacted: 4 }),
       disk('n2', { entries: history, compacted: 3 }),
@@ -152,7 +152,7 @@ describe('an acknowledged write', () => {
     expect(result.disks[0]).toMatchObject({ snapshot: 5, compacted: 4, last: 5 });
   });
 
-  it('is lost when only a minority holds it, and when another entry stands there', () => {
+  it('is lost if only a minority has it and other logs have a different entry at its index', () => {
     const other = [...history.slice(0, 3), put(4, 3, 'c9/1', 'a'), put(5, 3, 'c9/2', 'a')];
     const disks = [
       disk('n1', { entries: history }),
@@ -165,7 +165,7 @@ describe('an acknowledged write', () => {
     ]);
   });
 
-  it('is lost with a compacted log whose state is not what was committed', () => {
+  it('is lost if the log is compacted and the state differs from what was committed', () => {
     const without = [
       history[0]!,
       { ...history[1]!, kind: 'no-op', data: '' } as Entry,
@@ -183,27 +183,27 @@ describe('an acknowledged write', () => {
     expect(result.disks[2]?.stateFlaw).toBeNull();
   });
 
-  it('is lost with a compacted log of another history', () => {
+  it('is lost if the compacted log has a different history', () => {
     const other = [...history.slice(0, 1), put(2, 1, 'c7/1', 'z'), ...history.slice(2)];
     const disks = ['n1', 'n2'].map((node) => disk(node, { entries: other, compacted: 4 }));
     const result = auditDiskFolders(trace(whole, told), [...disks, disk('n3', { entries: history })]);
     expect(result.lost.map(({ operation }) => operation)).toEqual(['c1/1', 'c2/1']);
   });
 
-  it('is not taken for held where the trace does not tell what was compacted', () => {
+  it('is not assumed to be present if the trace does not record the compacted entries', () => {
     const disks = ['n1', 'n2', 'n3'].map((node) => disk(node, { entries: history, compacted: 3 }));
     const result = auditDiskFolders(trace([...appends(history).slice(2), committed(history)], told), disks);
     expect(result.lost.map(({ operation }) => operation)).toEqual(['c1/1', 'c2/1']);
   });
 
-  it('that says nowhere is lost', () => {
+  it('is lost if it has no log index', () => {
     const disks = ['n1', 'n2', 'n3'].map((node) => disk(node, { entries: history }));
     expect(auditDiskFolders(trace(whole, [['c1/1', null]]), disks).lost).toEqual([
       { operation: 'c1/1', index: null, holders: 0 },
     ]);
   });
 
-  it('of Paxos is looked for in its slot, whatever holes there are', () => {
+  it('is looked up by slot in Paxos, even if the log has gaps', () => {
     const [, first, second] = history;
     const value = (ballot: number, entry: Entry): Row => ({
       space: 'log',
@@ -236,7 +236,7 @@ describe('an acknowledged write', () => {
     expect(result.disks.map(({ last }) => last)).toEqual([3, 3, 3]);
   });
 
-  it('of Paxos is held by the state where its slot is compacted', () => {
+  it('is found in the state machine in Paxos if its slot is compacted', () => {
     const disks = ['n1', 'n2', 'n3'].map((node) => disk(node, { entries: history, compacted: 4 }));
     const accepted = history.map(({ index, term, id, data }) => ({
       kind: 'accept',
@@ -256,7 +256,7 @@ describe('an acknowledged write', () => {
     expect(result.disks.every(({ stateFlaw }) => stateFlaw === null)).toBe(true);
   });
 
-  it('is judged by the members of the last configuration', () => {
+  it('needs a majority of the last committed configuration', () => {
     const last = createVoterConfiguration(['n2', 'n3', 'n4']);
     const changed = { kind: 'configuration', body: { stage: 'committed', index: 3, configuration: last } };
     const adopted = {

@@ -21,7 +21,7 @@ function leaderOf(setup: Setup = {}): SingleReplica {
 
 function questionIn(effects: Effects): number {
   const [message] = sentOfType(effects, 'ReadIndex');
-  if (message === undefined) throw new Error('the leader was not asked');
+  if (message === undefined) throw new Error('no ReadIndex was sent to the leader');
   return (message.body as ReadIndexBody).context;
 }
 
@@ -30,7 +30,7 @@ function answersIn(effects: Effects): ReadIndexReplyBody[] {
 }
 
 describe('dissertation §6.4 ReadIndex', () => {
-  it('§6.4 a read is served at the commit index of its arrival, once a quorum has answered a round that began after it', () => {
+  it('§6.4 a read is served at the commit index recorded on arrival, once a quorum acknowledges a later heartbeat round', () => {
     const replica = leaderOf({ voters: FIVE });
     const asked = replica.read('read-index', 'r1');
     expect(asked.reads).toEqual([]);
@@ -46,7 +46,7 @@ describe('dissertation §6.4 ReadIndex', () => {
     ]);
   });
 
-  it('§6.4 an answer to an earlier round confirms nothing that came later', () => {
+  it('§6.4 a reply to an earlier round does not confirm a later read', () => {
     const replica = leaderOf();
     replica.timeout();
     replica.read('read-index', 'r1');
@@ -54,14 +54,14 @@ describe('dissertation §6.4 ReadIndex', () => {
     expect(replica.acknowledge('n2', 1, 3).reads).toHaveLength(1);
   });
 
-  it('§6.4 a refused AppendEntries confirms the leader as well: it is of its term', () => {
+  it('§6.4 a rejected AppendEntries in the current term also confirms leadership', () => {
     const replica = leaderOf();
     replica.read('read-index', 'r1');
     const effects = replica.appendReply('n2', 1, { success: false, prevLogIndex: 9, round: 2 });
     expect(effects.reads).toHaveLength(1);
   });
 
-  it('reads that come while a round is under way share the next one', () => {
+  it('reads that arrive while a round is in flight share the next round', () => {
     const replica = leaderOf();
     replica.read('read-index', 'r1');
     expect(sentOfType(replica.read('read-index', 'r2'), 'AppendEntries')).toEqual([]);
@@ -75,7 +75,7 @@ describe('dissertation §6.4 ReadIndex', () => {
     expect(replica.acknowledge('n3', 1, 3).reads.map(({ id }) => id)).toEqual(['r2', 'r3']);
   });
 
-  it('§8 a new leader serves no read before an entry of its own term has committed', () => {
+  it('§8 a new leader serves no reads until it has committed an entry in its own term', () => {
     const replica = new SingleReplica({ terms: [1, 1], term: 1 });
     replica.becomeLeader();
     expect(sentOfType(replica.read('read-index', 'r1'), 'AppendEntries')).toEqual([]);
@@ -86,12 +86,12 @@ describe('dissertation §6.4 ReadIndex', () => {
     expect(replica.acknowledge('n3', 3, 2).reads).toEqual([{ id: 'r1', atIndex: 3 }]);
   });
 
-  it('a cluster of one confirms itself at once', () => {
+  it('a single-node cluster serves a read immediately', () => {
     const replica = leaderOf({ voters: ['n1'] });
     expect(replica.read('read-index', 'r1').reads).toEqual([{ id: 'r1', atIndex: 1 }]);
   });
 
-  it('a leader that loses its office sends the waiting reads away', () => {
+  it('a leader that steps down redirects its pending reads', () => {
     const replica = leaderOf();
     replica.read('read-index', 'r1', 'r2');
     expect(replica.append('n3', 5).replies).toEqual(
@@ -99,14 +99,14 @@ describe('dissertation §6.4 ReadIndex', () => {
         kind: 'redirect',
         id,
         leader: undefined,
-        reason: 'no leader known in term 5',
+        reason: 'no leader is known in term 5',
       })),
     );
   });
 });
 
-describe('dissertation §6.4 reads at a follower', () => {
-  it('§6.4 a follower asks its leader for the commit index and reads its own state machine from there', () => {
+describe('dissertation §6.4 follower reads', () => {
+  it('§6.4 a follower gets the read index from the leader and serves the read locally', () => {
     const follower = new SingleReplica({ term: 1 });
     follower.append('n2', 1);
     const context = questionIn(follower.read('read-index', 'r1'));
@@ -120,40 +120,40 @@ describe('dissertation §6.4 reads at a follower', () => {
     expect(effects.reads).toEqual([{ id: 'r1', atIndex: 7 }]);
   });
 
-  it('the leader answers a follower only when the round after its question is confirmed', () => {
+  it('the leader replies to a ReadIndex request only after a later round is confirmed', () => {
     const leader = leaderOf();
     const question = { type: 'ReadIndex', from: 'n3', to: 'n1', term: 1, body: { context: 42 } };
     expect(answersIn(leader.receive(question))).toEqual([]);
     expect(answersIn(leader.acknowledge('n2', 1, 2))).toEqual([{ context: 42, index: 1 }]);
   });
 
-  it('a node that does not lead refuses, and the follower sends its client away', () => {
+  it('a non-leader rejects a ReadIndex request, and the follower then redirects its client', () => {
     const other = new SingleReplica({ term: 1 });
     const question = { type: 'ReadIndex', from: 'n3', to: 'n1', term: 1, body: { context: 42 } };
     expect(answersIn(other.receive(question))).toEqual([
-      { context: 42, index: null, reason: 'n1 does not lead term 1' },
+      { context: 42, index: null, reason: 'n1 is not the leader of term 1' },
     ]);
     const follower = new SingleReplica({ term: 1 });
     follower.append('n2', 1);
     const context = questionIn(follower.read('read-index', 'r1'));
-    const body = { context, index: null, reason: 'n2 does not lead term 1' };
+    const body = { context, index: null, reason: 'n2 is not the leader of term 1' };
     const refused = follower.receive({ type: 'ReadIndexReply', from: 'n2', to: 'n1', term: 1, body });
     expect(refused.replies).toEqual([
-      { kind: 'redirect', id: 'r1', leader: 'n2', reason: 'n2 does not lead term 1' },
+      { kind: 'redirect', id: 'r1', leader: 'n2', reason: 'n2 is not the leader of term 1' },
     ]);
   });
 
-  it('without a leader a read is refused at once, and a change of leader ends those that wait', () => {
+  it('a follower redirects a read if it knows no leader, or if the leader changes while the read is pending', () => {
     const follower = new SingleReplica({ term: 1 });
     expect(follower.read('read-index', 'r1').replies).toMatchObject([
-      { kind: 'redirect', id: 'r1', reason: 'no leader known in term 1' },
+      { kind: 'redirect', id: 'r1', reason: 'no leader is known in term 1' },
     ]);
     follower.append('n2', 1);
     follower.read('read-index', 'r2');
     expect(follower.append('n3', 2).replies).toMatchObject([{ kind: 'redirect', id: 'r2' }]);
   });
 
-  it('an answer to a question of an earlier incarnation does not pass for one to a question of this', () => {
+  it('a follower ignores a ReadIndexReply meant for its previous incarnation', () => {
     const incarnation = (draw: number): SingleReplica => {
       const follower = new SingleReplica({ term: 1, random: () => draw });
       follower.append('n2', 1);
@@ -169,7 +169,7 @@ describe('dissertation §6.4 reads at a follower', () => {
 });
 
 describe('dissertation §6.4.1 leases', () => {
-  it('§6.4.1 a confirmed round gives a lease from when it was sent, shorter than an election timeout by what clocks may drift', () => {
+  it('§6.4.1 a lease starts when its round was sent, and lasts an election timeout minus the allowance for clock drift', () => {
     const replica = new SingleReplica({ options: LEASE });
     replica.becomeLeader();
     replica.persistAll();
@@ -185,7 +185,7 @@ describe('dissertation §6.4.1 leases', () => {
     expect(replica.read('lease', 'r3').reads).toEqual([]);
   });
 
-  it('a read that finds no lease waits for a round like any ReadIndex', () => {
+  it('a read without a valid lease falls back to ReadIndex', () => {
     const replica = leaderOf({ options: LEASE });
     replica.now += 149;
     const asked = replica.read('lease', 'r1');
@@ -194,7 +194,7 @@ describe('dissertation §6.4.1 leases', () => {
     expect(confirmed.reads).toEqual([{ id: 'r1', atIndex: 1 }]);
   });
 
-  it('§6.4.1 the wider the clocks may drift, the shorter the lease', () => {
+  it('§6.4.1 a larger drift bound shortens the lease', () => {
     const drifting = leaderOf({ options: { ...LEASE, clockDriftBound: 0.4 } });
     drifting.now += (150 * 0.6) / 1.4 - 1;
     expect(drifting.read('lease', 'r1').reads).toHaveLength(1);
@@ -202,25 +202,27 @@ describe('dissertation §6.4.1 leases', () => {
     expect(drifting.read('lease', 'r2').reads).toEqual([]);
   });
 
-  it('§6.4.1 a lease ends before a transfer starts, and the term has no other', () => {
+  it('§6.4.1 a leadership transfer first ends the lease, which is not renewed in that term', () => {
     const replica = leaderOf({ options: LEASE });
     const effects = replica.operator({ kind: 'transfer-leadership', to: 'n2' });
     const kinds = effects.transitions.map(({ kind }) => kind);
     expect(kinds.indexOf('lease')).toBeLessThan(
       effects.transitions.findIndex((each) => each.kind === 'transfer' && each.stage === 'timeout-now'),
     );
-    expect(transitionsOf(effects, 'lease')).toMatchObject([{ held: false, reason: 'handing over to n2' }]);
+    expect(transitionsOf(effects, 'lease')).toMatchObject([
+      { held: false, reason: 'transferring leadership to n2' },
+    ]);
     replica.timeout();
     replica.acknowledge('n3', 1, 2);
     expect(replica.status.leaseHeld).toBe(false);
     expect(replica.read('lease', 'r1').reads).toEqual([]);
   });
 
-  it('§6.4.1 a voter that comes up again refuses votes and pre-votes for one longest lease by its own clock', () => {
+  it('§6.4.1 a restarted voter rejects votes and pre-votes for the maximum lease duration on its own clock', () => {
     const replica = new SingleReplica({ terms: [1], term: 1, options: { ...LEASE, preVote: true } });
     replica.now = 149;
     expect(transitionsOf(replica.requestVote('n2', 2, 1, 1), 'refuse')).toMatchObject([
-      { reason: 'loyal to a leader, heard 149 ms ago' },
+      { reason: 'heard from a leader only 149 ms ago (leader stickiness)' },
     ]);
     expect(
       sentOfType(replica.preVote('n2', 2, { lastLogIndex: 1, lastLogTerm: 1 }), 'PreVoteReply'),
@@ -232,14 +234,14 @@ describe('dissertation §6.4.1 leases', () => {
     ]);
   });
 
-  it('a voter that never took part has promised nothing', () => {
+  it('a new voter votes immediately, because no lease can depend on it', () => {
     const replica = new SingleReplica({ options: LEASE });
     expect(sentOfType(replica.requestVote('n2', 1, 0, 0), 'RequestVoteReply')).toMatchObject([
       { body: { granted: true } },
     ]);
   });
 
-  it('§6.4.1 a voter on whom a lease may rest neither stands for election nor forgets its leader when asked to', () => {
+  it('§6.4.1 a voter rejects campaign and forget-leader while a lease may depend on it', () => {
     const replica = new SingleReplica({ term: 1, options: LEASE });
     replica.append('n2', 1);
     replica.now += 10;
@@ -248,27 +250,27 @@ describe('dissertation §6.4.1 leases', () => {
         {
           what: kind,
           reason:
-            "the leader's lease may rest on n1, which heard from it 10 ms ago; wait 150 ms or transfer the leadership",
+            "the leader's lease may depend on n1, which heard from it 10 ms ago; wait 150 ms or transfer leadership instead",
         },
       ]);
     }
     expect(replica.status).toMatchObject({ role: 'follower', leader: 'n2', term: 1 });
   });
 
-  it('a lease read where leases are off is refused', () => {
+  it('a lease read is rejected if leases are disabled', () => {
     const replica = leaderOf();
     expect(replica.read('lease', 'r1').replies).toMatchObject([
       {
         kind: 'redirect',
         id: 'r1',
-        reason: 'lease reads need the option reads: lease, and with it checkQuorum',
+        reason: 'lease reads require the options reads: lease and checkQuorum',
       },
     ]);
   });
 
-  it('§6.4.1 lease reads without CheckQuorum are no option', () => {
+  it('§6.4.1 lease reads require CheckQuorum and a valid drift bound', () => {
     expect(() => new SingleReplica({ options: { reads: 'lease' } })).toThrow(
-      'reads is lease, but checkQuorum is off',
+      'reads is set to lease, but checkQuorum is off',
     );
     expect(() => new SingleReplica({ options: { ...LEASE, clockDriftBound: 0.5 } })).toThrow(
       'clockDriftBound',

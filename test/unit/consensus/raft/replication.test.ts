@@ -10,7 +10,7 @@ import {
 } from './single-replica.ts';
 
 describe('§5.3 log replication: the leader', () => {
-  it('§5.3 a leader appends what clients propose and sends it to all followers before its own write', () => {
+  it('§5.3 a leader appends proposals and sends them to all followers before its own write completes', () => {
     const replica = new SingleReplica({ options: { termStartNoOp: false } });
     replica.becomeLeader();
     const effects = replica.propose('a', 'b', 'c');
@@ -31,13 +31,13 @@ describe('§5.3 log replication: the leader', () => {
     ]);
   });
 
-  it('§5.3 each AppendEntries carries index and term of the entry before the new ones', () => {
+  it('§5.3 each AppendEntries carries the index and term of the preceding entry', () => {
     const replica = new SingleReplica({ terms: [1, 1, 2], term: 2, options: { termStartNoOp: false } });
     replica.becomeLeader();
     expect(appendsIn(replica.propose('x'))[0]?.body).toMatchObject({ prevLogIndex: 3, prevLogTerm: 2 });
   });
 
-  it('§5.3 nextIndex starts after the last entry of the leader, matchIndex at 0', () => {
+  it('§5.3 nextIndex starts after the leader’s last entry, and matchIndex starts at 0', () => {
     const replica = new SingleReplica({ terms: [1, 1, 2], term: 2 });
     expect(transitionsOf(replica.becomeLeader(), 'progress')).toEqual([
       { kind: 'progress', peer: 'n2', match: 0, next: 4, state: 'probe', inFlight: 0 },
@@ -45,28 +45,36 @@ describe('§5.3 log replication: the leader', () => {
     ]);
   });
 
-  it('§5.3 Leader Append-Only: a leader refuses another leader of its own term and keeps its log', () => {
+  it('§5.3 Leader Append-Only: a leader rejects another leader in the same term and keeps its log', () => {
     const replica = new SingleReplica();
     replica.becomeLeader();
     replica.propose('mine');
     const effects = replica.append('n2', 1, { entries: [entryOf(1, 1)] });
     expect(replica.status).toMatchObject({ role: 'leader', lastIndex: 2 });
-    expect(transitionsOf(effects, 'refuse')).toMatchObject([{ peer: 'n2', reason: 'n1 leads term 1' }]);
+    expect(transitionsOf(effects, 'refuse')).toMatchObject([
+      { peer: 'n2', reason: 'n1 is the leader of term 1' },
+    ]);
   });
 
-  it('a follower redirects proposals to the leader, or says that it knows none', () => {
+  it('a follower redirects proposals to the leader, or reports that no leader is known', () => {
     const replica = new SingleReplica({ term: 5 });
     expect(replica.propose('x').replies).toEqual([
-      { kind: 'redirect', id: 'c1/x', leader: undefined, reason: 'no leader known in term 5' },
+      { kind: 'redirect', id: 'c1/x', leader: undefined, reason: 'no leader is known in term 5' },
     ]);
     replica.append('n3', 5);
     expect(replica.propose('x').replies).toEqual([
-      { kind: 'redirect', id: 'c1/x', leader: 'n3', reason: 'n3 leads term 5', reasonCode: 'other-leader' },
+      {
+        kind: 'redirect',
+        id: 'c1/x',
+        leader: 'n3',
+        reason: 'n3 is the leader of term 5',
+        reasonCode: 'other-leader',
+      },
     ]);
     expect(replica.status.lastIndex).toBe(0);
   });
 
-  it('a leader that steps down calls its own uncommitted proposals uncertain, and only those', () => {
+  it('a leader that steps down reports only its uncommitted proposals as uncertain', () => {
     const replica = new SingleReplica({ terms: [1], term: 1 });
     replica.becomeLeader();
     replica.propose('committed');
@@ -79,20 +87,20 @@ describe('§5.3 log replication: the leader', () => {
       ['c1/open', 'c1/lost'].map((id) => ({
         kind: 'uncertain',
         id,
-        reason: 'n1 lost the leadership of term 2: AppendEntries of term 6 from n3',
+        reason: 'n1 is no longer the leader of term 2: AppendEntries for term 6 from n3',
       })),
     );
   });
 
-  it("entries of earlier terms are nobody's proposals here when the leadership is lost", () => {
+  it('a leader that steps down sends no replies for entries from earlier terms', () => {
     const replica = new SingleReplica({ terms: [1, 1], term: 1, options: { termStartNoOp: false } });
     replica.becomeLeader();
     expect(replica.append('n3', 6).replies).toEqual([]);
   });
 });
 
-describe('§5.3 log replication: flow to one follower', () => {
-  it('probes with one message until the follower has answered, then sends everything gathered', () => {
+describe('§5.3 log replication: flow control', () => {
+  it('probes with one message, and sends the queued entries once the follower replies', () => {
     const replica = new SingleReplica({ options: { termStartNoOp: false } });
     replica.becomeLeader();
     expect(appendsIn(replica.propose('a')).map(({ body }) => body.entries.length)).toEqual([1, 1]);
@@ -107,7 +115,7 @@ describe('§5.3 log replication: flow to one follower', () => {
     ]);
   });
 
-  it('keeps to the most entries and the most characters a message, but always sends one', () => {
+  it('limits the number and size of entries per message, but always sends at least one', () => {
     const few = new SingleReplica({ options: { termStartNoOp: false, maxEntriesPerMessage: 2 } });
     few.becomeLeader();
     expect(appendsIn(few.propose('a', 'b', 'c'))[0]?.body.entries).toHaveLength(2);
@@ -120,7 +128,7 @@ describe('§5.3 log replication: flow to one follower', () => {
     expect(appendsIn(fit.propose('x', 'y', 'z'))[0]?.body.entries).toHaveLength(2);
   });
 
-  it('sends only heartbeats to a follower that stays silent, and the entries once it answers', () => {
+  it('sends only heartbeats to an unresponsive follower, and sends the entries once it replies', () => {
     const replica = new SingleReplica({ options: { termStartNoOp: false } });
     replica.becomeLeader();
     replica.propose('a');
@@ -131,20 +139,20 @@ describe('§5.3 log replication: flow to one follower', () => {
     expect(answered.map(({ to, body }) => [to, body.entries.length])).toEqual([['n2', 2]]);
   });
 
-  it('a refusal that is repeated while the entries are under way does not send them twice', () => {
+  it('does not resend in-flight entries after a duplicate rejection', () => {
     const replica = new SingleReplica({ terms: [1, 1, 1], term: 1 });
     replica.becomeLeader();
     const refusal = {
       success: false,
       prevLogIndex: 3,
       conflictIndex: 1,
-      reason: 'no entry 3: log ends at 0@0',
+      reason: 'entry 3 is missing: the log ends at 0@0',
     };
     expect(appendsIn(replica.appendReply('n2', 2, refusal))).toHaveLength(1);
     expect(appendsIn(replica.appendReply('n2', 2, refusal))).toEqual([]);
   });
 
-  it('a late refusal does not take back what the follower acknowledged', () => {
+  it('ignores a delayed rejection of entries that the follower has acknowledged', () => {
     const replica = new SingleReplica({ terms: [1, 1, 1], term: 1, options: { termStartNoOp: false } });
     replica.becomeLeader();
     replica.acknowledge('n2', 3);
@@ -152,7 +160,7 @@ describe('§5.3 log replication: flow to one follower', () => {
     expect(appendsIn(replica.propose('x')).find(({ to }) => to === 'n2')?.body.prevLogIndex).toBe(3);
   });
 
-  it('a late acknowledgement does not lower matchIndex', () => {
+  it('does not lower matchIndex after a delayed acknowledgement', () => {
     const replica = new SingleReplica({ terms: [1, 1, 1], term: 1, options: { termStartNoOp: false } });
     replica.becomeLeader();
     replica.acknowledge('n2', 3);
@@ -163,7 +171,7 @@ describe('§5.3 log replication: flow to one follower', () => {
 });
 
 describe('§5.3 log replication: the follower', () => {
-  it('§5.3 consistency check: a follower refuses entries after one that it does not have', () => {
+  it('§5.3 consistency check: a follower rejects entries if it lacks the preceding entry', () => {
     const replica = new SingleReplica({ terms: [1, 1] });
     const effects = replica.append('n2', 1, { prevLogIndex: 5, prevLogTerm: 1, entries: entriesAfter(5, 1) });
     expect(appendReplyIn(effects)).toEqual({
@@ -171,13 +179,13 @@ describe('§5.3 log replication: the follower', () => {
       prevLogIndex: 5,
       matchIndex: 0,
       conflictIndex: 3,
-      reason: 'no entry 5: log ends at 2@1',
+      reason: 'entry 5 is missing: the log ends at 2@1',
       round: 1,
     });
     expect(replica.status.lastIndex).toBe(2);
   });
 
-  it('§5.3 consistency check: a follower refuses entries after one of another term and names the first of that term', () => {
+  it('§5.3 consistency check: a follower rejects a term mismatch and returns the first index of the conflicting term', () => {
     const replica = new SingleReplica({ terms: [1, 2, 2, 2] });
     const effects = replica.append('n2', 3, { prevLogIndex: 4, prevLogTerm: 3, entries: entriesAfter(4, 3) });
     expect(appendReplyIn(effects)).toEqual({
@@ -186,25 +194,25 @@ describe('§5.3 log replication: the follower', () => {
       matchIndex: 0,
       conflictIndex: 2,
       conflictTerm: 2,
-      reason: 'entry 4 is of term 2, not 3',
+      reason: 'entry 4 has term 2, but the leader expects term 3',
       round: 1,
     });
     expect(replica.terms).toEqual([1, 2, 2, 2]);
   });
 
-  it('§5.3 an existing entry that conflicts is removed with everything after it', () => {
+  it('§5.3 a conflicting entry is removed along with all that follow it', () => {
     const replica = new SingleReplica({ terms: [1, 2, 2, 2] });
     const effects = replica.append('n2', 3, { prevLogIndex: 2, prevLogTerm: 2, entries: entriesAfter(2, 3) });
     expect(replica.terms).toEqual([1, 2, 3]);
     expect(effects.persist?.deletes).toEqual([{ space: 'log', from: 3, to: 4 }]);
     expect(effects.persist?.puts.map(({ space, key }) => `${space}/${key}`)).toEqual(['log/3', 'meta/0']);
     expect(transitionsOf(effects, 'truncate')).toEqual([
-      { kind: 'truncate', first: 3, last: 4, reason: 'entry 3 is of term 2, n2 has term 3' },
+      { kind: 'truncate', first: 3, last: 4, reason: 'entry 3 has term 2 here, but term 3 on n2' },
     ]);
     expect(appendReplyIn(effects)).toEqual({ success: true, prevLogIndex: 2, matchIndex: 3, round: 1 });
   });
 
-  it('§5.3 entries that match are never removed: a late AppendEntries leaves what came after it', () => {
+  it('§5.3 a delayed AppendEntries with matching entries does not truncate the log', () => {
     const replica = new SingleReplica({ terms: [1, 1, 1, 1] });
     const effects = replica.append('n2', 1, { prevLogIndex: 1, prevLogTerm: 1, entries: entriesAfter(1, 1) });
     expect(replica.status.lastIndex).toBe(4);
@@ -212,13 +220,13 @@ describe('§5.3 log replication: the follower', () => {
     expect(appendReplyIn(effects)).toEqual({ success: true, prevLogIndex: 1, matchIndex: 2, round: 1 });
   });
 
-  it('§5.3 a heartbeat acknowledges no more than the entry it names', () => {
+  it('§5.3 a heartbeat is acknowledged only up to prevLogIndex', () => {
     const replica = new SingleReplica({ terms: [1, 1, 2, 2] });
     expect(appendReplyIn(replica.append('n2', 3, { prevLogIndex: 2, prevLogTerm: 1 })).matchIndex).toBe(2);
     expect(replica.status.lastIndex).toBe(4);
   });
 
-  it('§5.3 entries of several terms are stored in one write and told a run at a time', () => {
+  it('§5.3 entries from several terms are stored in one write and reported as one transition per term', () => {
     const replica = new SingleReplica({ terms: [1] });
     const effects = replica.append('n2', 5, {
       prevLogIndex: 1,
@@ -235,7 +243,7 @@ describe('§5.3 log replication: the follower', () => {
     expect(replica.terms).toEqual([1, 1, 2, 2, 4]);
   });
 
-  it('§5.3 the acknowledgement waits for the disk, even for entries that an earlier step wrote', () => {
+  it('§5.3 an acknowledgement waits for the disk, even if an earlier step started the write', () => {
     const replica = new SingleReplica();
     const first = replica.append('n2', 1, { entries: entriesAfter(0, 1) });
     expect([first.send.length, first.sendAfterPersist.length]).toEqual([0, 1]);
@@ -243,7 +251,7 @@ describe('§5.3 log replication: the follower', () => {
     expect([again.send.length, again.sendAfterPersist.length, again.persist]).toEqual([0, 1, undefined]);
   });
 
-  it('§5.3 the same AppendEntries twice has the effect of one', () => {
+  it('§5.3 AppendEntries is idempotent', () => {
     const replica = new SingleReplica();
     replica.append('n2', 1, { entries: entriesAfter(0, 1, 1) });
     const { lastHash } = replica.status;
@@ -251,32 +259,32 @@ describe('§5.3 log replication: the follower', () => {
     expect(replica.status).toMatchObject({ lastIndex: 2, lastHash });
   });
 
-  it('refuses messages that are malformed or misdirected, and says why', () => {
+  it('rejects malformed or misaddressed messages with a reason', () => {
     const replica = new SingleReplica({ voters: FIVE });
     const gap = replica.append('n2', 1, { entries: [entryOf(2, 1)] });
-    expect(transitionsOf(gap, 'refuse')).toMatchObject([{ reason: 'entry 2 where 1 should stand' }]);
+    expect(transitionsOf(gap, 'refuse')).toMatchObject([{ reason: 'expected entry 1, but its index is 2' }]);
     const backwards = replica.append('n2', 3, { entries: entriesAfter(0, 2, 1) });
     expect(transitionsOf(backwards, 'refuse')).toMatchObject([
-      { reason: 'entry 2 carries term 1 after term 2' },
+      { reason: 'entry 2 has the invalid term 1 after term 2' },
     ]);
     const future = replica.append('n2', 3, { entries: entriesAfter(0, 4) });
     expect(transitionsOf(future, 'refuse')).toMatchObject([
-      { reason: 'entry 1 carries term 4 after term 0' },
+      { reason: 'entry 1 has the invalid term 4 after term 0' },
     ]);
     const nowhere = replica.append('n2', 3, { prevLogTerm: 2 });
     expect(transitionsOf(nowhere, 'refuse')).toMatchObject([
-      { reason: 'entry 0 before the first cannot be of term 2' },
+      { reason: 'the previous entry 0 cannot have term 2' },
     ]);
     const misdirected = { type: 'TimeoutNow', from: 'n2', to: 'n3', term: 9, body: {} };
     const itself = { type: 'TimeoutNow', from: 'n1', to: 'n1', term: 9, body: {} };
     for (const message of [misdirected, itself]) {
       expect(transitionsOf(replica.receive(message), 'refuse')).toMatchObject([
-        { what: 'TimeoutNow', reason: 'not a message from another node to n1' },
+        { what: 'TimeoutNow', reason: 'the message is not addressed to n1 by another node' },
       ]);
     }
     const termless = { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 0, body: {} };
     expect(transitionsOf(replica.receive(termless), 'refuse')).toMatchObject([
-      { reason: 'term 0 is no term' },
+      { reason: '0 is not a valid term' },
     ]);
     for (const type of [
       'RequestVote',
@@ -297,17 +305,17 @@ describe('§5.3 log replication: the follower', () => {
     expect(replica.status).toMatchObject({ term: 0, lastIndex: 0, leader: null });
   });
 
-  it('a leader refuses an acknowledgement of entries that it never had', () => {
+  it('a leader rejects an acknowledgement beyond the end of its log', () => {
     const replica = new SingleReplica();
     replica.becomeLeader();
     const effects = replica.acknowledge('n2', 99);
     expect(transitionsOf(effects, 'refuse')).toMatchObject([
-      { reason: 'match 99 is beyond the log, which ends at 1' },
+      { reason: "match index 99 is beyond the leader's log, which ends at 1" },
     ]);
     expect(replica.status.commitIndex).toBe(0);
   });
 
-  it('§7 a follower gets the snapshot when what was sent to it is compacted and it never answered', () => {
+  it('§7 a follower gets the snapshot if its unacknowledged entries have been compacted', () => {
     const options = { termStartNoOp: false, snapshotEveryEntries: 2, snapshotKeepEntries: 0 };
     const replica = new SingleReplica({ options });
     replica.becomeLeader();

@@ -17,8 +17,8 @@ function createFrom(rows: readonly Row[], applied = 0): ReturnType<typeof create
   });
 }
 
-describe('§5.1 restart from what was persisted', () => {
-  it('§5.1 a server comes up as a follower with its term, vote and log, its election timer running', () => {
+describe('§5.1 restart from persistent state', () => {
+  it('§5.1 a server restarts as a follower with its term, vote and log, and starts its election timer', () => {
     const rows = rowsOf([1, 1, 3], 4, 'n2');
     const raft = createFrom([...rows].reverse());
     expect(raft.status).toMatchObject({
@@ -37,26 +37,26 @@ describe('§5.1 restart from what was persisted', () => {
     expect(raft.deadline).toBe(1150);
   });
 
-  it('§5.1 a vote given before a crash still stands after it', () => {
+  it('§5.1 a vote survives a crash', () => {
     const replica = new SingleReplica({ term: 4, votedFor: 'n2' });
     expect(voteReplyIn(replica.requestVote('n3', 4, 9, 4)).reason).toBe('already voted for n2 in term 4');
     expect(voteReplyIn(replica.requestVote('n2', 4, 0, 0)).granted).toBe(true);
   });
 
-  it('§5.1 a candidate that crashed does not stand twice in one term', () => {
+  it('§5.1 a candidate that crashed starts its next election in a new term', () => {
     const replica = new SingleReplica({ term: 4, votedFor: 'n1' });
     replica.timeout();
     expect(replica.status.term).toBe(5);
   });
 
-  it('what the state machine has applied counts as committed and is not handed out again', () => {
+  it('applied entries count as committed and are not applied again', () => {
     const replica = new SingleReplica({ terms: [1, 1, 1], applied: 2 });
     expect(replica.status).toMatchObject({ commitIndex: 2, appliedIndex: 2 });
     const effects = replica.append('n2', 1, { prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 3 });
     expect(effects.apply.map(({ index }) => index)).toEqual([3]);
   });
 
-  it('the rows that a replica asks for restore the very same log', () => {
+  it('the persisted rows restore an identical log', () => {
     const replica = new SingleReplica();
     const disk = new Map<string, Row>();
     const steps = [
@@ -85,7 +85,7 @@ describe('§5.1 restart from what was persisted', () => {
     {
       damage: 'a missing row',
       change: (rows: Row[]) => rows.filter(({ key }) => key !== 2),
-      error: 'Row log/2 is missing: the next one found is log/3',
+      error: 'Row log/2 is missing: the next row is log/3',
     },
     {
       damage: 'a changed command',
@@ -93,13 +93,13 @@ describe('§5.1 restart from what was persisted', () => {
         rows.map((row) =>
           row.key === 2 ? { ...row, value: { ...(row.value as object), data: 'something else' } } : row,
         ),
-      error: 'Row log/2 does not continue the log before it',
+      error: 'Row log/2 does not follow from the earlier entries',
     },
     {
-      damage: 'a term behind the log',
+      damage: 'a current term older than the log',
       change: (rows: Row[]) =>
         rows.map((row) => (row.space === 'meta' ? { ...row, value: { term: 1, votedFor: null } } : row)),
-      error: 'Row meta/0 says term 1, but the log holds an entry of term 3',
+      error: 'Row meta/0 holds term 1, but the log has an entry from term 3',
     },
     {
       damage: 'a malformed entry',
@@ -112,21 +112,21 @@ describe('§5.1 restart from what was persisted', () => {
       error: 'Row meta/0 is malformed',
     },
     {
-      damage: 'a row of something else',
+      damage: 'an unknown row',
       change: (rows: Row[]) => [...rows, { space: 'snapshot', key: 1, value: {} }],
-      error: "Row snapshot/1 is none of Raft's",
+      error: 'Row snapshot/1 is not a Raft row',
     },
-  ])('stops with an error that names the row at $damage', ({ change, error }) => {
+  ])('throws an error that names the row if it finds $damage', ({ change, error }) => {
     expect(() => createFrom(change(rowsOf([1, 1, 3], 4, 'n2')))).toThrow(error);
   });
 
-  it('stops when the state machine has applied more than the log holds', () => {
+  it('throws if the state machine has applied more entries than the log holds', () => {
     expect(() => createFrom(rowsOf([1, 1], 1, null), 3)).toThrow(
       'the log ends at 2: entries are missing from the disk',
     );
   });
 
-  it('refuses options that make no sense', () => {
+  it('rejects invalid options', () => {
     expect(() => new SingleReplica({ options: { electionTimeoutMs: { min: 300, max: 150 } } })).toThrow(
       'electionTimeoutMs.max',
     );
@@ -136,11 +136,13 @@ describe('§5.1 restart from what was persisted', () => {
     );
   });
 
-  it("stops when the host's clock runs backwards or reports writes that nobody asked for", () => {
+  it('throws if the host reports an unrequested write or apply, or its clock goes backwards', () => {
     const replica = new SingleReplica();
-    expect(() => replica.step({ kind: 'persisted', id: 1 })).toThrow('asked for');
-    expect(() => replica.step({ kind: 'applied', index: 1 })).toThrow('handed out');
+    expect(() => replica.step({ kind: 'persisted', id: 1 })).toThrow('only requested writes');
+    expect(() => replica.step({ kind: 'applied', index: 1 })).toThrow(
+      'applies only entries that the replica returned',
+    );
     replica.now = -1;
-    expect(() => replica.step({ kind: 'timeout' })).toThrow('clock never decreases');
+    expect(() => replica.step({ kind: 'timeout' })).toThrow('clock never goes backwards');
   });
 });

@@ -13,7 +13,9 @@ function recover(network: Network): void {
     if (haveConverged(network)) return;
     network.fireNextTimer();
   }
-  throw new Error(`no agreement: ${JSON.stringify(network.servers.map(({ replica }) => replica?.status))}`);
+  throw new Error(
+    `the members did not converge: ${JSON.stringify(network.servers.map(({ replica }) => replica?.status))}`,
+  );
 }
 
 function haveConverged(network: Network): boolean {
@@ -37,7 +39,7 @@ function haveConverged(network: Network): boolean {
 /** The number of spare servers that a membership change can add. */
 const SPARE = 2;
 
-describe('Figure 3 under random schedules with lost, repeated and reordered messages, late writes and crashes', () => {
+describe('Figure 3 under random schedules with dropped, duplicated and reordered messages, slow writes and crashes', () => {
   it('Election Safety, Log Matching, Leader Completeness and State Machine Safety hold, and nothing committed is lost', () => {
     let runs = 0;
     let elections = 0;
@@ -64,7 +66,7 @@ describe('Figure 3 under random schedules with lost, repeated and reordered mess
     expect(truncations / runs).toBeGreaterThan(0.1);
   });
 
-  it('so they do with every option on or off, snapshots, membership changes and wiped disks, and no read is stale', () => {
+  it('the same properties hold and no read is stale with random options, snapshots, membership changes and wiped disks', () => {
     let runs = 0;
     let installs = 0;
     let changes = 0;
@@ -89,7 +91,7 @@ describe('Figure 3 under random schedules with lost, repeated and reordered mess
     expect(reads / runs).toBeGreaterThan(0.3);
   });
 
-  it('once all is well again, every member ends with the same log, all of it applied, and a new command commits', () => {
+  it('after all faults are healed, every member applies the same log and a new command commits', () => {
     fc.assert(
       fc.property(
         complete,
@@ -112,7 +114,7 @@ describe('Figure 3 under random schedules with lost, repeated and reordered mess
     );
   });
 
-  it('every operation that its leader did not disown is applied exactly once after recovery', () => {
+  it('every appended operation that was not reported as uncertain is applied exactly once after recovery', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 5 }),

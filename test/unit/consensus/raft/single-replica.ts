@@ -148,7 +148,7 @@ export class SingleReplica {
   /** Reports every entry in `effects.apply` as applied. */
   applied(effects: Effects): Effects {
     const last = effects.apply.at(-1);
-    if (last === undefined) throw new Error('nothing was handed out to apply');
+    if (last === undefined) throw new Error('the effects contain no entries to apply');
     return this.step({ kind: 'applied', index: last.index });
   }
 

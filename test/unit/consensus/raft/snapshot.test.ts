@@ -55,7 +55,7 @@ describe('§7 taking a snapshot', () => {
     return new SingleReplica({ terms: [1, 1, 1, 2, 2], applied: 5, ...setup });
   }
 
-  it('§7 the machine saves first; only when the image is durable does the log give way, in one write with the mark', () => {
+  it('§7 compacts the log only after the snapshot is durable, in the same write as its metadata', () => {
     const replica = applied({ options: { snapshotKeepEntries: 1 } });
     expect(replica.operator({ kind: 'snapshot' }).machine).toEqual([{ kind: 'save-snapshot', index: 5 }]);
     expect(replica.raft.log.start.index).toBe(0);
@@ -73,7 +73,7 @@ describe('§7 taking a snapshot', () => {
     expect(replica.status.snapshot).toMatchObject({ index: 5, hash: hashOf(1, 1, 1, 2, 2) });
   });
 
-  it('§7 comes by itself after so many applied entries', () => {
+  it('§7 starts automatically after snapshotEveryEntries applied entries', () => {
     const replica = new SingleReplica({ options: { snapshotEveryEntries: 3, snapshotKeepEntries: 0 } });
     replica.append('n2', 1, { entries: entriesAfter(0, 1, 1), leaderCommit: 2 });
     expect(replica.applied(replica.persistOne()).machine).toEqual([]);
@@ -86,19 +86,19 @@ describe('§7 taking a snapshot', () => {
     expect(replica.applied(replica.persistOne()).machine).toEqual([{ kind: 'save-snapshot', index: 4 }]);
   });
 
-  it('is refused while one is being saved, and where nothing is new', () => {
+  it('is rejected while another is being saved, or if no new entry has been applied', () => {
     const replica = applied();
     replica.operator({ kind: 'snapshot' });
     expect(transitionsOf(replica.operator({ kind: 'snapshot' }), 'refuse')).toMatchObject([
-      { reason: 'one of entry 5 is being saved' },
+      { reason: 'a snapshot at entry 5 is already being saved' },
     ]);
     replica.machine({ kind: 'snapshot-saved', index: 5, bytes: 10 });
     expect(transitionsOf(replica.operator({ kind: 'snapshot' }), 'refuse')).toMatchObject([
-      { reason: 'nothing was applied since the one of entry 5' },
+      { reason: 'nothing has been applied since the snapshot at entry 5' },
     ]);
   });
 
-  it('holds the configuration that was in force at its entry, not a newer one', () => {
+  it('records the configuration that was active at its index, not a later one', () => {
     const replica = new SingleReplica({ terms: [1, 1], applied: 2, options: { snapshotKeepEntries: 0 } });
     const data = JSON.stringify(createVoterConfiguration(['n1', 'n2']));
     replica.append('n2', 1, {
@@ -112,7 +112,7 @@ describe('§7 taking a snapshot', () => {
     expect(replica.status.configuration).toMatchObject({ index: 3 });
   });
 
-  it('a server comes up again behind its snapshot', () => {
+  it('a server restarts from its snapshot', () => {
     const replica = applied({ options: { snapshotKeepEntries: 2 } });
     replica.operator({ kind: 'snapshot' });
     const { persist } = replica.machine({ kind: 'snapshot-saved', index: 5, bytes: 10 });
@@ -121,13 +121,13 @@ describe('§7 taking a snapshot', () => {
     const again = new SingleReplica({ rows, applied: 5 });
     expect(again.status).toMatchObject({ lastIndex: 5, commitIndex: 5, snapshot: { index: 5 } });
     expect(again.raft.log.start.index).toBe(3);
-    expect(() => new SingleReplica({ rows, applied: 4 })).toThrow('that must be restored first');
+    expect(() => new SingleReplica({ rows, applied: 4 })).toThrow('restore the snapshot first');
     expect(() => new SingleReplica({ rows: rows.filter(({ key }) => key !== 5), applied: 5 })).toThrow(
-      'Row log/5 is missing: the snapshot is of entry 5',
+      'Row log/5 is missing: the snapshot is at entry 5',
     );
   });
 
-  it('an AppendEntries from before the start of the log is acknowledged: a snapshot holds only what is committed', () => {
+  it('an AppendEntries for compacted entries is acknowledged, because those entries are committed', () => {
     const replica = applied({ options: { snapshotKeepEntries: 0 } });
     replica.operator({ kind: 'snapshot' });
     replica.machine({ kind: 'snapshot-saved', index: 5, bytes: 10 });
@@ -144,7 +144,7 @@ describe('§7 taking a snapshot', () => {
 });
 
 describe('Figure 13 receiving a snapshot', () => {
-  it('§7 chunk by chunk, each answered with the byte wanted next', () => {
+  it('§7 acknowledges each chunk with the next offset', () => {
     const replica = new SingleReplica({ term: 2 });
     expect(answersIn(replica.installSnapshot('n2', 2, chunk(0, 4)))).toEqual([
       { lastIndex: 5, next: 4, installed: false, round: 3 },
@@ -157,21 +157,21 @@ describe('Figure 13 receiving a snapshot', () => {
     ]);
   });
 
-  it('§7 chunks that come twice, or out of order, change nothing', () => {
+  it('§7 ignores duplicate and out-of-order chunks', () => {
     const replica = new SingleReplica({ term: 2 });
     replica.installSnapshot('n2', 2, chunk(0, 4));
     expect(answersIn(replica.installSnapshot('n2', 2, chunk(0, 4)))).toMatchObject([{ next: 4 }]);
     expect(answersIn(replica.installSnapshot('n2', 2, chunk(8, 10)))).toMatchObject([{ next: 4 }]);
   });
 
-  it('a new leader goes on where the last one stopped', () => {
+  it('lets a new leader resume the transfer', () => {
     const replica = new SingleReplica({ term: 2 });
     replica.installSnapshot('n2', 2, chunk(0, 4));
     expect(answersIn(replica.installSnapshot('n3', 3, chunk(0, 4)))).toMatchObject([{ next: 4 }]);
     expect(replica.installSnapshot('n3', 3, chunk(4, 10)).machine).toHaveLength(1);
   });
 
-  it('a newer snapshot takes the place of one that is half there', () => {
+  it('abandons a partial snapshot when a newer one arrives', () => {
     const replica = new SingleReplica({ term: 2 });
     replica.installSnapshot('n2', 2, chunk(0, 4));
     const effects = replica.installSnapshot('n2', 2, chunk(0, 4, { lastIndex: 9 }));
@@ -189,7 +189,7 @@ describe('Figure 13 receiving a snapshot', () => {
     return { replica, effects: replica.machine({ kind: 'snapshot-kept', index: 5 }) };
   }
 
-  it('§7 once the image is durable the log gives way in one write, then the state follows, then the leader is told', () => {
+  it('§7 replaces the log in one write once the snapshot is durable, then restores the state and replies to the leader', () => {
     const { replica, effects } = installed({ terms: [1, 1], term: 2 });
     expect(effects.persist?.deletes).toEqual([{ space: 'log', from: 1, to: 2 }]);
     expect(effects.persist?.puts).toMatchObject([
@@ -203,7 +203,7 @@ describe('Figure 13 receiving a snapshot', () => {
     expect(replica.status.appliedIndex).toBe(5);
   });
 
-  it('the log goes on behind it, and nothing is applied twice', () => {
+  it('continues the log after the snapshot and applies nothing twice', () => {
     const { replica } = installed();
     replica.machine({ kind: 'snapshot-restored', index: 5 });
     replica.append('n2', 2, {
@@ -216,19 +216,19 @@ describe('Figure 13 receiving a snapshot', () => {
     expect(replica.persistOne().apply.map(({ index }) => index)).toEqual([6]);
   });
 
-  it('§7 a log that holds the entry keeps what follows it', () => {
+  it('§7 keeps the later entries if the log already has the snapshot’s last entry', () => {
     const replica = new SingleReplica({ terms: [1, 1, 1, 2, 2, 2], term: 2 });
     const effects = replica.installSnapshot('n2', 2, chunk(0, 4));
     expect(answersIn(effects)).toEqual([{ lastIndex: 5, next: 10, installed: true, round: 3 }]);
     expect(replica.status).toMatchObject({ lastIndex: 6, commitIndex: 5 });
   });
 
-  it('§7 a log that conflicts with it is discarded whole', () => {
+  it('§7 discards the whole log if it conflicts with the snapshot', () => {
     const { replica } = installed({ terms: [1, 1, 1, 1, 1, 1], term: 2 });
     expect(replica.status).toMatchObject({ lastIndex: 5, runs: [] });
   });
 
-  it('brings the configuration with it', () => {
+  it('adopts the configuration in the snapshot', () => {
     const replica = new SingleReplica({ id: 'n4', voters: ['n4'], term: 2 });
     replica.installSnapshot('n2', 2, chunk(0, 10));
     const effects = replica.machine({ kind: 'snapshot-kept', index: 5 });
@@ -238,7 +238,7 @@ describe('Figure 13 receiving a snapshot', () => {
     expect(replica.status.role).toBe('learner');
   });
 
-  it('an image that the machine refuses is asked for again from the start', () => {
+  it('restarts the transfer if the state machine rejects the snapshot', () => {
     const replica = new SingleReplica({ term: 2 });
     replica.installSnapshot('n2', 2, chunk(0, 10));
     const refused = replica.machine({ kind: 'snapshot-refused', index: 5, reason: 'damaged' });
@@ -248,14 +248,14 @@ describe('Figure 13 receiving a snapshot', () => {
     expect(answersIn(replica.installSnapshot('n2', 2, chunk(0, 4)))).toMatchObject([{ next: 4 }]);
   });
 
-  it('of an earlier term is refused with the newer one', () => {
+  it('rejects a snapshot from an earlier term and replies with the current term', () => {
     const replica = new SingleReplica({ term: 9 });
     expect(sentOfType(replica.installSnapshot('n2', 2, chunk(0, 4)), 'InstallSnapshotReply')).toMatchObject([
-      { term: 9, body: { installed: false, reason: 'term 2 is behind 9' } },
+      { term: 9, body: { installed: false, reason: 'term 2 is older than the current term 9' } },
     ]);
   });
 
-  it('an answer that waited for the machine across a change of term confirms no round of the new one', () => {
+  it('a reply that is delayed past a term change does not acknowledge a round in the new term', () => {
     const replica = new SingleReplica({ term: 2 });
     replica.installSnapshot('n2', 2, chunk(0, 10, { round: 12 }));
     replica.append('n2', 7);
@@ -293,7 +293,7 @@ describe('Figure 13 sending a snapshot', () => {
     return leader.snapshotReply('n2', 3, { lastIndex: 5, next, installed, round: 1 });
   }
 
-  it('§7 a follower whose entries are compacted gets the snapshot, one chunk after another', () => {
+  it('§7 sends the snapshot one chunk at a time to a follower that needs compacted entries', () => {
     const { leader, effects } = sending();
     expect(transitionsOf(effects, 'progress').at(-1)).toMatchObject({ peer: 'n2', state: 'snapshot' });
     const request = { kind: 'read-chunk', index: 5, offset: 0, bytesMax: 4, peer: 'n2' };
@@ -304,13 +304,13 @@ describe('Figure 13 sending a snapshot', () => {
     expect(leader.propose('y').send.filter(({ to }) => to === 'n2')).toEqual([]);
   });
 
-  it('goes on where the follower says', () => {
+  it('continues from the offset that the follower requests', () => {
     const { leader } = sending();
     read(leader, 0);
     expect(answer(leader, 8).machine).toMatchObject([{ offset: 8 }]);
   });
 
-  it('a chunk without an answer is repeated after an election timeout, not at each heartbeat', () => {
+  it('resends an unacknowledged chunk after an election timeout, not on every heartbeat', () => {
     const { leader } = sending();
     read(leader, 0);
     const repeats = [];
@@ -318,7 +318,7 @@ describe('Figure 13 sending a snapshot', () => {
     expect(repeats).toEqual([0, 0, 1, 0]);
   });
 
-  it('once it is installed, the log goes on behind it', () => {
+  it('resumes replication after the snapshot is installed', () => {
     const { leader } = sending();
     read(leader, 0);
     const effects = answer(leader, 10, true);
@@ -328,7 +328,7 @@ describe('Figure 13 sending a snapshot', () => {
     expect(transitionsOf(effects, 'progress')).toMatchObject([{ match: 5, next: 6, state: 'probe' }]);
   });
 
-  it('a follower that turns out to hold the entries needs none any more', () => {
+  it('stops the transfer if the follower turns out to have the entries', () => {
     const { leader } = sending();
     read(leader, 0);
     const effects = leader.appendReply('n2', 3, { matchIndex: 5 });
@@ -336,7 +336,7 @@ describe('Figure 13 sending a snapshot', () => {
     expect(sentOfType(effects, 'AppendEntries')).toHaveLength(1);
   });
 
-  it('its answers keep a leader in office like any others', () => {
+  it('counts snapshot replies for CheckQuorum', () => {
     const { leader } = sending({ checkQuorum: true });
     read(leader, 0);
     for (let round = 0; round < 6; round++) {
@@ -346,7 +346,7 @@ describe('Figure 13 sending a snapshot', () => {
     expect(leader.status.role).toBe('leader');
   });
 
-  it('a chunk for a snapshot that a newer one has replaced is not sent; the newer one is', () => {
+  it('switches to a newer snapshot instead of sending a chunk of the old one', () => {
     const { leader } = sending();
     leader.acknowledge('n3', 6);
     leader.step({ kind: 'applied', index: 6 });
@@ -357,11 +357,11 @@ describe('Figure 13 sending a snapshot', () => {
     expect(effects.machine).toMatchObject([{ kind: 'read-chunk', index: 6, offset: 0 }]);
   });
 
-  it('an image that cannot be read is told, and asked for again later', () => {
+  it('reports an unreadable snapshot and does not retry immediately', () => {
     const { leader } = sending();
     const gone = leader.machine({ kind: 'chunk-gone', index: 5, peer: 'n2' });
     expect(transitionsOf(gone, 'snapshot')).toMatchObject([
-      { stage: 'abandoned', peer: 'n2', reason: 'the image of entry 5 cannot be read' },
+      { stage: 'abandoned', peer: 'n2', reason: 'the snapshot at entry 5 cannot be read' },
     ]);
     expect(gone.machine).toEqual([]);
   });
