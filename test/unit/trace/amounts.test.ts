@@ -1,4 +1,4 @@
-/** Sizes and durations at the edges of their units. */
+/** Formatting of sizes and durations at the boundaries between units. */
 import { expect, it } from 'vitest';
 import { formatSize } from '../../../src-main/trace/model/amounts.ts';
 import {

@@ -1,4 +1,4 @@
-/** Ballots where nobody leads, as a trace tells of them. */
+/** Queries about the ballots in a trace of basic Paxos (leaderless). */
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { formatScenarioResult } from '../../../src-main/cli/format-scenario-result.ts';
@@ -55,7 +55,7 @@ describe('the ballots of a duel', () => {
     const window = { fromNs: Math.floor(middleNs), toNs: Math.floor(middleNs) + 1_000, limit: 500 };
     const { ballots } = trace.query('ballots', window);
     expect(ballots).toContainEqual(long);
-    // Who waits after a defeat is there as well.
+    // The result also includes a proposer that is backing off after being preempted.
     expect(ballots.map(({ end }) => end)).toContain('outbid');
   });
 
@@ -64,7 +64,7 @@ describe('the ballots of a duel', () => {
     expect(few.ballots).toHaveLength(2);
     expect(few.total).toBe(all.length);
     const outbid = all.filter(({ end }) => end === 'outbid').length;
-    // Narrow buckets are counted event by event, wide ones by the recorder.
+    // The query counts narrow buckets from the events, and wide buckets from the recorder's aggregates.
     for (const window of [
       { fromNs: 0, toNs: endNs, buckets: 100 },
       { fromNs: 0, toNs: 1e9, buckets: 10 },

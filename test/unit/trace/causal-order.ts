@@ -3,7 +3,10 @@ import { eventId } from '../../../src-main/trace/model/events.ts';
 import { readAllEvents } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
-/** Checks that each event follows its cause, the sending of its message and its source's previous event. Returns the ids in trace order. */
+/**
+ * Checks that each event comes after its cause, the send event of its message, and the previous event of its
+ * source. Returns the event ids in trace order.
+ */
 export function expectCausalOrder(file: string): string[] {
   const database = openDatabase(file, { readonly: true });
   const events = [...readAllEvents(database)];

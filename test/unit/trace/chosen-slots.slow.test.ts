@@ -1,4 +1,4 @@
-/** Slots that a trace of Paxos calls chosen, and proposers that it calls counted, held against the writes of the acceptors. */
+/** Checks the chosen slots and counted acceptances in a Paxos trace against the acceptors' disk writes. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -21,7 +21,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Opens the trace of a run, and returns its events as they happened. */
+/** Simulates a run, opens its trace, and returns its events in order. */
 async function record(seed: number): Promise<TraceEvent[]> {
   const schedule = generateSchedule(seed, { protocol: 'paxos' });
   const file = path.join(folder, 'run.qlab');
@@ -44,11 +44,14 @@ interface Written {
   readonly node: string;
   readonly atNs: number;
   readonly runs: readonly Run[];
-  /** By a process that ended before it could say so. */
+  /** True if the write was found on disk at a restart. The process may have exited before recording it. */
   readonly isFound: boolean;
 }
 
-/** Writes of all nodes in order: each holds what its node accepted before it began. */
+/**
+ * Returns the disk writes of all nodes in order. Each contains what its node had accepted before the write
+ * began.
+ */
 function writesOf(events: readonly TraceEvent[]): Written[] {
   const writes: Written[] = [];
   const asked = new Map<string, Run[]>();
@@ -70,7 +73,7 @@ interface Choice {
   readonly term: number;
 }
 
-/** Slot -> when enough acceptors had written it in one ballot. */
+/** Maps each slot to the time at which a quorum of acceptors had written it in one ballot. */
 function choicesOf(writes: readonly Written[], needed: number): Map<number, Choice> {
   const choices = new Map<number, Choice>();
   const votes = new Map<string, Set<string>>();
@@ -87,7 +90,7 @@ function choicesOf(writes: readonly Written[], needed: number): Map<number, Choi
   return choices;
 }
 
-/** At most so many, spread over all. */
+/** Returns at most `count` evenly spaced items. */
 function someOf<T>(all: readonly T[], count: number): T[] {
   const each = Math.ceil(all.length / count);
   return all.filter((_, at) => at % each === 0);
@@ -103,7 +106,7 @@ describe('a trace of Paxos', () => {
       const choices = choicesOf(writesOf(events), needed);
       expect(choices.size).toBeGreaterThan(10);
       const atChoices = [...choices.values()].flatMap(({ atNs }) => [atNs - 1, atNs]);
-      // Where a later ballot takes up what is chosen, or a log is compacted, nothing may be taken back.
+      // A chosen slot must stay chosen when a later ballot proposes its value again or a log is compacted.
       const atChanges = events
         .filter((event) => event.kind === 'compact' || (event.kind === 'accept' && event.ballot > event.term))
         .map(({ atNs }) => atNs);
@@ -136,7 +139,7 @@ describe('a trace of Paxos', () => {
             .query('ballot', { ballot, atNs: moment, slot })
             ?.acceptances.answers.find((answer) => answer.node === node)?.stage;
         expect(stageAt(atNs - 1), `slot ${slot} in ${ballot} at ${atNs}`).not.toBe('counted');
-        // Whoever is outbid during the write counts nothing more.
+        // A proposer that is preempted during the write stops counting acceptances.
         if (stageAt(atNs) === 'counted') counted++;
       }
       expect(counted).toBeGreaterThan(10);

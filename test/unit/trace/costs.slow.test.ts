@@ -1,4 +1,4 @@
-/** What agreement cost, counted by hand and held against the measures of experiments. */
+/** Checks the `costs` query against independent counts and against the measures of experiments. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -39,7 +39,7 @@ function scheduleOf(protocol: (typeof PROTOCOLS)[number], plan: Plan): Schedule 
   return { ...plain, protocol, options };
 }
 
-/** By hand: what carries entries, and what answers that they have come. */
+/** True for a message that carries or acknowledges entries. This is independent of the code under test. */
 function isOfEntries(type: string, body: object): boolean {
   if (type === 'Accept' || type === 'Accepted') return true;
   const { entries, matchIndex, prevLogIndex } = body as Readonly<Record<string, unknown>>;
@@ -47,7 +47,7 @@ function isOfEntries(type: string, body: object): boolean {
   return type === 'AppendEntriesReply' && matchIndex !== prevLogIndex;
 }
 
-/** Slots that a node accepted while nothing stood right below them, one by one. */
+/** Counts how often a node accepted a slot while the slot just below it was empty. */
 function gapsIn(watched: Watched): number {
   const highest = new Map<string, number>();
   let gaps = 0;
@@ -60,7 +60,7 @@ function gapsIn(watched: Watched): number {
   return gaps;
 }
 
-/** Under which name an experiment has each figure. */
+/** The name of each metric as an experiment measure. */
 const MEASURED = {
   messages: 'messagesPerCommand',
   bytes: 'bytesPerCommand',
@@ -89,7 +89,10 @@ function costsIn(file: string): RunCosts {
   }
 }
 
-/** Four entries that n1 brings to both others, after all of them began with what another run had left on their disks. */
+/**
+ * Records a run in which the nodes start from another run's disks and n1 replicates four entries to both
+ * followers. Returns the trace file.
+ */
 async function goingOnFrom(applied: Readonly<Record<string, number>>): Promise<string> {
   const place = mkdtempSync(path.join(folder, 'run-'));
   const run = new SampleRun(place);
@@ -114,7 +117,7 @@ describe('What agreement costs', () => {
       const schedule = scheduleOf(protocol, { nodes, clients: [writer('c1', 30)] });
       const { costs } = await costsOf(schedule);
       expect(costs).toMatchObject({ messages: 2 * (nodes - 1), roundTrips: 1, syncs: nodes });
-      // In Raft a new leader begins with an entry of its own.
+      // A new Raft leader first appends a no-op entry.
       expect(costs).toMatchObject({ noOps: protocol === 'raft' ? 1 : 0, slotsRecovered: 0 });
       expect(costs).toMatchObject({ downtimeMs: null, changeMessages: null, changeBytes: null });
       const sent = eventsOf(watch(schedule), 'send').filter(({ type, body }) => isOfEntries(type, body));
@@ -161,7 +164,7 @@ describe('What agreement costs', () => {
       trace.close();
       for (const [figure, measure] of Object.entries(MEASURED))
         expect(costs[figure as keyof RunCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
-      // Raft never leaves one; in Paxos a slot may come before the one below it.
+      // Raft never leaves a gap in its log. In Paxos, a slot can be accepted before the one below it.
       expect(measured['logGaps']).toBe(gapsIn(watched));
       expect(gapsIn(watched) > 0).toBe(protocol === 'paxos');
     },
@@ -205,7 +208,7 @@ describe('What agreement cost a run', () => {
       const file = await goingOnFrom({ n1: 405, n2: 405, n3 });
       const cost = { messages: 4, bytes: 400, syncs: 2 };
       expect(costsIn(file), `n3 from ${n3} on`).toMatchObject(cost);
-      // Recordings from elsewhere tell of no clients: there, entries count.
+      // External traces record no clients, so costs are computed per entry.
       const database = openDatabase(file);
       database.exec("DELETE FROM event WHERE kind IN ('invoke', 'complete')");
       database.close();
@@ -229,7 +232,7 @@ describe('What agreement cost a run', () => {
   it('is told of a long run, too, without reading what each of its entries says', async () => {
     const file = await goingOnFrom({ n1: 0, n2: 0, n3: 0 });
     const database = openDatabase(file);
-    // One node, whose every fourth write saves a promise alone: three syncs for each two commands.
+    // One node, where every fourth write saves only a promise: three fsyncs per two commands.
     database.exec(`DELETE FROM event WHERE kind IN ('append', 'complete', 'persist-begun');
       WITH RECURSIVE write (at) AS (SELECT 1 UNION ALL SELECT at + 1 FROM write WHERE at < 160000),
       told (place, kind) AS (VALUES (1, 'append'), (2, 'persist-begun'), (3, 'complete'))

@@ -22,7 +22,7 @@ import {
 } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
 
-/** A trace that is a list of keys a source, a nanosecond apart. */
+/** Creates a fake trace from a list of keys per source. The events are one nanosecond apart. */
 function listed(courses: Record<string, readonly string[]>): ComparedRun & { asked: number } {
   const run = {
     alignNs: 0,
@@ -140,7 +140,7 @@ describe('two traces of one schedule', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  /** Found the slow way: source by source, event by event. */
+  /** Finds the divergence by brute force: source by source, event by event. */
   function expected(a: Plan, b: Plan, scope: OutlineScope): { a?: TraceEvent; b?: TraceEvent } | undefined {
     const pairs: { a?: TraceEvent; b?: TraceEvent; atNs: number }[] = [];
     const courseOf = (events: readonly TraceEvent[], source: string): TraceEvent[] =>
@@ -201,7 +201,7 @@ describe('two traces of one schedule', () => {
         expect(found).toBeNull();
       }
     }
-    // Something was compared.
+    // Make sure that the comparison was not empty.
     const all = one.query('course', {
       source: 'n2',
       scope: 'everything',

@@ -1,4 +1,7 @@
-/** A trace of the scenario `duel`, simulated: n1 and n2 outbid each other, then n1 finishes what n2 had begun. */
+/**
+ * A simulated trace of the `duel` scenario: n1 and n2 preempt each other, and then n1 completes the proposal
+ * that n2 started.
+ */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -9,7 +12,7 @@ import { runSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { shippedScenarios, type Scenario } from '../../../src-main/scenarios/scenario.ts';
 
 export interface DuelTrace {
-  /** To be removed when it is needed no more. */
+  /** A temporary folder that the caller must remove. */
   readonly folder: string;
   readonly file: string;
   readonly scenario: Scenario;

@@ -71,7 +71,7 @@ const kills = (ms: number, node: string): Happening => [
   { kind: 'fault-started', fault: 'f1', type: 'kill', targets: [node], parameters: {} },
 ];
 
-/** n1 leads term 1 from 110 ms on. */
+/** n1 is the leader of term 1 from 110 ms. */
 const first: Happening[] = [
   stands(100, 'n1', 1),
   counts(105, 'n1', 1, 'n2'),

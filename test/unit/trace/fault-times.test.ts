@@ -1,4 +1,7 @@
-/** The lab records the start of a fault before the nodes know of it, and its end after they have lifted it. Leaderless time goes by the nodes. */
+/**
+ * The lab records the start of a fault before the nodes apply it, and its end after they have lifted it.
+ * Leaderless time uses the nodes' timestamps.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -13,7 +16,10 @@ const HOLD = { kind: 'fault-started', fault: 'f1', type: 'hold', targets: ['n1>n
 
 type Part = (run: SampleRun) => void;
 
-/** n1 leads and has created three entries. The parts add to that, and each source's events must come in order of time. */
+/**
+ * Records a run in which n1 leads and has appended three entries. `parts` add further events, which must be
+ * in time order for each source.
+ */
 async function record(...parts: Part[]): Promise<string> {
   const folder = mkdtempSync(path.join(tmpdir(), 'fault-times-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

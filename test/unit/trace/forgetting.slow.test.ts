@@ -26,7 +26,7 @@ let whole: OpenTrace;
 let windows: OpenTrace;
 let finding: NewFinding;
 
-/** The sample run with 10 s of operations behind it and elections now and then, and what was found of it at 5 s. */
+/** Records the sample run followed by 10 s of operations and occasional elections, with a finding at 5 s. */
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'forgetting-'));
   const run = writeSampleRun(folder);
@@ -55,7 +55,7 @@ beforeAll(async () => {
       recording.note([finding]);
     }
     if (ms === 8_500) {
-      // Another one takes over.
+      // A new recorder takes over.
       recording.abandon();
       recording = start();
     }
@@ -106,7 +106,7 @@ describe('a trace of which only windows are kept', () => {
       expect(left.total).toBeLessThan(100);
       expect(left.events.filter(({ event }) => event.kind === 'append')).toEqual([]);
       const { rows } = windows.query('messages', { fromNs, toNs, limit: 10, heartbeats: true });
-      // One was never taken in, and might have been at any time.
+      // One message remains, because it was never delivered and could have been at any time.
       expect(rows.filter(({ deliveredNs }) => deliveredNs !== null)).toEqual([]);
     }
     expect(whole.query('info', {}).forgotten).toEqual([]);

@@ -1,4 +1,4 @@
-/** Messages of a run of which only windows are kept, sent and received over many steps of forgetting. */
+/** Messages that stay in flight across several rounds of discarding old events. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -53,9 +53,11 @@ interface UnderWay {
 }
 
 /**
- * n1 sends to n2, where everything arrives 200 ms later, and to n3, which stands still for four seconds.
- * @param isTold whether the pause is on record; else somebody stopped the process from outside
- * @param look is called right before n3 goes on
+ * n1 sends messages to n2, where they arrive 200 ms later, and to n3, which is paused for four seconds.
+ *
+ * @param isPauseRecorded False if the process was stopped from outside the lab, so the trace has no pause
+ *   event.
+ * @param look Called just before n3 resumes.
  */
 function record(isTold: boolean, look: () => void = () => undefined): void {
   const density = new DensityWriter(database);
