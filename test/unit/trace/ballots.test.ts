@@ -26,8 +26,8 @@ afterAll(() => {
 const sum = (crowds: readonly Pick<BallotBucket, 'chosen' | 'outbid'>[], of: 'chosen' | 'outbid'): number =>
   crowds.reduce((total, one) => total + one[of], 0);
 
-describe('the ballots of a duel', () => {
-  it('name who outbid whom, each by a higher ballot of the other', () => {
+describe('the ballots of duelling proposers', () => {
+  it('record that each preempted ballot lost to a higher ballot of the other proposer', () => {
     const lost = all.filter(({ end }) => end === 'outbid');
     expect(lost.length).toBeGreaterThanOrEqual(5);
     for (const { ballot, by, proposer } of lost) {
@@ -37,19 +37,19 @@ describe('the ballots of a duel', () => {
     }
   });
 
-  it('tell which value was chosen in each slot, whose it was, and why', () => {
+  it('record the value chosen in each slot, its original proposer, and the reason', () => {
     const chosen = all.filter(({ end }) => end === 'chosen');
     expect(chosen.map(({ slot, proposer, value }) => [slot, proposer, value?.from, value?.command])).toEqual([
       [1, 'n1', 'n2', 'put colour green'],
       [2, 'n1', 'n1', 'put colour red'],
     ]);
     expect(chosen.map(({ value }) => value?.reason)).toEqual([
-      expect.stringMatching(/^that of ballot \d+, which n\d accepted$/),
-      expect.stringMatching(/^its own: nobody of .* has accepted any$/),
+      expect.stringMatching(/^the value that n\d accepted in ballot \d+\.n\d$/),
+      expect.stringMatching(/^its own value, because none of .* has accepted a value$/),
     ]);
   });
 
-  it('show whole in a window that holds only a part of them', () => {
+  it('are returned whole for a time range that overlaps only part of them', () => {
     const long = all.find(({ end }) => end === 'chosen');
     const middleNs = ((long?.begunNs ?? 0) + (long?.endedNs ?? 0)) / 2;
     const window = { fromNs: Math.floor(middleNs), toNs: Math.floor(middleNs) + 1_000, limit: 500 };
@@ -59,7 +59,7 @@ describe('the ballots of a duel', () => {
     expect(ballots.map(({ end }) => end)).toContain('outbid');
   });
 
-  it('are counted where they are too many, and the counts are those of the whole run', () => {
+  it('are aggregated when they exceed the limit, and the counts match the totals of the run', () => {
     const few = trace.query('ballots', { fromNs: 0, toNs: endNs, limit: 2 });
     expect(few.ballots).toHaveLength(2);
     expect(few.total).toBe(all.length);
@@ -78,7 +78,7 @@ describe('the ballots of a duel', () => {
     expect(duel.result.ballots).toEqual(counts);
   });
 
-  it('are where steps from election to election lead', () => {
+  it('are the targets of stepping from one election to the next', () => {
     const ends = all
       .map(({ endedNs, ballot }) => ({ endedNs, ballot }))
       .sort((a, b) => (a.endedNs ?? 0) - (b.endedNs ?? 0));
@@ -92,7 +92,7 @@ describe('the ballots of a duel', () => {
     expect(met.toSorted()).toEqual(ends.map(({ ballot }) => ballot).toSorted());
   });
 
-  it('fill with promises and acceptances, and say what became of them', () => {
+  it('collect promises and acceptances over time, and record their outcome', () => {
     const won = all.find(({ end }) => end === 'chosen');
     const { ballot = 0, begunNs = 0, endedNs } = won ?? {};
     const counted = (atNs: number) => {
@@ -108,7 +108,7 @@ describe('the ballots of a duel', () => {
     expect(trace.query('ballot', { ballot: 9_901, atNs: endNs })).toBeNull();
   });
 
-  it('leave the lanes quiet: a node is a proposer for as long as it runs', () => {
+  it('do not split the lanes: a node is a proposer for as long as it runs', () => {
     const { segments } = trace.query('lanes', { fromNs: 0, toNs: endNs });
     const running = segments.filter(({ status, role }) => status === 'running' && role === 'proposer');
     expect(running.map(({ node, term }) => [node, term])).toEqual([
@@ -119,9 +119,9 @@ describe('the ballots of a duel', () => {
   });
 });
 
-it('a run without a leader ends with its ballots, not with elections that it cannot have', () => {
+it('the result of a basic Paxos run lists ballots instead of elections', () => {
   const told = formatScenarioResult(duel.scenario, duel.result);
-  expect(told).toMatch(/^proposer {2}ballots chosen {2}ballots outbid\nn1 +2 +\d+\nn2 +0 +\d+$/m);
+  expect(told).toMatch(/^proposer {2}ballots chosen {2}ballots preempted\nn1 +2 +\d+\nn2 +0 +\d+$/m);
   expect(told).not.toMatch(/leader|detection|campaign/);
 });
 
@@ -132,7 +132,7 @@ it('the result of a run says that a leader without a quorum could not commit', (
   );
 });
 
-describe('a ballot whose proposer dies', () => {
+describe('a ballot whose proposer crashes', () => {
   const event = (atNs: number, payload: object): TraceEvent =>
     ({ source: 'n1', incarnation: 1, seq: atNs, step: 0, atNs, reason: '', ...payload }) as TraceEvent;
   const fold = (...events: readonly TraceEvent[]): BallotRow[] => {
@@ -143,11 +143,11 @@ describe('a ballot whose proposer dies', () => {
   const begun = event(10, { kind: 'ballot', stage: 'begun', slot: 1, ballot: 101 });
   const died = event(30e6, { source: 'lab', kind: 'process-exited', node: 'n1', of: 1 });
 
-  it('ends there', () => {
+  it('ends at the crash', () => {
     expect(fold(begun, died)).toMatchObject([{ end: 'died', endedNs: 30e6, by: null }]);
   });
 
-  it('is waited for no longer', () => {
+  it('has its backoff cut short by the crash', () => {
     const outbid = event(10e6, {
       kind: 'ballot',
       stage: 'outbid',

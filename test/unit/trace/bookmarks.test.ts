@@ -50,8 +50,8 @@ function bookmarksOf(of: string): BookmarkRow[] {
   }
 }
 
-describe('a bookmark of a saved trace', () => {
-  it('stands in the file, survives a copy of it, and leaves no side file', async () => {
+describe('a bookmark in a saved trace', () => {
+  it('is stored in the file, survives copying, and leaves no journal files', async () => {
     await record();
     writeBookmark(file, runId, { kind: 'add', bookmark: bookmark(3) });
     writeBookmark(file, runId, { kind: 'add', bookmark: bookmark(1, { event: null, fromNs: null }) });
@@ -61,7 +61,7 @@ describe('a bookmark of a saved trace', () => {
     expect(['-wal', '-journal', '-shm'].filter((end) => existsSync(file + end))).toEqual([]);
   });
 
-  it('is seen by a reader that had the file open before', async () => {
+  it('is visible to a reader that already had the file open', async () => {
     await record();
     const trace = openTrace(file);
     try {
@@ -84,18 +84,18 @@ describe('a bookmark of a saved trace', () => {
     expect(() => writeBookmark(file, runId, { kind: 'remove', id })).toThrow('no longer in the trace');
   });
 
-  it('is not written to the trace of another run that took the file’s place', async () => {
+  it('is not written if the file was replaced by the trace of another run', async () => {
     await record();
     expect(() => writeBookmark(file, OTHER_RUN, { kind: 'add', bookmark: bookmark(1) })).toThrow(
-      `${file} now holds another run`,
+      `${file} now contains a different run`,
     );
   });
 });
 
-describe('a bookmark of a trace of an earlier version', () => {
+describe('a bookmark in a trace of an earlier version', () => {
   const EARLIER = join(import.meta.dirname, '../../golden/traces/v1.qlab');
 
-  it('is kept once a reader has brought the file to this version, and refused while it could not', () => {
+  it('is rejected until a reader has migrated the file, and stored afterwards', () => {
     copyFileSync(EARLIER, file);
     const trace = openDatabase(file, { readonly: true });
     const earlier = trace.prepare('SELECT run_id FROM run').pluck().get() as string;
@@ -111,8 +111,8 @@ describe('a bookmark of a trace of an earlier version', () => {
   });
 });
 
-describe('a bookmark of a live trace', () => {
-  it('is written by the recorder and is there when the trace is closed', async () => {
+describe('a bookmark in a live trace', () => {
+  it('is written by the recorder and remains after the trace is closed', async () => {
     const run = new SampleRun(folder);
     run.at(0).record('lab', { kind: 'run-started', nodes: ['n1', 'n2', 'n3'] });
     run.flush();
@@ -129,10 +129,10 @@ describe('a bookmark of a live trace', () => {
   });
 });
 
-describe('the door of the API', () => {
+describe('API validation of bookmarks', () => {
   const bookmark = { atNs: 5, title: ' A title ', note: '' };
 
-  it('takes a bookmark with its title trimmed, and refuses one without', () => {
+  it('trims the title, and rejects a blank title and other invalid fields', () => {
     expect(parseCall('addBookmark', { runId, bookmark }).params).toEqual({
       runId,
       bookmark: { ...bookmark, title: 'A title' },

@@ -96,9 +96,9 @@ function someOf<T>(all: readonly T[], count: number): T[] {
   return all.filter((_, at) => at % each === 0);
 }
 
-describe('a trace of Paxos', () => {
+describe('a Paxos trace', () => {
   it.each([1, 2, 3, 5, 7, 11, 13, 21, 22, 34])(
-    'calls a slot chosen from the moment that a quorum has written it, and for ever (seed %i)',
+    'reports a slot as chosen once a quorum has written it, and at every later time (seed %i)',
     async (seed) => {
       const events = await record(seed);
       const ballot = events.find((event) => event.kind === 'vote')?.term ?? 0;
@@ -122,7 +122,7 @@ describe('a trace of Paxos', () => {
   );
 
   it.each([2, 11, 13, 34])(
-    'counts a proposer for its own value once that is written, also in the middle of its log (seed %i)',
+    'counts a proposer’s own acceptance once it is on disk, even in the middle of its log (seed %i)',
     async (seed) => {
       const writes = writesOf(await record(seed)).filter(({ isFound }) => !isFound);
       const proposed = writes.flatMap(({ node, atNs, runs }) =>

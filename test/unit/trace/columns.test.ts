@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { rowsToColumns, columnsToRows } from '../../../src-main/trace/model/columns.ts';
 
-describe('rows on their way to another process', () => {
-  it('come back as they were, with what is null in them', () => {
+describe('converting rows to columns and back', () => {
+  it('preserves the rows, including null values', () => {
     const rows = [
       { id: 'n1/1/4', sentNs: 5, deliveredNs: null },
       { id: 'n2/1/9', sentNs: 7, deliveredNs: 8 },
@@ -12,7 +12,7 @@ describe('rows on their way to another process', () => {
     expect(columnsToRows(columns)).toEqual(rows);
   });
 
-  it('are none where there were none', () => {
+  it('preserves an empty list', () => {
     expect(columnsToRows(rowsToColumns([]))).toEqual([]);
   });
 });

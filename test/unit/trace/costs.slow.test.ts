@@ -110,9 +110,9 @@ async function goingOnFrom(applied: Readonly<Record<string, number>>): Promise<s
   return file;
 }
 
-describe('What agreement costs', () => {
+describe('The cost of consensus', () => {
   it.each(PROTOCOLS.flatMap((protocol) => [3, 5].map((nodes) => ({ protocol, nodes }))))(
-    'is 2(N - 1) messages, a round trip and N syncs a command with one client of $protocol on $nodes nodes',
+    'is 2(N - 1) messages, one round trip and N fsyncs per command for $protocol with one client and $nodes nodes',
     async ({ protocol, nodes }) => {
       const schedule = scheduleOf(protocol, { nodes, clients: [writer('c1', 30)] });
       const { costs } = await costsOf(schedule);
@@ -130,7 +130,7 @@ describe('What agreement costs', () => {
   );
 
   it.each(PROTOCOLS)(
-    'counts the change of leader after a crash of %s, and is what experiments measure',
+    'includes the failover after a crash in %s, and matches the measures of experiments',
     async (protocol) => {
       const schedule = scheduleOf(protocol, {
         clients: ['c1', 'c2', 'c3'].map((id) => writer(id, 60, 15)),
@@ -171,8 +171,8 @@ describe('What agreement costs', () => {
   );
 });
 
-describe('What agreement cost without a leader', () => {
-  it('counts promises for each command, and is what experiments measure', async () => {
+describe('The cost of basic Paxos', () => {
+  it('includes promises for every command, and matches the measures of experiments', async () => {
     const options = resolveBasicPaxosOptions({ electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 50 });
     const plan = { nodes: 3, clients: [writer('c1', 30)] };
     const alone = { ...plainSchedule(plan), protocol: 'basic-paxos', options } as const;
@@ -202,21 +202,21 @@ describe('What agreement cost without a leader', () => {
   });
 });
 
-describe('What agreement cost a run', () => {
-  it('leaves out what a fork inherited, though a node that lagged commits it anew', async () => {
+describe('The costs of a run', () => {
+  it('exclude the entries that a fork inherited, even if a lagging node commits them again', async () => {
     for (const n3 of [405, 1, 0]) {
       const file = await goingOnFrom({ n1: 405, n2: 405, n3 });
       const cost = { messages: 4, bytes: 400, syncs: 2 };
-      expect(costsIn(file), `n3 from ${n3} on`).toMatchObject(cost);
+      expect(costsIn(file), `n3 starts at ${n3}`).toMatchObject(cost);
       // External traces record no clients, so costs are computed per entry.
       const database = openDatabase(file);
       database.exec("DELETE FROM event WHERE kind IN ('invoke', 'complete')");
       database.close();
-      expect(costsIn(file), `n3 from ${n3} on, without clients`).toMatchObject(cost);
+      expect(costsIn(file), `n3 starts at ${n3}, without clients`).toMatchObject(cost);
     }
   });
 
-  it('is unknown where only windows of the run were kept, but for what its elections tell', async () => {
+  it('are unknown if events were discarded, except for the downtime, which comes from the elections', async () => {
     const schedule = plainSchedule({ actions: [createFaultAction(700 * MS, { type: 'kill', node: '@0' })] });
     const { costs, file } = await costsOf(schedule);
     expect(Object.values(costs)).not.toContain(null);
@@ -229,7 +229,7 @@ describe('What agreement cost a run', () => {
     expect(new Set(Object.values(others))).toEqual(new Set([null]));
   });
 
-  it('is told of a long run, too, without reading what each of its entries says', async () => {
+  it('are computed for a long run without parsing the body of each entry', async () => {
     const file = await goingOnFrom({ n1: 0, n2: 0, n3: 0 });
     const database = openDatabase(file);
     // One node, where every fourth write saves only a promise: three fsyncs per two commands.

@@ -107,8 +107,8 @@ const cases: [source: string, payload: EventPayload, sentence: string][] = [
   ],
 ];
 
-describe('the sentence of an event', () => {
-  it.each(cases)('of %s %o is "%s"', (source, payload, sentence) => {
+describe('describeEvent', () => {
+  it.each(cases)('describes %s %o as "%s"', (source, payload, sentence) => {
     const event = { source, incarnation: 1, seq: 1, atNs: 0, step: 0, ...payload } as TraceEvent;
     expect(describeEvent(event, 'raft')).toBe(sentence);
   });

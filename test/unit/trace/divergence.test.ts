@@ -55,11 +55,11 @@ function partAt(a: readonly string[], b: readonly string[]): number | null {
   return null;
 }
 
-describe('where two runs part', () => {
+describe('the divergence of two runs', () => {
   const search = { sources: ['n1', 'n2'], scope: 'everything' as const };
   const course = fc.array(fc.constantFrom('a', 'b', 'ab', ''), { maxLength: 400 });
 
-  it('is the first step that differs in the order of its source, whatever the lengths', async () => {
+  it('is the first step that differs within its source, for runs of any length', async () => {
     await fc.assert(
       fc.asyncProperty(course, course, course, async (shared, restA, restB) => {
         const [a, b] = [
@@ -77,7 +77,7 @@ describe('where two runs part', () => {
     );
   });
 
-  it('is found in a hundred thousand steps with a few dozen questions', async () => {
+  it('is found among 100,000 steps with a few dozen queries', async () => {
     const long = Array.from({ length: 100_000 }, (_, at) => `append ${at}`);
     const changed = long.with(77_777, 'append otherwise');
     const [a, b] = [listed({ n1: long }), listed({ n1: changed })];
@@ -87,7 +87,7 @@ describe('where two runs part', () => {
     expect(await findDivergence(listed({ n1: long }), listed({ n1: [...long] }), search)).toBeNull();
   });
 
-  it('is at the source that differs first, seen from the aligned moment, and the others are told too', async () => {
+  it('is at the source that differs first after the alignment time, and the other sources are reported too', async () => {
     const a = listed({ n1: ['x', 'x', 'x', 'y'], n2: ['x', 'y'] });
     const b = listed({ n1: ['x', 'x', 'x', 'z'], n2: ['x'] });
     const found = await findDivergence(a, b, search);
@@ -98,7 +98,7 @@ describe('where two runs part', () => {
     );
   });
 
-  it('is not searched for any further once nobody waits', async () => {
+  it('is not searched for once the search is cancelled', async () => {
     const a = listed({ n1: ['x'] });
     const found = await findDivergence(a, listed({ n1: ['y'] }), { ...search, isCancelled: () => true });
     expect(found).toBeNull();
@@ -163,7 +163,7 @@ describe('two traces of one schedule', () => {
     return pairs.sort((p, q) => p.atNs - q.atNs)[0];
   }
 
-  it('with one option changed part at the very event', async () => {
+  it('diverge at the expected event when one option is changed', async () => {
     const first = await traced('plain', plan());
     for (const [name, other] of Object.entries({ changed, slower })) {
       const second = await traced(name, other);
@@ -176,7 +176,7 @@ describe('two traces of one schedule', () => {
     }
   });
 
-  it('is told apart from one that goes on longer by nothing but its end', async () => {
+  it('differ only at the end when one run is longer', async () => {
     const whole = await traced('whole', plan());
     const half = await traced('half', plan({ untilMs: 1_500 }));
     const found = await findDivergence(compared(whole), compared(half), { sources, scope: 'everything' });
@@ -187,7 +187,7 @@ describe('two traces of one schedule', () => {
     expect(found?.partings.length).toBeGreaterThan(0);
   });
 
-  it('do not part from themselves, from the start or from a moment on', async () => {
+  it('do not diverge when identical, whether compared from the start or from a later time', async () => {
     const [one, same] = [await traced('one', plan()), await traced('same', plan())];
     for (const fromNs of [0, 900 * MS]) {
       for (const [a, b] of [

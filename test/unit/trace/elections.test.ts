@@ -17,7 +17,7 @@ function fed(detector: ElectionDetector, ...happenings: Happening[]): ElectionDe
   return detector;
 }
 
-const stands = (ms: number, node: string, term: number): Happening => [
+const campaigns = (ms: number, node: string, term: number): Happening => [
   ms,
   node,
   { kind: 'role', from: 'follower', to: 'candidate', term, reason: '' },
@@ -73,14 +73,14 @@ const kills = (ms: number, node: string): Happening => [
 
 /** n1 is the leader of term 1 from 110 ms. */
 const first: Happening[] = [
-  stands(100, 'n1', 1),
+  campaigns(100, 'n1', 1),
   counts(105, 'n1', 1, 'n2'),
   wins(110, 'n1', 1),
   commits(120, 'n1', 1),
 ];
 
 describe('an election', () => {
-  it('begins when a majority is up when it is the first, and has no downtime without operations before it', () => {
+  it('that is the first of the run starts when a majority is up, and has no downtime without earlier operations', () => {
     const up = [runs(1, 'n1', 'n2', 'n3'), starts(20, 'n3'), starts(40, 'n1'), starts(90, 'n2')];
     expect(detect(...up, ...first, acknowledged(130), acknowledged(140))).toEqual([
       {
@@ -105,23 +105,23 @@ describe('an election', () => {
     ]);
   });
 
-  it('begins with the first candidacy when somebody stood before a majority was up', () => {
+  it('starts at the first candidacy if that came before a majority was up', () => {
     const [only] = detect(runs(1, 'n1', 'n2', 'n3'), starts(20, 'n1'), ...first, starts(300, 'n2'));
     expect(only).toMatchObject({ startedNs: 100e6, detectionMs: 0 });
   });
 
-  it('after a kill by the lab is measured from the signal, not from the moment the exit was noticed', () => {
+  it('after a kill by the lab is measured from the signal, not from when the exit was noticed', () => {
     const [, second] = detect(
       ...first,
       kills(190, 'n1'),
       dies(200, 'n1'),
-      stands(300, 'n2', 2),
+      campaigns(300, 'n2', 2),
       wins(310, 'n2', 2),
     );
     expect(second).toMatchObject({ lostNs: 190e6, detectionMs: 110 });
   });
 
-  it('is not begun by the loss of nodes that an accept quorum can do without', () => {
+  it('does not start when nodes are lost but an accept quorum remains', () => {
     const nodes = ['n1', 'n2', 'n3', 'n4'];
     const lost = [
       runs(1, ...nodes),
@@ -130,27 +130,27 @@ describe('an election', () => {
       kills(200, 'n3'),
       kills(210, 'n4'),
     ];
-    const stretches = (accept: number): number[] =>
+    const periods = (accept: number): number[] =>
       fed(new ElectionDetector(undefined, { prepare: 3, accept }), ...lost)
         .leaderless()
         .map(({ fromNs }) => fromNs / 1e6);
-    expect([stretches(2), stretches(3), stretches(0)]).toEqual([[], [210], [210]]);
+    expect([periods(2), periods(3), periods(0)]).toEqual([[], [210], [210]]);
   });
 
-  it('does not count those who stood in its term after it was over', () => {
-    const [only] = detect(...first, stands(200, 'n3', 1));
+  it('does not count nodes that became candidates in its term after it ended', () => {
+    const [only] = detect(...first, campaigns(200, 'n3', 1));
     expect(only?.candidates).toEqual(['n1']);
   });
 
-  it('after a kill from elsewhere is measured from the end of the leader’s process, split votes included', () => {
+  it('after an external kill is measured from the exit of the leader’s process, including split votes', () => {
     const [, second] = detect(
       ...first,
       acknowledged(190),
       invoked(190, 470),
       dies(200, 'n1'),
-      stands(300, 'n2', 2),
-      stands(301, 'n3', 2),
-      stands(420, 'n3', 3),
+      campaigns(300, 'n2', 2),
+      campaigns(301, 'n3', 2),
+      campaigns(420, 'n3', 3),
       counts(425, 'n3', 3, 'n2'),
       counts(425, 'n3', 3, 'n4', false),
       wins(430, 'n3', 3),
@@ -175,21 +175,21 @@ describe('an election', () => {
     });
   });
 
-  it('has split votes in a term in which two stood and nobody won, not where one stood alone', () => {
+  it('counts a split vote for a term with two candidates and no winner, but not for a lone candidate', () => {
     const [, second] = detect(
       ...first,
       dies(200, 'n1'),
-      stands(300, 'n2', 2),
-      stands(301, 'n3', 2),
-      stands(400, 'n2', 3),
-      stands(500, 'n3', 4),
+      campaigns(300, 'n2', 2),
+      campaigns(301, 'n3', 2),
+      campaigns(400, 'n2', 3),
+      campaigns(500, 'n3', 4),
       wins(510, 'n3', 4),
     );
     expect(second).toMatchObject({ term: 4, campaignMs: 210, splitVotes: 1 });
   });
 
-  it('that itself deposed the leader has no detection, and counts from when the leader stepped down', () => {
-    const [, second] = detect(...first, stands(300, 'n2', 2), steps(305, 'n1', 2), wins(310, 'n2', 2));
+  it('that deposed the leader has no detection time, and is measured from when the leader stepped down', () => {
+    const [, second] = detect(...first, campaigns(300, 'n2', 2), steps(305, 'n1', 2), wins(310, 'n2', 2));
     expect(second).toMatchObject({
       previousLeader: 'n1',
       lostNs: 305e6,
@@ -199,29 +199,31 @@ describe('an election', () => {
     });
   });
 
-  it('counts from the pause of the leader, but not from one that was over before anybody stood', () => {
+  it('is measured from a pause of the leader, unless the pause ended before the first candidacy', () => {
     const paused: Happening = [200, 'lab', { kind: 'process-paused', node: 'n1' }];
     const resumed: Happening = [220, 'lab', { kind: 'process-resumed', node: 'n1' }];
     const again: Happening = [250, 'lab', { kind: 'process-paused', node: 'n1' }];
-    expect(detect(...first, paused, stands(300, 'n2', 2), wins(310, 'n2', 2))[1]?.lostNs).toBe(200e6);
-    expect(detect(...first, paused, resumed, stands(300, 'n2', 2), wins(310, 'n2', 2))[1]?.lostNs).toBeNull();
+    expect(detect(...first, paused, campaigns(300, 'n2', 2), wins(310, 'n2', 2))[1]?.lostNs).toBe(200e6);
     expect(
-      detect(...first, paused, resumed, again, stands(300, 'n2', 2), wins(310, 'n2', 2))[1]?.lostNs,
+      detect(...first, paused, resumed, campaigns(300, 'n2', 2), wins(310, 'n2', 2))[1]?.lostNs,
+    ).toBeNull();
+    expect(
+      detect(...first, paused, resumed, again, campaigns(300, 'n2', 2), wins(310, 'n2', 2))[1]?.lostNs,
     ).toBe(250e6);
   });
 
-  it('counts from a loss that came after the first candidacy: until then the leader could commit', () => {
-    const [, second] = detect(...first, stands(190, 'n2', 2), dies(200, 'n1'), wins(210, 'n2', 2));
+  it('is measured from a loss that follows the first candidacy, because the leader could commit until then', () => {
+    const [, second] = detect(...first, campaigns(190, 'n2', 2), dies(200, 'n1'), wins(210, 'n2', 2));
     expect(second).toMatchObject({ lostNs: 200e6, detectionMs: 0, campaignMs: 10 });
   });
 
-  it('has no first commit when its leader lost office before it', () => {
+  it('has no first commit if its leader was replaced before committing', () => {
     const [, second, third] = detect(
       ...first,
-      stands(300, 'n2', 2),
+      campaigns(300, 'n2', 2),
       wins(310, 'n2', 2),
       dies(320, 'n2'),
-      stands(400, 'n3', 3),
+      campaigns(400, 'n3', 3),
       wins(410, 'n3', 3),
       commits(420, 'n2', 2),
     );
@@ -229,13 +231,13 @@ describe('an election', () => {
     expect(third).toMatchObject({ previousLeader: 'n2', lostNs: 320e6, firstCommitNs: null });
   });
 
-  it('has no downtime while nothing was acknowledged after it', () => {
+  it('has no downtime until an operation is acknowledged after it', () => {
     const lost = [
       ...first,
       acknowledged(150),
       invoked(150, 315),
       dies(200, 'n1'),
-      stands(300, 'n2', 2),
+      campaigns(300, 'n2', 2),
       wins(310, 'n2', 2),
       commits(320, 'n2', 2),
     ];
@@ -244,8 +246,8 @@ describe('an election', () => {
     expect(detect(...lost, acknowledged(315), acknowledged(330))[1]?.downtimeMs).toBe(165);
   });
 
-  it('stands in order of term, whichever leader came to know of its victory first', () => {
-    const rows = detect(stands(10, 'n1', 1), stands(12, 'n2', 2), wins(15, 'n2', 2), wins(16, 'n1', 1));
+  it('is ordered by term, regardless of which leader learned of its win first', () => {
+    const rows = detect(campaigns(10, 'n1', 1), campaigns(12, 'n2', 2), wins(15, 'n2', 2), wins(16, 'n1', 1));
     expect(
       rows.map(({ number, term, leader, previousLeader }) => ({ number, term, leader, previousLeader })),
     ).toEqual([
@@ -255,7 +257,7 @@ describe('an election', () => {
   });
 });
 
-describe('a stretch without a leader in a run of which only windows are kept', () => {
+describe('a leaderless period in a run whose old events are discarded', () => {
   const paused = (ms: number): Happening => [ms, 'lab', { kind: 'process-paused', node: 'n1' }];
   const resumed = (ms: number): Happening => [ms, 'lab', { kind: 'process-resumed', node: 'n1' }];
   const up: Happening[] = [
@@ -276,7 +278,7 @@ describe('a stretch without a leader in a run of which only windows are kept', (
     election: null,
   });
 
-  it('does not wait for a write whose end is forgotten', () => {
+  it('does not wait for a write whose completion was discarded', () => {
     const write: Happening = [
       130,
       'load',
@@ -287,7 +289,7 @@ describe('a stretch without a leader in a run of which only windows are kept', (
     expect(detector.leaderless()).toEqual([pause(6_000, 6_060)]);
   });
 
-  it('ends though its beginning is so long ago', () => {
+  it('ends even if it started in the discarded range', () => {
     const known = [pause(200, 260), pause(4_000, null)];
     const detector = new ElectionDetector({ elections: [], leaderless: known, beforeNs: 5_000e6 });
     const before = [paused(200), resumed(260), paused(4_000)];

@@ -25,7 +25,7 @@ function events(...flags: string[]): Promise<{ code: number; stdout: string; std
   });
 }
 
-it('an empty text to look for is in every event, while an empty moment is refused', async () => {
+it('an empty --text matches every event, but an empty --to is rejected', async () => {
   const found = await events('--text', '', '--limit', '3');
   expect(found).toMatchObject({ code: 0 });
   expect(found.stdout.trimEnd().split('\n')).toHaveLength(3);

@@ -87,7 +87,7 @@ describe('a paused leader that commits once on old replies and is then replaced'
     run.at(1_504).record('n2', { kind: 'role', from: 'candidate', to: 'leader', ...term });
   };
 
-  it('was lost when it was paused', async () => {
+  it('counts as lost from the pause', async () => {
     expect(await periodsOf(pausedAndReplaced, commits(1_497))).toEqual([[1_000, 1_504, 2]]);
   });
 });

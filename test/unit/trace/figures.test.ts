@@ -14,7 +14,7 @@ import {
 } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from './sample-run.ts';
 
-it('the figures of a run are what its events come to, counted one by one', async () => {
+it('the metrics of a run match an independent count of its events', async () => {
   const schedule = plainSchedule({
     clients: [writer('c1', 60, 20), writer('c2', 60, 20)],
     actions: [createFaultAction(900 * MS, { type: 'kill', node: '@0' }, 400 * MS)],

@@ -34,8 +34,8 @@ function kinds(filter: TimelineFilter): string[] {
   return [...new Set(events.map(({ event }) => event.kind))].sort();
 }
 
-describe('a filter on messages', () => {
-  it('lets pass what holds in all its parts, and says of how many', () => {
+describe('a message filter', () => {
+  it('returns the messages that match every field, and the unfiltered total', () => {
     const votes = messages({ types: ['RequestVote'] });
     expect(votes.rows.map(({ from, to, term }) => [from, to, term])).toEqual([
       ['n1', 'n2', 1],
@@ -50,12 +50,12 @@ describe('a filter on messages', () => {
     ]);
   });
 
-  it('takes a node as sender and as receiver', () => {
+  it('matches a node as sender or receiver', () => {
     const { rows } = messages({ nodes: ['n1'], terms: [2] });
     expect(rows.map(({ from, to }) => [from, to])).toEqual([['n3', 'n1']]);
   });
 
-  it('shows heartbeats where a type or a fate is asked for, for they are messages too', () => {
+  it('includes heartbeats when filtering by type or fate', () => {
     const all = messages({ types: ['AppendEntries'] }).rows;
     expect(all.some(({ entries }) => entries === 0)).toBe(true);
     expect(
@@ -63,15 +63,15 @@ describe('a filter on messages', () => {
     ).toBe(false);
   });
 
-  it('finds a text in the words of a message and in its body', () => {
-    expect(messages({ text: 'WAS GONE' }).rows).toMatchObject([
-      { type: 'RequestVote', reason: 'n1 was gone' },
+  it('searches the description and the body of a message', () => {
+    expect(messages({ text: 'WAS DOWN' }).rows).toMatchObject([
+      { type: 'RequestVote', reason: 'n1 was down' },
     ]);
     expect(messages({ text: '"lastLogIndex":5' }).total).toBe(2);
     expect(messages({ text: 'nowhere to be found' })).toEqual({ rows: [], total: 0, all: 35 });
   });
 
-  it('thins what does not fit, and keeps both ends', () => {
+  it('samples results that exceed the limit, and keeps both ends', () => {
     const few = messages({ types: ['AppendEntries'] }, 5);
     expect(few.rows).toHaveLength(5);
     expect(few.total).toBeGreaterThan(10);
@@ -79,8 +79,8 @@ describe('a filter on messages', () => {
   });
 });
 
-describe('a filter on events', () => {
-  it('takes the events of a message as of its type, and kinds by their names', () => {
+describe('an event filter', () => {
+  it('matches message events by message type, and other events by kind', () => {
     expect(kinds({ types: ['RequestVote'] })).toEqual(['arrive', 'deliver', 'drop', 'send']);
     expect(kinds({ types: ['commit', 'RequestVote'] })).toEqual([
       'arrive',
@@ -92,7 +92,7 @@ describe('a filter on events', () => {
     expect(kinds({ types: ['commit'], terms: [9] })).toEqual([]);
   });
 
-  it('finds the same in a part of the trace as in the whole of it', () => {
+  it('finds the same events in a narrow time range as in the whole trace', () => {
     const { events } = trace.query('events', {
       ...ALL,
       limit: 1_000,
@@ -108,12 +108,12 @@ describe('a filter on events', () => {
     expect(events.map(({ event }) => event.kind)).toEqual(['send', 'drop']);
   });
 
-  it('lets only events of messages pass where a fate is asked for', () => {
+  it('matches only message events when filtering by fate', () => {
     expect(kinds({ fates: ['dropped'] })).toEqual(['drop', 'send']);
     expect(kinds({ fates: ['lost'], types: ['commit'] })).toEqual([]);
   });
 
-  it('takes what is about a node’s process as of that node', () => {
+  it('attributes events about a node’s process to that node', () => {
     const { events } = trace.query('events', { ...ALL, limit: 1_000, filter: { nodes: ['n1'] } });
     expect(events.some(({ event }) => event.kind === 'process-exited' && event.source === 'lab')).toBe(true);
     expect(
@@ -121,7 +121,7 @@ describe('a filter on events', () => {
     ).toBe(true);
   });
 
-  it('joins with kinds and counts all that match', () => {
+  it('combines with a filter by kind, and counts all matches', () => {
     const filter = { kinds: ['role', 'term'] as ('role' | 'term')[], nodes: ['n3'] };
     expect(trace.query('events', { ...ALL, limit: 1, filter })).toMatchObject({ total: 3 });
     const both = { kinds: ['send', 'role'] as ('send' | 'role')[], types: ['RequestVote'] };
@@ -129,7 +129,7 @@ describe('a filter on events', () => {
   });
 });
 
-describe('a step through what passes a filter', () => {
+describe('stepping with a filter', () => {
   const step = (
     ms: number,
     direction: 'next' | 'previous',
@@ -138,7 +138,7 @@ describe('a step through what passes a filter', () => {
   ): StepResult | null =>
     trace.query('step', { kind, atNs: ms * MS, direction, filter }) as StepResult | null;
 
-  it('meets nothing else, both ways', () => {
+  it('stops only at matching events, in both directions', () => {
     expect(step(0, 'next', { types: ['truncate'] })).toMatchObject({ atNs: 720 * MS });
     expect(step(800, 'previous', { types: ['truncate'] })).toMatchObject({ atNs: 720 * MS });
     expect(step(720, 'next', { types: ['truncate'] })).toBeNull();
@@ -148,13 +148,13 @@ describe('a step through what passes a filter', () => {
     });
   });
 
-  it('looks for a text in sentences', () => {
+  it('searches the descriptions of events', () => {
     expect(step(0, 'next', { text: 'leader of term 3' })).toMatchObject({ atNs: 505 * MS });
-    expect(step(900, 'previous', { text: 'IS DEAD' })).toMatchObject({ atNs: 300 * MS });
+    expect(step(900, 'previous', { text: 'IS KILLED' })).toMatchObject({ atNs: 300 * MS });
     expect(step(0, 'next', { text: 'nowhere to be found' })).toBeNull();
   });
 
-  it('goes on among several of one moment', () => {
+  it('advances through events with the same timestamp', () => {
     const first = step(150, 'next', { types: ['AppendEntries'], nodes: ['n1'] });
     const second = trace.query('step', {
       kind: 'event',
@@ -167,7 +167,7 @@ describe('a step through what passes a filter', () => {
     expect(second).not.toMatchObject({ id: first?.id });
   });
 
-  it('of terms and elections is not held back by a filter', () => {
+  it('ignores the filter when stepping by term or election', () => {
     const filter = { types: ['truncate'] };
     expect(trace.query('step', { kind: 'term', atNs: 0, direction: 'next', filter })).toMatchObject({
       atNs: 150 * MS,

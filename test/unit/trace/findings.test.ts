@@ -19,7 +19,7 @@ const found = (event: string | null, text: string): NewFinding => {
   return { rule: 'monotonic', atNs: 7, event, text, events: event === null ? [] : ['n1/1/2', event] };
 };
 
-it('Findings stand in a live trace at once, and once, whoever finds them again', async () => {
+it('A finding appears in a live trace immediately, and only once even if it is reported again', async () => {
   const run = writeSampleRun(folder);
   const file = join(folder, 'run.qlab');
   const recording = TraceRecording.start(file, run.spoolFolder, sampleHeader());

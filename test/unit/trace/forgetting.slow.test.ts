@@ -79,8 +79,8 @@ function eventsIn(trace: OpenTrace, fromMs: number, toMs: number): string[] {
   return trace.query('events', { ...window, limit: 100_000 }).events.map(({ id }) => id);
 }
 
-describe('a trace of which only windows are kept', () => {
-  it('holds all that happened around a finding and in the newest stretch', () => {
+describe('a trace that retains only time windows', () => {
+  it('keeps all events around a finding and in the most recent time range', () => {
     const [fromMs, toMs] = [finding.atNs / MS - WINDOWS.beforeMs, finding.atNs / MS + WINDOWS.afterMs];
     for (const [from, to] of [
       [fromMs, toMs],
@@ -97,7 +97,7 @@ describe('a trace of which only windows are kept', () => {
     }
   });
 
-  it('has forgotten the rest, says so, and is smaller', () => {
+  it('discards the rest, records the discarded ranges, and is smaller', () => {
     const { forgotten } = windows.query('info', {});
     expect(forgotten).toHaveLength(2);
     expect(forgotten[0]?.fromNs).toBe(0);
@@ -113,7 +113,7 @@ describe('a trace of which only windows are kept', () => {
     expect(statSync(windows.file).size).toBeLessThan(statSync(whole.file).size / 2);
   });
 
-  it('still tells the course of the whole run: elections, lanes, faults, counts and densities', () => {
+  it('keeps the summary of the whole run: elections, lanes, faults, counts and densities', () => {
     const all = { fromNs: 0, toNs: END_MS * MS };
     const course = (trace: OpenTrace) => ({
       elections: trace.query('elections', {}),
@@ -133,7 +133,7 @@ describe('a trace of which only windows are kept', () => {
     expect(density(windows)).toEqual(density(whole));
   });
 
-  it('forgets nothing that checks have yet to see', async () => {
+  it('discards nothing that the checks have not processed yet', async () => {
     const slow = mkdtempSync(join(folder, 'slow-'));
     const run = writeSampleRun(slow);
     const file = join(slow, 'slow.qlab');

@@ -46,7 +46,7 @@ function countedLost(): number {
   return database.prepare(counted).pluck().get() as number;
 }
 
-interface UnderWay {
+interface InFlight {
   readonly id: string;
   readonly to: 'n2' | 'n3';
   readonly sentMs: number;
@@ -59,32 +59,32 @@ interface UnderWay {
  *   event.
  * @param look Called just before n3 resumes.
  */
-function record(isTold: boolean, look: () => void = () => undefined): void {
+function record(isPauseRecorded: boolean, look: () => void = () => undefined): void {
   const density = new DensityWriter(database);
   const messages = new MessageTableWriter(database, density);
   let seq = 0;
   const forgetting = new Retention(database, WINDOWS, () => ++seq);
   const keyframe = database.prepare("INSERT INTO keyframe VALUES (?, 'lab', 1, 1, '{}')");
-  let underWay: UnderWay[] = [];
+  let inFlight: InFlight[] = [];
   for (let ms = EVERY_MS; ms <= END_MS; ms += EVERY_MS) {
     const atNs = ms * MS;
     const head = (source: string) => ({ source, incarnation: 1, seq: ++seq, atNs, step: 0 });
-    if (ms === PAUSED_MS && isTold) messages.receiverPaused('n3');
+    if (ms === PAUSED_MS && isPauseRecorded) messages.receiverPaused('n3');
     if (ms === RESUMED_MS) look();
-    if (ms === RESUMED_MS && isTold) messages.receiverResumed('n3', atNs);
+    if (ms === RESUMED_MS && isPauseRecorded) messages.receiverResumed('n3', atNs);
     const isAwake = { n2: true, n3: ms < PAUSED_MS || ms >= RESUMED_MS };
-    const arrives = ({ to, sentMs }: UnderWay): boolean => isAwake[to] && sentMs + DELAY_MS <= ms;
-    for (const { id: message, to } of underWay.filter(arrives)) {
+    const arrives = ({ to, sentMs }: InFlight): boolean => isAwake[to] && sentMs + DELAY_MS <= ms;
+    for (const { id: message, to } of inFlight.filter(arrives)) {
       const receipt = { ...head(to), message, from: 'n1', type: 'AppendEntries' };
       messages.receipt({ ...receipt, kind: 'arrive' });
       messages.receipt({ ...receipt, kind: 'deliver', term: 1 });
     }
-    underWay = underWay.filter((copy) => !arrives(copy));
+    inFlight = inFlight.filter((copy) => !arrives(copy));
     for (const to of ['n2', 'n3'] as const) {
       const sent = { ...head('n1'), kind: 'send', to, type: 'AppendEntries', term: 1, bytes: 9, body: {} };
       const id = `n1/1/${sent.seq}`;
       messages.send(id, sent as Extract<TraceEvent, { kind: 'send' }>);
-      underWay.push({ id, to, sentMs: ms });
+      inFlight.push({ id, to, sentMs: ms });
     }
     keyframe.run(atNs);
     messages.flush(atNs);
@@ -97,8 +97,8 @@ function record(isTold: boolean, look: () => void = () => undefined): void {
   }
 }
 
-describe('what was sent long ago', () => {
-  it('goes once it has arrived, however long it was under way, and nothing of it counts as lost', () => {
+describe('an old message', () => {
+  it('is discarded after it arrives, however long it was in flight, and does not count as lost', () => {
     record(true, () => {
       expect(count("receiver = 'n3' AND fate = 'under-way'")).toBeGreaterThan(
         (RESUMED_MS - PAUSED_MS) / EVERY_MS,
@@ -111,15 +111,15 @@ describe('what was sent long ago', () => {
     expect(countedLost()).toBe(0);
   });
 
-  it('leaves nothing behind where it arrives after it was given up for lost', () => {
+  it('leaves no row behind if it arrives after being counted as lost', () => {
     record(false, () => expect(countedLost()).toBeGreaterThan(0));
     expect(count(`ended_ns < ${(END_MS - 1.2 * NEWEST_MS) * MS}`)).toBe(0);
     expect(count('sent_ns IS NULL')).toBe(0);
   });
 });
 
-describe('a recording whose spools go once they are read', () => {
-  it('outlasts a loss of power: what is folded into the file was synced', () => {
+describe('a recording that deletes spools after reading them', () => {
+  it('syncs the trace to disk, so that it survives a power loss', () => {
     expect(database.pragma('synchronous', { simple: true })).toBe(1);
     const other = openForRecording(join(folder, 'whole.qlab'), sampleHeader()).database;
     expect(other.pragma('synchronous', { simple: true })).toBe(0);
