@@ -20,7 +20,8 @@ describe('A client session', () => {
     );
     const completions = await Promise.all(calls);
     expect(completions.filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
-    // A few have to wait until the connection has taken the others; one at a time would take one attempt more for each before it.
+    // Some operations must wait for the connection to drain. If they were sent one at a time, each would need
+    // an extra attempt for every operation ahead of it.
     expect(Math.max(...completions.map(({ attempts }) => attempts))).toBeLessThan(20);
   });
 
@@ -74,7 +75,7 @@ describe('A client session', () => {
   it('ends an operation as failed when there was nobody to take it', async () => {
     const { call, networks, session } = await nodesOverTcp({ n1: () => 'silence' }, { timeoutMs: 150 });
     networks.get('n1')?.end('killed');
-    // Not sent before the broken connection is noticed, or it would have to end as unknown.
+    // Wait until the session notices the lost connection. An operation sent earlier would end as unknown.
     while (session.reachable > 0) await new Promise((resolve) => setTimeout(resolve, 5));
     const { outcome, error } = await call('c1/1', put);
     expect(outcome).toBe('fail');
@@ -135,7 +136,7 @@ describe('A client session', () => {
   });
 });
 
-/** Silent for so many requests, then as `script` says. */
+/** Ignores the first `requests` requests, then follows `script`. */
 function silentFor(requests: number, script: Script): Script {
   let heard = 0;
   return (request) => (++heard <= requests ? 'silence' : script(request));
@@ -179,7 +180,7 @@ describe('A client session that may repeat what has no answer', () => {
     const ended = await Promise.all([2, 3, 4, 5, 6].map((number) => call(`c${number}/1`, put)));
     expect(ended.map(({ outcome, node }) => [outcome, node])).toEqual(ended.map(() => ['ok', 'n3']));
     expect(performance.now() - startedMs).toBeLessThan(5_000);
-    // While it was not known who leads, one operation at a time asked.
+    // While the leader was unknown, only one operation at a time probed the nodes.
     expect(asked.length).toBeLessThan(150);
     expect(session.inFlight).toBe(0);
   });

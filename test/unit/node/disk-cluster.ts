@@ -1,4 +1,7 @@
-/** Three replicas in one process, each with its real files: the turn loop, the log and the state machine of a node, over a network in memory. */
+/**
+ * Three replicas in one process, connected by an in-memory network. Each uses the real host, log store and
+ * state machine, with real files.
+ */
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
@@ -39,7 +42,7 @@ interface Life {
 }
 
 export class DiskCluster {
-  /** Acknowledged writes: the position of each. */
+  /** The log index of each acknowledged write, by operation id. */
   readonly acknowledged = new Map<string, number>();
   readonly #folder: string;
   readonly #random: () => number;
@@ -80,7 +83,10 @@ export class DiskCluster {
     return path.join(this.#folder, id, String(this.#incarnations.get(id) ?? 0));
   }
 
-  /** @throws what the node says of its disk */
+  /**
+   * Starts a node.
+   * @throws If the node rejects its disk.
+   */
   start(id: NodeId): void {
     const incarnation = this.#incarnations.get(id) ?? 0;
     this.#incarnations.set(id, incarnation);
@@ -132,7 +138,7 @@ export class DiskCluster {
     this.#lives.get(id)?.faults.set(faults.map((fault) => ({ id: `f${++this.#faultsMade}`, fault })));
   }
 
-  /** A client asks `id` to write under a key of its own. */
+  /** Sends node `id` a put for a new key. */
   put(id: NodeId): void {
     const operation = `c1/${++this.#asked}`;
     const data = JSON.stringify({
@@ -143,7 +149,7 @@ export class DiskCluster {
     this.#lives.get(id)?.host.request({ operation, data, read: 'log', client: { gone: false } });
   }
 
-  /** Everything happens that happens, until `enough`; a process stores its state now and then. */
+  /** Runs the cluster until `enough` returns true. The nodes occasionally save their state machines. */
   runUntil(enough: () => boolean): void {
     for (let step = 0; !enough(); step++) {
       if (step > STEPS_MAX) throw new Error('the cluster did not come that far');
@@ -151,12 +157,14 @@ export class DiskCluster {
     }
   }
 
-  /** The disk of a node that has lost its power, as it is found afterwards. */
+  /** Modifies a node's disk as a power loss would. */
   cutDisk(id: NodeId, kept: number): PowerLoss | undefined {
     return applyPowerLoss(this.folderOf(id), kept, this.#witness(id));
   }
 
-  /** Whether every disk, and every state, holds all that was acknowledged; those that some lacks. */
+  /**
+   * Returns the acknowledged operations that are missing from the log or state machine of any running node.
+   */
   lost(): string[] {
     const lost: string[] = [];
     for (const [operation, index] of this.acknowledged) {
@@ -174,7 +182,7 @@ export class DiskCluster {
     return lost;
   }
 
-  /** Everybody is up and has applied everything. */
+  /** Runs the cluster until every node is up and has applied every entry. */
   settle(): void {
     const [any] = this.acknowledged.keys();
     if (any === undefined && this.leader === undefined) this.runUntil(() => this.leader !== undefined);
@@ -230,7 +238,7 @@ export class DiskCluster {
     }
   }
 
-  /** What a killed process leaves is what its files hold now: they are copied before anything is closed. */
+  /** Simulates a kill by copying the node's files before anything is closed. */
   #bury(id: NodeId): void {
     const life = this.#lives.get(id);
     this.#lives.delete(id);

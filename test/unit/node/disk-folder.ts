@@ -12,7 +12,7 @@ export const storage = {
   mayBeEmpty: true,
 } as const;
 
-/** Folders that vanish after each test. */
+/** Returns a function that creates temporary folders, which are removed after each test. */
 export function temporaryFolders(): () => string {
   const made: string[] = [];
   afterEach(() => {
@@ -37,7 +37,7 @@ export function metaRow(term: number, votedFor: string | null): Row {
   return { space: 'meta', key: 0, value: { term, votedFor } };
 }
 
-/** A snapshot of entry `index`, the log beginning behind `start`. */
+/** Returns the row for a snapshot at entry `index`, with the log compacted up to `start`. */
 export function snapshotRow(index: number, start: number): Row {
   const mark = { index, term: 1, hash: index * 7919, configuration: { voters: ['n1'] } };
   return {
@@ -54,13 +54,16 @@ export function write(log: LogStore, puts: Row[], deletes: PersistRequest['delet
   if (!done) throw new Error('the write was not reported done');
 }
 
-/** A log with terms, votes, five entries and a truncation, each written in its own transaction. */
+/** Writes a log with terms, votes, five entries and a truncation, in six transactions. */
 export function writeSmallLog(log: LogStore): void {
   for (let index = 1; index <= 5; index++) write(log, [metaRow(index, 'n1'), logRow(index)]);
   write(log, [logRow(4, 6)], [{ space: 'log', from: 4, to: 5 }]);
 }
 
-/** The files as a killed process leaves them: nothing is closed, nothing is moved out of the write-ahead log. */
+/**
+ * Copies a disk as a killed process would leave it, without closing the database or checkpointing its
+ * write-ahead log.
+ */
 export function copyAsKilled(from: string, to: string): void {
   rmSync(to, { recursive: true, force: true });
   cpSync(from, to, { recursive: true });

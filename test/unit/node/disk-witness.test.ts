@@ -23,7 +23,7 @@ import {
 
 const folderOf = temporaryFolders();
 
-/** A place for a disk and, beside it, its witness. */
+/** Returns temporary paths for a disk, its witness file and a copy of the disk. */
 function place(): { folder: string; witness: string; copy: string } {
   const folder = folderOf();
   return {
@@ -41,7 +41,7 @@ describe('A witness outside of the disk', () => {
   it('vouches for the disk that was written last, killed or closed, whichever row came first', () => {
     const at = place();
     const log = open(at);
-    // A follower's first write: entries, and then the term that came with them.
+    // A follower's first write contains the entries, followed by their term.
     write(log, [logRow(1), logRow(2), metaRow(1, null)]);
     copyAsKilled(at.folder, at.copy);
     log.close();
@@ -87,7 +87,8 @@ describe('A witness outside of the disk', () => {
     cpSync(at.witness, before.witness);
     copyDisk(at.folder, before.folder);
     expect(() => write(log, [logRow(5, 6)])).toThrow(/a write failed \(EIO/);
-    // It was committed and the witness not told so, or it was not committed and the witness had been told that it would be.
+    // Both states are valid: the write was committed but the witness was not updated, or the witness
+    // announced a write that was never committed.
     copyAsKilled(at.folder, at.copy);
     open({ ...at, folder: at.copy }).close();
     open({ folder: before.folder, witness: at.witness }).close();

@@ -1,4 +1,4 @@
-/** Doors on virtual time, and what comes through them. */
+/** Runs a node's inbound fault filters in virtual time and records the messages that pass. */
 import { InboundFilters } from '../../../src-main/node/faults/inbound-filters.ts';
 import type { Envelope } from '../../../src-main/node/host/ports.ts';
 import type { ReleaseAction, HeldMessageSelector } from '../../../src-main/node/node-messages.ts';
@@ -47,7 +47,7 @@ export class DoorBench {
     return this.#nowNs / MS;
   }
 
-  /** @returns its id */
+  /** Injects a fault and returns its id. */
   begin(fault: Fault): string {
     const id = `f${++this.#faultCount}`;
     this.#faults = [...this.#faults, { id, fault }];
@@ -65,7 +65,7 @@ export class DoorBench {
     this.doors.set([]);
   }
 
-  /** A message arrives. @returns its id */
+  /** Passes a message to the filters and returns its id. */
   send({ from = 'n2', type = 'AppendEntries', bytes = 100 } = {}): string {
     const seq = ++this.#seq;
     const message = { type, from, to: 'n1', term: 1, body: {} };

@@ -6,7 +6,7 @@ import { DoorBench, figuresOf } from './door-bench.ts';
 
 const links = ['n2>n1'];
 
-/** How long each of `count` messages took, one every `gapMs`. */
+/** Sends `count` messages, one every `gapMs`, and returns the delay of each. */
 function delays(delay: Distribution, count: number, gapMs: number): number[] {
   const bench = new DoorBench();
   bench.begin({ type: 'delay', links, delay });
@@ -83,7 +83,7 @@ describe('a delay', () => {
   });
 
   it('with a heavy tail has the mean of its distribution as long as messages are not dense', () => {
-    // shape / (shape - 1) times the shortest.
+    // The mean of a Pareto distribution is shape / (shape - 1) times its minimum.
     const { mean } = figuresOf(delays({ kind: 'pareto', minMs: 10, shape: 3 }, 40_000, 50));
     expect(Math.abs(mean - 15)).toBeLessThan(0.5);
   });

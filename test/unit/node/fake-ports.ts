@@ -1,4 +1,4 @@
-/** Ports that write down, in one journal, what the host does with them, and a replica that does what a test tells it. */
+/** Fake ports that log the host's calls in one journal, and a replica whose effects the test scripts. */
 import type {
   Effects,
   Entry,
@@ -122,7 +122,7 @@ export class JournalRecorder implements Recorder {
 
 export class FakeDisk implements Disk {
   readonly batches: (readonly PersistRequest[])[] = [];
-  /** While set, writes stay under way until `finish`. */
+  /** If true, a write stays in flight until `finish` is called. */
   slow = false;
   #pending: (() => void) | undefined;
   readonly #journal: Journal;
@@ -154,7 +154,7 @@ export class FakeDisk implements Disk {
 export class FakeNetwork implements Network {
   readonly sent: Envelope[] = [];
   readonly answers: ClientReply[] = [];
-  /** Why sending fails, if it does. */
+  /** If set, every send fails with this reason. */
   refusal: string | undefined;
   readonly #journal: Journal;
 

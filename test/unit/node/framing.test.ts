@@ -13,7 +13,10 @@ import {
 } from '../../../src-main/node/transport/wire.ts';
 import type { ClientReadMode } from '../../../src-main/node/host/ports.ts';
 
-/** Feeds the bytes in pieces of the given sizes (the last size repeats) and returns payloads and fault. */
+/**
+ * Feeds the bytes to a frame reader in pieces of the given sizes, used in rotation. Returns the payloads and
+ * the error, if any.
+ */
 function readInPieces(
   bytes: Buffer,
   sizes: readonly number[],

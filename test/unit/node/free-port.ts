@@ -4,8 +4,8 @@ import { ClusterPorts } from '../../../src-main/cluster/ports.ts';
 let claimed: Promise<ClusterPorts> | undefined;
 
 /**
- * A port of a block that the running test has for itself, as a cluster has. A port that the system chose and that was let go again may be given
- * out once more before the test listens on it.
+ * Returns a port from a block reserved for the current test, as for a cluster. A port that the OS assigned
+ * and that was then released could be reassigned before the test listens on it.
  */
 export async function freePort(): Promise<number> {
   if (claimed === undefined) {

@@ -12,7 +12,7 @@ const n2: LocalIdentity = { runId: 'run-1', secret, id: 'n2', incarnation: 7 };
 const knows = (role: EndpointRole, id: string): boolean =>
   (role === 'peer' ? ['n1', 'n3'] : ['load']).includes(id);
 
-/** Lets the two ends talk until one has come to a verdict; `tamper` may change what goes over the wire. */
+/** Runs a handshake until one side accepts or rejects it. `tamper` can modify each payload in transit. */
 function shake(
   connector: ConnectorHandshake,
   listener: ListenerHandshake,
