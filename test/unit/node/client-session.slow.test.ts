@@ -5,14 +5,14 @@ import { nodesOverTcp } from './answers-over-tcp.ts';
 import { ok, put, redirect, type Script } from './scripted-answers.ts';
 
 describe('A client session', () => {
-  it('follows a redirection to the leader and goes there at once the next time', async () => {
+  it('follows a redirect to the leader and sends the next operation there directly', async () => {
     const { call, asked } = await nodesOverTcp({ n1: () => redirect('n2'), n2: () => ok(7) });
     expect(await call('c1/1', put, 'n1')).toMatchObject({ outcome: 'ok', node: 'n2', index: 7, attempts: 2 });
     expect(await call('c1/2', put)).toMatchObject({ outcome: 'ok', attempts: 1 });
     expect(asked).toEqual(['c1/1 n1', 'c1/1 n2', 'c1/2 n2']);
   });
 
-  it('sends and is answered more at once than fits into one frame', async () => {
+  it('handles more concurrent requests and replies than fit into one frame', async () => {
     const value = 'x'.repeat(65_536);
     const { call } = await nodesOverTcp({ n1: () => ({ ...ok(), value }) });
     const calls = Array.from({ length: 200 }, (_, at) =>
@@ -25,7 +25,7 @@ describe('A client session', () => {
     expect(Math.max(...completions.map(({ attempts }) => attempts))).toBeLessThan(20);
   });
 
-  it('asks on, one operation at a time, while nobody leads, and sends the rest once somebody does', async () => {
+  it('probes with one operation at a time while there is no leader, and sends the rest once there is one', async () => {
     let refusals = 0;
     const script: Script = () => (++refusals > 4 ? ok() : redirect(null));
     const { call, asked } = await nodesOverTcp({ n1: script, n2: script });
@@ -34,7 +34,7 @@ describe('A client session', () => {
     expect(asked.length).toBeLessThanOrEqual(4 + 6);
   });
 
-  it('does not chase two nodes that name each other as leader without a pause', async () => {
+  it('backs off if two nodes redirect to each other', async () => {
     let rounds = 0;
     const { call, asked } = await nodesOverTcp({
       n1: () => (++rounds > 8 ? ok() : redirect('n2')),
@@ -44,7 +44,7 @@ describe('A client session', () => {
     expect(asked.length).toBeLessThan(40);
   });
 
-  it('ends an operation as unknown when the connection breaks after it was sent, and never repeats it', async () => {
+  it('reports an operation as unknown and does not retry it if the connection is lost after sending', async () => {
     const { call, asked } = await nodesOverTcp({
       n1: () => 'death',
       n2: () => ok(),
@@ -54,25 +54,25 @@ describe('A client session', () => {
     expect(asked.filter((one) => one.startsWith('c1/1'))).toEqual(['c1/1 n1']);
   });
 
-  it('ends an operation as unknown when it was sent and no answer came in time, and asks others then', async () => {
+  it('reports an operation as unknown if no reply arrives in time', async () => {
     const { call } = await nodesOverTcp({ n1: () => 'silence', n2: () => ok() }, { timeoutMs: 150 });
     expect(await call('c1/1', put, 'n1')).toMatchObject({
       outcome: 'unknown',
-      error: 'no answer from n1 within 150 ms',
+      error: 'no reply from n1 within 150 ms',
     });
   });
 
-  it('does not let a run that ends wait for a client that has as long as a person needs', async () => {
+  it('does not delay the end of a run for a client with a very long timeout', async () => {
     const { call, session } = await nodesOverTcp({ n1: () => 'silence' }, { timeoutMs: 600_000 });
     const ended = call('c1/1', put, 'n1');
     await session.settled();
     expect(await ended).toMatchObject({
       outcome: 'unknown',
-      error: 'no answer from n1 before the run ended',
+      error: 'no reply from n1 before the run ended',
     });
   });
 
-  it('ends an operation as failed when there was nobody to take it', async () => {
+  it('reports an operation as failed if no node is reachable', async () => {
     const { call, networks, session } = await nodesOverTcp({ n1: () => 'silence' }, { timeoutMs: 150 });
     networks.get('n1')?.end('killed');
     // Wait until the session notices the lost connection. An operation sent earlier would end as unknown.
@@ -82,14 +82,14 @@ describe('A client session', () => {
     expect(error).toBe('no leader within 150 ms (no leader was found)');
   });
 
-  it('says unknown when leadership was lost under an operation', async () => {
+  it('reports an operation as unknown if the leader stepped down while it was in flight', async () => {
     const { call } = await nodesOverTcp({
       n1: () => ({ outcome: 'uncertain', reason: 'leadership was lost' }),
     });
     expect(await call('c1/1', put, 'n1')).toMatchObject({ outcome: 'unknown', error: 'leadership was lost' });
   });
 
-  it('asks only the node named for a stale read', async () => {
+  it('sends a stale read only to the specified node', async () => {
     const { call, asked } = await nodesOverTcp({
       n1: () => ok(),
       n2: () => ({ outcome: 'ok', value: 'on', index: 3 }),
@@ -99,12 +99,12 @@ describe('A client session', () => {
     expect(await call('console/2', read, 'n2')).toMatchObject({ outcome: 'ok', value: 'on', node: 'n2' });
     expect(await call('console/3', read, 'n9')).toMatchObject({
       outcome: 'fail',
-      error: 'no node n9 is known',
+      error: 'unknown node n9',
     });
     expect(asked).toEqual(['console/1 n1', 'console/2 n2']);
   });
 
-  it('asks only the node named when a call says so, and shows what it refuses', async () => {
+  it('sends a call with `only` to the specified node alone, and reports its rejection', async () => {
     const { call, asked, recorder } = await nodesOverTcp(
       { n1: () => redirect('n2'), n2: () => ok(), n3: () => 'silence' },
       { retries: true, timeoutMs: 300 },
@@ -117,7 +117,7 @@ describe('A client session', () => {
     expect(recorder.of('invoke')[0]).not.toHaveProperty('only');
   });
 
-  it('records an invocation before the node can have seen it, and its end with the number of attempts', async () => {
+  it('records an invocation before the node can see it, and records the completion with the number of attempts', async () => {
     let flushedWhenAsked = 0;
     const { call, recorder } = await nodesOverTcp({
       n1: () => {
@@ -142,8 +142,8 @@ function silentFor(requests: number, script: Script): Script {
   return (request) => (++heard <= requests ? 'silence' : script(request));
 }
 
-describe('A client session that may repeat what has no answer', () => {
-  it('sends an operation again under its own id, to another node, when the connection breaks', async () => {
+describe('A client session with retries', () => {
+  it('retries an operation with the same id on another node if the connection is lost', async () => {
     const { call, asked } = await nodesOverTcp(
       {
         n1: () => 'death',
@@ -155,7 +155,7 @@ describe('A client session that may repeat what has no answer', () => {
     expect(asked).toEqual(['c1/1 n1', 'c1/1 n2']);
   });
 
-  it('sends it again when leadership was lost under it', async () => {
+  it('retries an operation if the leader stepped down while it was in flight', async () => {
     let times = 0;
     const script: Script = () =>
       ++times === 1 ? { outcome: 'uncertain', reason: 'leadership was lost' } : ok(5);
@@ -163,7 +163,7 @@ describe('A client session that may repeat what has no answer', () => {
     expect(await call('c1/1', put)).toMatchObject({ outcome: 'ok', index: 5, attempts: 2 });
   });
 
-  it('does not wait for a paused leader until the time is over, but finds the next one', async () => {
+  it('finds the new leader instead of waiting for a paused one until the timeout', async () => {
     const followers: Script = () => (performance.now() < electedMs ? redirect('n1') : redirect('n3'));
     const { call, asked, session } = await nodesOverTcp(
       {
@@ -185,7 +185,7 @@ describe('A client session that may repeat what has no answer', () => {
     expect(session.inFlight).toBe(0);
   });
 
-  it('asks the same leader again when only the answer was lost', async () => {
+  it('retries on the same leader if only the reply was lost', async () => {
     const { call, asked } = await nodesOverTcp(
       { n1: silentFor(1, () => ok(3)) },
       { retries: true, timeoutMs: 20_000 },
@@ -194,7 +194,7 @@ describe('A client session that may repeat what has no answer', () => {
     expect(asked).toEqual(['c1/1 n1', 'c1/1 n1']);
   });
 
-  it('asks a leader again that answers others meanwhile', async () => {
+  it('retries on a leader that is still replying to other operations', async () => {
     let lost = 0;
     const script: Script = ({ operation }) => (operation === 'c1/1' && ++lost === 1 ? 'silence' : ok());
     const { call, session, clock } = await nodesOverTcp(
@@ -209,19 +209,19 @@ describe('A client session that may repeat what has no answer', () => {
     await session.settled();
   });
 
-  it('ends it as unknown, with the number of attempts, when nobody answers in its time', async () => {
+  it('reports an operation as unknown, with the number of attempts, if no node replies in time', async () => {
     const { call, recorder } = await nodesOverTcp(
       { n1: () => 'silence', n2: () => 'silence' },
       { retries: true, timeoutMs: 900 },
     );
     const { outcome, error, attempts } = await call('c1/1', put, 'n1');
     expect(outcome).toBe('unknown');
-    expect(error).toMatch(/^no answer from n\d within 900 ms, after \d+ attempts$/);
+    expect(error).toMatch(/^no reply from n\d within 900 ms, after \d+ attempts$/);
     expect(attempts).toBeGreaterThan(1);
     expect(recorder.of('complete')).toMatchObject([{ outcome: 'unknown', attempts }]);
   });
 
-  it('never says failed of what was sent once and refused later', async () => {
+  it('never reports a failure if an earlier attempt went unanswered', async () => {
     const { call } = await nodesOverTcp(
       { n1: () => 'silence', n2: () => redirect(null) },
       { retries: true, timeoutMs: 900 },
@@ -229,7 +229,7 @@ describe('A client session that may repeat what has no answer', () => {
     expect(await call('c1/1', put, 'n1')).toMatchObject({ outcome: 'unknown' });
   });
 
-  it('tries again later what a leader refuses because it has too much to do', async () => {
+  it('retries later if the leader rejects an operation because it is overloaded', async () => {
     let refusals = 0;
     const leader: Script = () =>
       ++refusals <= 5 ? { outcome: 'refused', reason: 'too much is uncommitted' } : ok(8);
@@ -237,7 +237,7 @@ describe('A client session that may repeat what has no answer', () => {
     expect(await call('c1/1', put, 'n1')).toMatchObject({ outcome: 'ok', index: 8 });
   });
 
-  it('never repeats a stale read', async () => {
+  it('never retries a stale read', async () => {
     const { call, asked } = await nodesOverTcp(
       { n1: () => 'silence', n2: () => ok() },
       { retries: true, timeoutMs: 700 },
@@ -248,10 +248,10 @@ describe('A client session that may repeat what has no answer', () => {
   });
 });
 
-describe('A client session that reads', () => {
+describe('Reads in a client session', () => {
   const get: ClientCall = { call: 'get', key: 'lamp' };
 
-  it('reads as the cluster does unless the call says otherwise, and records how', async () => {
+  it('use the cluster’s read mode unless the call overrides it, and record the mode', async () => {
     const asked: string[] = [];
     const { call, recorder } = await nodesOverTcp(
       {
@@ -277,14 +277,14 @@ describe('A client session that reads', () => {
     ]);
   });
 
-  it('tries again what was refused', async () => {
+  it('are retried after a rejection', async () => {
     let times = 0;
     const script: Script = () => (++times <= 3 ? redirect(null) : ok(2));
     const { call } = await nodesOverTcp({ n1: script }, { reads: 'lease' });
     expect(await call('c1/1', get)).toMatchObject({ outcome: 'ok', attempts: 4 });
   });
 
-  it('does not take a follower that serves a read for the leader', async () => {
+  it('do not mistake a follower that serves them for the leader', async () => {
     const { call, asked } = await nodesOverTcp(
       { n1: () => ok(), n2: ({ read }) => (read === 'log' ? redirect('n1') : ok()) },
       { reads: 'read-index' },
@@ -296,8 +296,8 @@ describe('A client session that reads', () => {
   });
 });
 
-describe('A client session whose address book changes', () => {
-  it('connects to new nodes and forgets those that are gone', async () => {
+describe('A client session whose node list changes', () => {
+  it('connects to new nodes and forgets removed ones', async () => {
     const { call, asked, session, members, networks } = await nodesOverTcp(
       { n1: () => redirect('n2'), n2: () => ok(7) },
       { known: 1 },
@@ -311,7 +311,7 @@ describe('A client session whose address book changes', () => {
     expect(networks.size).toBe(2);
   });
 
-  it('sends elsewhere what was sent to a node that is gone', async () => {
+  it('retries on another node if the original node is removed', async () => {
     const { call, session, members, asked } = await nodesOverTcp(
       { n1: () => 'silence', n2: () => ok(7) },
       { retries: true },
@@ -324,7 +324,7 @@ describe('A client session whose address book changes', () => {
 });
 
 describe('A workload', () => {
-  it('keeps one operation under way for each client, with values and ids that never repeat, until told to rest', async () => {
+  it('keeps one operation in flight per client, with unique values and ids, until it is stopped', async () => {
     let most = 0;
     let answered = 0;
     const { session, clock, recorder } = await nodesOverTcp({
@@ -349,7 +349,7 @@ describe('A workload', () => {
     expect(values.length).toBeLessThan(invoked.length);
   });
 
-  it('of which more is due than its clients can call for tells how long each call has waited', async () => {
+  it('records how long each operation waited if the clients cannot keep up with the rate', async () => {
     const { session, clock, recorder } = await nodesOverTcp({ n1: () => ok() });
     const workload = new Workload(session, clock, Math.random);
     workload.set({ clients: 2, perSecond: 100_000, keys: 10, valueBytes: 10, readRatio: 0.5 });

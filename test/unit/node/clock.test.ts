@@ -9,7 +9,7 @@ afterEach(() => {
 });
 
 describe('the clock of a node process', () => {
-  it('turns once for all that arrives together, and at the deadline set last', () => {
+  it('runs one turn for inputs that arrive together, and one at the most recently set deadline', () => {
     let turns = 0;
     const clock = new ProcessClock(
       () => turns++,
@@ -27,7 +27,7 @@ describe('the clock of a node process', () => {
     expect(turns).toBe(2);
   });
 
-  it('drives no turn once it was stopped, whatever still arrives: a node that failed takes no further step', () => {
+  it('runs no turns after it is stopped, so that a failed node takes no further steps', () => {
     let turns = 0;
     const clock = new ProcessClock(
       () => turns++,
@@ -40,7 +40,7 @@ describe('the clock of a node process', () => {
     expect(turns).toBe(0);
   });
 
-  it('follows a clock that drifts, stands still, jumps and is right again, and never loses a deadline', () => {
+  it('never misses a deadline when the clock drifts, freezes, jumps or recovers', () => {
     let turns = 0;
     const clock = new ProcessClock(
       () => turns++,

@@ -2,10 +2,10 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { whenBusy } from '../../../src-main/node/early-optimization.ts';
 
 it.each([
-  { what: 'a calm workload', looks: [15, 15, 15, 15], times: 0 },
-  { what: 'catching up at once', looks: [0, 5_000, 0, 5_000], times: 0 },
-  { what: 'one client without a pause', looks: [0, 60, 60, 60, 60], times: 1 },
-])('$what makes a process busy $times times', ({ looks, times }) => {
+  { what: 'a light workload', looks: [15, 15, 15, 15], times: 0 },
+  { what: 'a brief catch-up burst', looks: [0, 5_000, 0, 5_000], times: 0 },
+  { what: 'one continuously active client', looks: [0, 60, 60, 60, 60], times: 1 },
+])('$what triggers the busy callback $times times', ({ looks, times }) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const act = vi.fn();

@@ -152,7 +152,7 @@ export class DiskCluster {
   /** Runs the cluster until `enough` returns true. The nodes occasionally save their state machines. */
   runUntil(enough: () => boolean): void {
     for (let step = 0; !enough(); step++) {
-      if (step > STEPS_MAX) throw new Error('the cluster did not come that far');
+      if (step > STEPS_MAX) throw new Error('the cluster did not reach the expected state');
       this.#step();
     }
   }
@@ -220,7 +220,7 @@ export class DiskCluster {
     );
     alarms.sort((left, right) => left.at - right.at);
     const [next] = alarms;
-    if (next === undefined) throw new Error('nothing will ever happen');
+    if (next === undefined) throw new Error('no messages or timers are pending');
     this.#now = Math.max(this.#now, next.at);
     for (const { clock } of this.#lives.values()) clock.ms = this.#now;
     this.#turn(next.id);

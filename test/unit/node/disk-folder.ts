@@ -51,7 +51,7 @@ let lastId = 0;
 export function write(log: LogStore, puts: Row[], deletes: PersistRequest['deletes'] = []): void {
   let done = false;
   log.write([{ id: ++lastId, deletes, puts }], () => (done = true));
-  if (!done) throw new Error('the write was not reported done');
+  if (!done) throw new Error('the write did not complete');
 }
 
 /** Writes a log with terms, votes, five entries and a truncation, in six transactions. */

@@ -37,8 +37,8 @@ function open({ folder, witness }: { folder: string; witness: string }, mayBeEmp
   return new LogStore({ folder, ...storage, mayBeEmpty, witness });
 }
 
-describe('A witness outside of the disk', () => {
-  it('vouches for the disk that was written last, killed or closed, whichever row came first', () => {
+describe('The witness file outside the disk', () => {
+  it('accepts the current disk after a kill or a clean shutdown, in any row order', () => {
     const at = place();
     const log = open(at);
     // A follower's first write contains the entries, followed by their term.
@@ -54,7 +54,7 @@ describe('A witness outside of the disk', () => {
     open(killed).close();
   });
 
-  it('finds out a copy that lacks a single write, a vote as well as an entry', () => {
+  it('detects a copy that lacks a single write, whether a vote or an entry', () => {
     for (const last of [[metaRow(7, 'n2')], [logRow(6)]]) {
       const at = place();
       const log = open(at);
@@ -67,7 +67,7 @@ describe('A witness outside of the disk', () => {
     }
   });
 
-  it('takes a disk back that nothing was written to since it was copied', () => {
+  it('accepts a restored copy if nothing was written after it was made', () => {
     const at = place();
     const log = open(at);
     writeSmallLog(log);
@@ -77,7 +77,7 @@ describe('A witness outside of the disk', () => {
     open(at).close();
   });
 
-  it('does not take a process that died around its commit for an older copy', () => {
+  it('does not mistake a crash during a commit for an older copy', () => {
     const at = place();
     const faults = new InjectedDiskFaults();
     const log = new LogStore({ folder: at.folder, ...storage, witness: at.witness, faults });
@@ -95,7 +95,7 @@ describe('A witness outside of the disk', () => {
     log.abandon();
   });
 
-  it('that is missing or damaged knows nothing', () => {
+  it('is ignored if it is damaged', () => {
     const at = place();
     const log = open(at);
     writeSmallLog(log);
@@ -110,8 +110,8 @@ describe('A witness outside of the disk', () => {
   });
 });
 
-describe('A disk while its node is down', () => {
-  it('rots by one bit, the same one for the same seed, and is refused', () => {
+describe('The disk of a stopped node', () => {
+  it('is rejected after a bit flip, which is the same for the same seed', () => {
     let harmless = 0;
     for (let seed = 1; seed <= 60; seed++) {
       const at = place();
@@ -134,19 +134,19 @@ describe('A disk while its node is down', () => {
     expect(harmless).toBe(0);
   });
 
-  it('has nothing to rot where there is no such file', () => {
+  it('cannot be corrupted if the target file does not exist', () => {
     const at = place();
     expect(explainCannotCorrupt(at.folder, undefined)).toBe('there is no log on its disk yet');
     open(at).close();
     expect(explainCannotCorrupt(at.folder, 'snapshot')).toBe('there is no snapshot on its disk yet');
     expect(explainCannotCorrupt(at.folder, 'log')).toBeUndefined();
-    expect(() => flipRandomBit(at.folder, 'snapshot', Math.random)).toThrow(/holds no snapshot/);
+    expect(() => flipRandomBit(at.folder, 'snapshot', Math.random)).toThrow(/has no snapshot/);
   });
 
-  it('that was wiped is not taken for a new one', () => {
+  it('is not mistaken for a new disk after a wipe', () => {
     const at = place();
     open(at).close();
     wipeDisk(at.folder);
-    expect(() => open(at, false)).toThrow(/missing or empty, though n1 has run before/);
+    expect(() => open(at, false)).toThrow(/missing or empty, although n1 has run before/);
   });
 });

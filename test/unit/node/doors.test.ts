@@ -21,8 +21,8 @@ function delays(delay: Distribution, count: number, gapMs: number): number[] {
   return bench.delivered.map(({ id, atMs }) => atMs - (sent.get(id) ?? Infinity));
 }
 
-describe('a door without a fault', () => {
-  it('lets a message pass at once', () => {
+describe('an inbound filter without faults', () => {
+  it('delivers a message immediately', () => {
     const bench = new DoorBench();
     const id = bench.send();
     expect(bench.order).toEqual([id]);
@@ -31,7 +31,7 @@ describe('a door without a fault', () => {
 });
 
 describe('a partition', () => {
-  it('lets nothing pass in its direction, names itself at each message lost, and touches no other link', () => {
+  it('drops every message on its links, records itself as the reason, and leaves other links alone', () => {
     const bench = new DoorBench();
     const fault = bench.begin({ type: 'partition', links: ['n2>n1', 'n1>n2'] });
     const lost = bench.send();
@@ -45,7 +45,7 @@ describe('a partition', () => {
     expect(bench.order).toEqual([passed, after]);
   });
 
-  it('takes also what was delayed when it began', () => {
+  it('also drops messages that were already delayed when it started', () => {
     const bench = new DoorBench();
     bench.begin({ type: 'delay', links, delay: { kind: 'fixed', ms: 20 } });
     const id = bench.send();
@@ -58,12 +58,12 @@ describe('a partition', () => {
 });
 
 describe('a delay', () => {
-  it('is what was asked for to the microsecond when it is fixed', () => {
+  it('is exact if it is fixed', () => {
     for (const delay of delays({ kind: 'fixed', ms: 7.5 }, 100, 3)) expect(delay).toBeCloseTo(7.5, 6);
   });
 
   it.each([0.2, 1, 5, 50])(
-    'of 20 ms ± 5 ms shows as just that, in order, with a message every %d ms',
+    'of 20 ms ± 5 ms keeps its distribution and the message order, with one message every %d ms',
     (gapMs) => {
       const { mean, deviation } = figuresOf(
         delays({ kind: 'normal', meanMs: 20, deviationMs: 5 }, 20_000, gapMs),
@@ -73,7 +73,7 @@ describe('a delay', () => {
     },
   );
 
-  it('that is uniform lies between its bounds, with the middle in the middle', () => {
+  it('with a uniform distribution stays within its bounds and has the expected mean and deviation', () => {
     const taken = delays({ kind: 'uniform', minMs: 10, maxMs: 30 }, 20_000, 4);
     expect(Math.min(...taken)).toBeGreaterThanOrEqual(10);
     expect(Math.max(...taken)).toBeLessThanOrEqual(30);
@@ -82,13 +82,13 @@ describe('a delay', () => {
     expect(Math.abs(deviation - 20 / Math.sqrt(12))).toBeLessThan(0.3);
   });
 
-  it('with a heavy tail has the mean of its distribution as long as messages are not dense', () => {
+  it('with a heavy tail has the expected mean if messages are far apart', () => {
     // The mean of a Pareto distribution is shape / (shape - 1) times its minimum.
     const { mean } = figuresOf(delays({ kind: 'pareto', minMs: 10, shape: 3 }, 40_000, 50));
     expect(Math.abs(mean - 15)).toBeLessThan(0.5);
   });
 
-  it('is as measured between every two regions', () => {
+  it('matches the measured latency between every pair of regions', () => {
     for (const from of REGIONS)
       for (const to of REGIONS) {
         if (from === to) continue;
@@ -101,7 +101,7 @@ describe('a delay', () => {
       }
   });
 
-  it('of some types lets others pass at once', () => {
+  it('for some message types does not affect other types', () => {
     const bench = new DoorBench();
     const delay = { kind: 'fixed', ms: 20 } as const;
     bench.begin({ type: 'delay', links, messages: ['RequestVote'], delay });
@@ -112,7 +112,7 @@ describe('a delay', () => {
     expect(bench.order).toEqual([append, vote]);
   });
 
-  it('that is over lets what it delayed come at its time, and nothing overtakes that', () => {
+  it('that has ended still delivers its messages on schedule, and later messages do not overtake them', () => {
     const bench = new DoorBench();
     const fault = bench.begin({ type: 'delay', links, delay: { kind: 'fixed', ms: 20 } });
     const delayed = bench.send();
@@ -128,7 +128,7 @@ describe('a delay', () => {
 });
 
 describe('loss, duplication, replay and reordering', () => {
-  it('lose a tenth of 10,000 messages, give or take one in a hundred', () => {
+  it('loss of 10% drops 900 to 1,100 of 10,000 messages', () => {
     const bench = new DoorBench();
     bench.begin({ type: 'loss', links, share: 0.1 });
     for (let at = 0; at < 10_000; at++) bench.send();
@@ -137,7 +137,7 @@ describe('loss, duplication, replay and reordering', () => {
     expect(bench.of('drop').length).toBeLessThanOrEqual(1_100);
   });
 
-  it('lose the types that are meant and no others', () => {
+  it('loss affects only the selected message types', () => {
     const bench = new DoorBench();
     bench.begin({ type: 'loss', links, share: 1, messages: ['RequestVoteReply'] });
     bench.send({ type: 'RequestVoteReply' });
@@ -145,7 +145,7 @@ describe('loss, duplication, replay and reordering', () => {
     expect(bench.order).toEqual([append]);
   });
 
-  it('double a message, and the copy arrives like any other', () => {
+  it('a duplicate arrives like any other message', () => {
     const bench = new DoorBench();
     bench.begin({ type: 'duplicate', links, share: 1 });
     const id = bench.send();
@@ -153,7 +153,7 @@ describe('loss, duplication, replay and reordering', () => {
     expect(bench.of('arrive').map(({ message }) => message)).toEqual([id, id]);
   });
 
-  it('replay a message that much later, also when the fault is over by then', () => {
+  it('a replay arrives after its delay, even if the fault has ended', () => {
     const bench = new DoorBench();
     const fault = bench.begin({ type: 'replay', links, share: 1, afterMs: 50 });
     const id = bench.send();
@@ -166,7 +166,7 @@ describe('loss, duplication, replay and reordering', () => {
     expect(bench.order).toEqual([id, id]);
   });
 
-  it('let others overtake a message that is reordered', () => {
+  it('later messages overtake a reordered message', () => {
     const bench = new DoorBench();
     const fault = bench.begin({ type: 'reorder', links, share: 1, byMs: 10 });
     const late = bench.send();
@@ -178,7 +178,7 @@ describe('loss, duplication, replay and reordering', () => {
 });
 
 describe('a rate limit', () => {
-  it('lets through as many bytes as it says, in order, and loses nothing', () => {
+  it('delivers the configured bytes per second, in order and without loss', () => {
     const bench = new DoorBench();
     bench.begin({ type: 'rate', links, bytesPerSecond: 50_000 });
     const sent = Array.from({ length: 500 }, (_, at) => bench.send({ bytes: 50 + (at % 100) * 10 }));
@@ -190,7 +190,7 @@ describe('a rate limit', () => {
     expect(bench.order).toEqual(sent);
   });
 
-  it('lets pass without waiting what stays below it', () => {
+  it('does not queue traffic below the limit', () => {
     const bench = new DoorBench();
     bench.begin({ type: 'rate', links, bytesPerSecond: 1_000_000 });
     const id = bench.send();
@@ -198,7 +198,7 @@ describe('a rate limit', () => {
     expect(bench.order).toEqual([id]);
   });
 
-  it('that ends lets what it kept back pass at once and in order, and nothing waits any more', () => {
+  it('delivers its backlog immediately and in order when it ends', () => {
     const bench = new DoorBench();
     const fault = bench.begin({ type: 'rate', links, bytesPerSecond: 100 });
     const kept = Array.from({ length: 300 }, () => bench.send());
@@ -211,7 +211,7 @@ describe('a rate limit', () => {
 });
 
 describe('a clog', () => {
-  it('keeps everything until it ends, and then all of it passes in order before what comes later', () => {
+  it('queues all messages until it ends, then delivers them in order before later ones', () => {
     const bench = new DoorBench();
     const fault = bench.begin({ type: 'clog', links });
     const kept = [bench.send(), bench.send({ type: 'RequestVote' }), bench.send()];
@@ -234,7 +234,7 @@ describe('a hold', () => {
     return { bench, fault, ids };
   }
 
-  it('records what it holds and under which fault', () => {
+  it('records each held message with the id of the fault', () => {
     const { bench, fault, ids } = held(2);
     expect(bench.order).toEqual([]);
     expect(bench.of('hold').map(({ message, fault: by }) => [message, by])).toEqual(
@@ -242,7 +242,7 @@ describe('a hold', () => {
     );
   });
 
-  it('releases the message that has waited longest, whichever link it came over', () => {
+  it('releases the oldest message first, across all links', () => {
     const { bench, ids } = held(4);
     expect(bench.release('next')).toBe(1);
     expect(bench.release('next')).toBe(1);
@@ -250,7 +250,7 @@ describe('a hold', () => {
     expect(bench.of('release')[0]).toMatchObject({ message: ids[0], how: 'deliver', cause: 'lab/1/7' });
   });
 
-  it('releases in any order, drops and doubles', () => {
+  it('can deliver in any order, drop and duplicate', () => {
     const { bench, ids } = held(4);
     expect(bench.release([ids[2] ?? '', ids[0] ?? ''])).toBe(2);
     expect(bench.order).toEqual([ids[2], ids[0]]);
@@ -263,7 +263,7 @@ describe('a hold', () => {
     expect(bench.release(['n2/1/99'])).toBe(0);
   });
 
-  it('that ends lets everything pass that is still held, in order', () => {
+  it('delivers all remaining messages in order when it ends', () => {
     const { bench, fault, ids } = held(5);
     bench.release([ids[1] ?? ''], 'drop');
     bench.end(fault);
@@ -274,7 +274,7 @@ describe('a hold', () => {
     expect(bench.of('release')).toHaveLength(5);
   });
 
-  it('that ends under a partition loses to it what it held on that link', () => {
+  it('drops the messages held on a partitioned link when it ends', () => {
     const { bench, fault, ids } = held(4);
     const partition = bench.begin({ type: 'partition', links: ['n2>n1'] });
     bench.end(fault);
@@ -287,7 +287,7 @@ describe('a hold', () => {
 });
 
 describe('several faults on one link', () => {
-  it('act in the order of the way: a message is slowed by the rate, then delayed, then held', () => {
+  it('apply in a fixed order: rate limit, then delay, then hold', () => {
     const bench = new DoorBench();
     bench.begin({ type: 'hold', links });
     bench.begin({ type: 'delay', links, delay: { kind: 'fixed', ms: 20 } });
@@ -299,7 +299,7 @@ describe('several faults on one link', () => {
     expect(bench.of('hold')).toHaveLength(1);
   });
 
-  it('go on undisturbed when another one comes and goes', () => {
+  it('are unaffected when another fault starts and ends', () => {
     const bench = new DoorBench();
     const delay = { kind: 'normal', meanMs: 20, deviationMs: 5 } as const;
     const alone = new DoorBench();
@@ -316,7 +316,7 @@ describe('several faults on one link', () => {
   });
 });
 
-describe('whatever does not lose messages', () => {
+describe('any combination of lossless faults', () => {
   const from = fc.constantFrom('n2', 'n3');
   const share = fc.constantFrom(0.2, 0.7, 1);
   const types = fc.constantFrom<string[] | undefined>(undefined, ['AppendEntries'], ['RequestVote']);
@@ -349,7 +349,7 @@ describe('whatever does not lose messages', () => {
     { weight: 1, arbitrary: fc.record({ do: fc.constant('release' as const) }) },
   );
 
-  it('delivers every message exactly once, whichever faults begin and end meanwhile', () => {
+  it('delivers every message exactly once', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), fc.nat(), (steps, seed) => {
         const bench = new DoorBench(seed);

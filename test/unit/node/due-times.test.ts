@@ -3,8 +3,8 @@ import { TaskScheduler } from '../../../src-main/node/faults/task-scheduler.ts';
 
 const nowNs = (): number => Math.round(performance.now() * 1e6);
 
-describe('appointments of a node process', () => {
-  it('are kept in the order of time, and those of one time in the order in which they were made', async () => {
+describe('the task scheduler of a node process', () => {
+  it('runs tasks in time order, and tasks with the same time in the order they were scheduled', async () => {
     const times = new TaskScheduler(nowNs);
     const kept: string[] = [];
     const soonNs = nowNs() + 2e6;
@@ -20,7 +20,7 @@ describe('appointments of a node process', () => {
     times.stop();
   });
 
-  it('leave the process time for other things, however close one follows on another', async () => {
+  it('yields to the event loop, even if tasks follow each other closely', async () => {
     const times = new TaskScheduler(nowNs);
     let left = 200_000;
     const again = (): void => {
@@ -34,7 +34,7 @@ describe('appointments of a node process', () => {
     times.stop();
   });
 
-  it('are off once it has stopped', async () => {
+  it('runs no tasks after it is stopped', async () => {
     const times = new TaskScheduler(nowNs);
     let kept = false;
     times.at(nowNs() + 1e6, () => (kept = true));

@@ -132,7 +132,7 @@ export class FakeDisk implements Disk {
   }
 
   write(batch: readonly PersistRequest[], done: () => void): void {
-    if (this.#pending !== undefined) throw new Error('a write was begun while another was under way');
+    if (this.#pending !== undefined) throw new Error('a write started while another was in flight');
     this.batches.push(batch);
     this.#journal.push('disk write');
     if (this.slow) this.#pending = done;

@@ -37,7 +37,7 @@ const payload = fc.uint8Array({ minLength: 1, maxLength: 300 }).map((bytes) => B
 const pieces = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 8 });
 
 describe('Frames', () => {
-  it('come out as they went in, however the stream is sliced', () => {
+  it('are decoded correctly however the stream is split', () => {
     fc.assert(
       fc.property(fc.array(payload, { maxLength: 12 }), pieces, (sent, sizes) => {
         const { payloads, fault } = readInPieces(Buffer.concat(sent.map(encodeFrame)), sizes);
@@ -47,7 +47,7 @@ describe('Frames', () => {
     );
   });
 
-  it('with any bit flipped are never delivered altered', () => {
+  it('are not delivered if a bit is flipped', () => {
     fc.assert(
       fc.property(
         fc.array(payload, { minLength: 1, maxLength: 4 }),
@@ -66,7 +66,7 @@ describe('Frames', () => {
     );
   });
 
-  it('never throw, whatever bytes come', () => {
+  it('never cause an exception, for any input', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2000 }), pieces, (bytes, sizes) => {
         readInPieces(Buffer.from(bytes), sizes, 500);
@@ -74,17 +74,17 @@ describe('Frames', () => {
     );
   });
 
-  it('longer than allowed, or empty, are refused by their head alone', () => {
+  it('are rejected from their header if they are empty or too long', () => {
     const head = Buffer.alloc(frameHeaderBytes);
     for (const length of [0, 501, 0xffffffff]) {
       head.writeUInt32LE(length, 0);
       expect(readInPieces(head, [3], 500).fault).toBe(
-        `a frame of ${length} bytes, where 1 to 500 are allowed`,
+        `invalid frame length ${length} (must be 1 to 500 bytes)`,
       );
     }
   });
 
-  it('behind a fault are not looked at', () => {
+  it('are ignored after a corrupt frame', () => {
     const bad = encodeFrame(Buffer.from('bad'));
     bad[frameHeaderBytes] = 0;
     const { payloads, fault } = readInPieces(
@@ -92,7 +92,7 @@ describe('Frames', () => {
       [1000],
     );
     expect(payloads).toEqual([Buffer.from('a')]);
-    expect(fault).toBe('a frame of 3 bytes with a bad checksum');
+    expect(fault).toBe('a frame of 3 bytes has a bad checksum');
   });
 });
 
@@ -116,7 +116,7 @@ describe('Messages between peers', () => {
     { maxLength: 40 },
   );
 
-  it('arrive as they were sent, with the id of their send event', () => {
+  it('survive a round trip, with the id of their send event', () => {
     fc.assert(
       fc.property(
         fc.nat(),
@@ -147,7 +147,7 @@ describe('Messages between peers', () => {
     );
   });
 
-  it('of another incarnation than the one that connected are refused', () => {
+  it('are rejected if their incarnation differs from that of the connection', () => {
     const message = { type: 'A', from: 'n1', to: 'n2', term: 1, body: {} };
     const frame = finalizeMessageFrame(packMessage(message), {
       incarnation: 3,
@@ -157,11 +157,11 @@ describe('Messages between peers', () => {
       sentNs: 7,
     });
     expect(readMessage(frame.subarray(frameHeaderBytes), 'n1', 4, 'n2')).toBe(
-      'a message of incarnation 3, not 4',
+      'a message from incarnation 3 instead of 4',
     );
   });
 
-  it('that are rubbish are refused with a sentence', () => {
+  it('are rejected with a reason if they are garbage', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const read = readMessage(Buffer.from(bytes), 'n1', 1, 'n2');
@@ -175,10 +175,10 @@ describe('Messages between peers', () => {
 
 const readHows: readonly ClientReadMode[] = ['log', 'read-index', 'lease', 'stale'];
 
-describe('Requests and answers', () => {
+describe('Requests and replies', () => {
   const client = { gone: false };
 
-  it('arrive as they were sent', () => {
+  it('survive a round trip', () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ minLength: 1 }), fc.string(), fc.constantFrom(...readHows), fc.nat()), {
@@ -220,7 +220,7 @@ describe('Requests and answers', () => {
     expect(readReplies(encodeRepliesFrame(answers).subarray(frameHeaderBytes))).toEqual(answers);
   });
 
-  it('keep their places behind a text with half a surrogate pair', () => {
+  it('stay aligned after a string with a lone surrogate', () => {
     const answer = { outcome: 'ok', index: 4, leader: null, reason: null, read: 'log' } as const;
     const frame = encodeRepliesFrame([
       { ...answer, operation: 'c1/1', value: 'a\ud83d' },
@@ -232,7 +232,7 @@ describe('Requests and answers', () => {
     ]);
   });
 
-  it('whose text and numbers do not fit together are refused', () => {
+  it('are rejected if the lengths do not match the text', () => {
     const read = (text: string, numbers: unknown[]) => readRequests(pack([text, numbers]), 'load', client);
     expect(read('c1/1x', [4, 1, 0, 1, 7])).toMatchObject([{ operation: 'c1/1', data: 'x' }]);
     const unfit = [
@@ -247,7 +247,7 @@ describe('Requests and answers', () => {
     expect(unfit.map((answer) => typeof answer)).toEqual(unfit.map(() => 'string'));
   });
 
-  it('that are malformed are refused with a sentence', () => {
+  it('are rejected with a reason if they are malformed', () => {
     fc.assert(
       fc.property(json, (value) => {
         const frame = packMessage({ type: 'x', from: 'a', to: 'b', term: 0, body: { value } }).frame;

@@ -35,7 +35,7 @@ function shake(
 }
 
 describe('The handshake', () => {
-  it('lets two nodes of one run prove themselves to each other', () => {
+  it('lets two nodes of the same run authenticate each other', () => {
     const said = shake(new ConnectorHandshake(n1, 'peer', 'n2'), new ListenerHandshake(n2, knows));
     expect(said.connector).toMatchObject({ state: 'proved', other: { id: 'n2', incarnation: 7 } });
     expect(said.listener).toMatchObject({
@@ -44,26 +44,26 @@ describe('The handshake', () => {
     });
   });
 
-  it('lets a known client in', () => {
+  it('accepts a known client', () => {
     const load: LocalIdentity = { ...n1, id: 'load' };
     const said = shake(new ConnectorHandshake(load, 'client', 'n2'), new ListenerHandshake(n2, knows));
     expect(said.listener).toMatchObject({ state: 'proved', other: { role: 'client', id: 'load' } });
   });
 
   const refusals: [string, LocalIdentity, EndpointRole, string, RegExp][] = [
-    ['of another run', { ...n1, runId: 'run-2' }, 'peer', 'n2', /run run-2, not run-1/],
-    ['with an unknown id', { ...n1, id: 'n9' }, 'peer', 'n2', /no peer n9 is known here/],
-    ['that poses as a client', { ...n1, id: 'n1' }, 'client', 'n2', /no client n1 is known here/],
-    ['that is this node itself', n2, 'peer', 'n2', /n2 is connected to itself/],
-    ['that looks for another node', n1, 'peer', 'n3', /n3 was looked for, this is n2/],
+    ['from another run', { ...n1, runId: 'run-2' }, 'peer', 'n2', /wrong run run-2 \(expected run-1\)/],
+    ['with an unknown id', { ...n1, id: 'n9' }, 'peer', 'n2', /unknown peer n9/],
+    ['that poses as a client', { ...n1, id: 'n1' }, 'client', 'n2', /unknown client n1/],
+    ['with this node’s own id', n2, 'peer', 'n2', /n2 is connected to itself/],
+    ['that wants a different node', n1, 'peer', 'n3', /the connection is meant for n3, but this is n2/],
   ];
-  it.each(refusals)('refuses one %s, and tells it why', (_name, self, role, to, reason) => {
+  it.each(refusals)('rejects a peer %s and sends it the reason', (_name, self, role, to, reason) => {
     const said = shake(new ConnectorHandshake(self, role, to), new ListenerHandshake(n2, knows));
     expect(said.listener).toMatchObject({ state: 'refused', reason: expect.stringMatching(reason) });
     expect(said.connector).toMatchObject({ state: 'refused', reason: expect.stringMatching(reason) });
   });
 
-  it('ends at the connector when the listener does not know the secret', () => {
+  it('fails at the connector if the listener does not know the secret', () => {
     const impostor = new ListenerHandshake({ ...n2, secret: new Uint8Array(32) }, knows);
     const said = shake(new ConnectorHandshake(n1, 'peer', 'n2'), impostor);
     expect(said.connector).toEqual({
@@ -72,7 +72,7 @@ describe('The handshake', () => {
     });
   });
 
-  it('ends at the listener when the connector does not know the secret', () => {
+  it('fails at the listener if the connector does not know the secret', () => {
     const listener = new ListenerHandshake(n2, knows);
     const said = shake(new ConnectorHandshake(n1, 'peer', 'n2'), listener, (payload, round) =>
       round === 2 ? Buffer.alloc(32) : payload,
@@ -83,7 +83,7 @@ describe('The handshake', () => {
     });
   });
 
-  it('is not passed by echoing what the other end says', () => {
+  it('cannot be passed by echoing the other side’s messages', () => {
     const echoed = new ConnectorHandshake(n1, 'peer', 'n2');
     expect(echoed.take(echoed.hello)).toEqual({
       state: 'refused',
@@ -94,7 +94,7 @@ describe('The handshake', () => {
     expect(listener.take(challenge.subarray(challenge.length - 32))).toMatchObject({ state: 'refused' });
   });
 
-  it('is not passed by replaying an earlier one', () => {
+  it('cannot be passed by replaying an earlier handshake', () => {
     const taped: Buffer[] = [];
     shake(new ConnectorHandshake(n1, 'peer', 'n2'), new ListenerHandshake(n2, knows), (payload, round) => {
       if (round % 2 === 0) taped.push(payload);
@@ -106,8 +106,8 @@ describe('The handshake', () => {
     expect(listener.take(proof ?? Buffer.alloc(0)).state).toBe('refused');
   });
 
-  it('answers nothing to what is no hello', () => {
+  it('sends no reply if the first payload is not a hello', () => {
     const said = new ListenerHandshake(n2, knows).take(Buffer.from('GET / HTTP/1.1'));
-    expect(said).toEqual({ state: 'refused', reason: 'something that is no client of Quorum Lab' });
+    expect(said).toEqual({ state: 'refused', reason: 'the other end is not a Quorum Lab client' });
   });
 });
