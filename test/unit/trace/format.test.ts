@@ -1,4 +1,4 @@
-/** The page that describes the format, held against a trace. */
+/** Checks the manual's page on the trace format against real traces. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -20,7 +20,7 @@ const page = readFileSync(resolve(import.meta.dirname, '../../../resources/docs/
 const [figures, configurations, compacted] = queriesIn('figures').map(({ sql }) => sql);
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
-/** Columns that say nothing where nothing went wrong. */
+/** Columns that are null when nothing went wrong. */
 const MAY_BE_EMPTY = new Set(['status_reason', 'error', 'type', 'reason']);
 
 let folder: string;
@@ -30,7 +30,7 @@ let changed: SqliteDatabase;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'format-'));
   const run = writeSampleRun(folder);
-  // n2 is paused twice; the second time n3 takes over, steps down for n1, and n1 stops.
+  // n2 is paused twice. The second time, n3 takes over and later steps down for n1, which then stops.
   run.at(900).record('lab', { kind: 'process-paused', node: 'n2' });
   run.at(910).record('lab', { kind: 'process-resumed', node: 'n2' });
   run.at(950).record('lab', { kind: 'process-paused', node: 'n2' });
@@ -57,7 +57,8 @@ beforeAll(async () => {
   database = openDatabase(file, { readonly: true });
   mkdirSync(join(folder, 'membership'));
   const membership = writeMembershipRun(join(folder, 'membership'));
-  // n2 asks for term 3 before n4, the leader, is killed, and again after; n3, which asks last, wins.
+  // n2 starts a pre-vote for term 3 both before and after the leader, n4, is killed. n3 starts its pre-vote
+  // last and wins.
   preCandidacy(membership.at(2_100), 'n2', 2);
   membership
     .at(2_105)
@@ -115,7 +116,7 @@ describe('the ten queries of the page', () => {
   });
 
   it.each(queries)('answer in any SQLite shell: %s', (_title, sql) => {
-    // These operators came with SQLite 3.38; many systems have an earlier one.
+    // The JSON arrow operators need SQLite 3.38, and many systems have an older version.
     expect(sql).not.toContain('->');
     const rows = long.prepare(sql).all() as Record<string, unknown>[];
     expect(rows.length).toBeGreaterThan(0);
@@ -178,7 +179,8 @@ describe('the description of the trace format', () => {
     expect(
       recorded.map(({ leader, started_ns, first_candidacy_ns }) => [leader, started_ns, first_candidacy_ns]),
     ).toEqual([
-      // Two of the three voters were up at 15 ms; n4 was told by the leader to stand, which took its quorum away; n2 asked first after n4 was lost.
+      // Two of the three voters were up at 15 ms. The leader told n4 to start an election, which cost the
+      // leader its quorum. n2 was the first to start a pre-vote after n4 was lost.
       ['n1', 15 * MS, 150 * MS],
       ['n4', (TIMES.elected - 7) * MS, (TIMES.elected - 10) * MS],
       ['n3', 2_200 * MS, 2_300 * MS],

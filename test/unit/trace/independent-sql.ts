@@ -12,7 +12,10 @@ interface Period {
   election: number | null;
 }
 
-/** Checks that the manual's SQL, which shares no code with the recorder, gives the trace's own rows. Returns the `leaderless` rows. */
+/**
+ * Checks that the manual's SQL, which shares no code with the recorder, reproduces the recorded rows. Returns
+ * the `leaderless` rows.
+ */
 export function expectSqlToAgree(file: string, label = file): Period[] {
   const trace = openDatabase(file, { readonly: true });
   try {

@@ -1,4 +1,4 @@
-/** The moments that a window leads to first, asked of a run in which a leader is killed while a client writes. */
+/** Tests the `keyMoments` query on a run in which the leader is killed while a client writes. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -35,7 +35,7 @@ function change(...statements: string[]): void {
   database.close();
 }
 
-/** Calls and returns in milliseconds, in place of the run's own. */
+/** Replaces the run's operations with the given ones. Times are in milliseconds. */
 function operations(...rows: [invokedMs: number, completedMs: number, outcome: string][]): void {
   change(
     'DELETE FROM operation',

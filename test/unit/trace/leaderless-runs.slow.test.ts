@@ -1,4 +1,4 @@
-/** The SQL of the trace format's description, which shares nothing with the recorder, over runs with every fault of the simulation. */
+/** Checks the recorder against the manual's independent SQL, on simulated runs with every kind of fault. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -11,7 +11,7 @@ import { sampleHeader } from './sample-run.ts';
 
 const RUNS = sized(60, 200);
 const PAXOS_RUNS = sized(10, 100);
-/** A leader steps down in the very moment in which it commits. */
+/** A seed in which a leader commits and steps down at the same timestamp. */
 const AT_ONCE = 900;
 
 it(`leaderless time and its parts are what SQL finds in the events, in ${RUNS} runs`, async () => {
@@ -34,6 +34,6 @@ it(`leaderless time and its parts are what SQL finds in the events, in ${RUNS} r
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-  // Every way to end was there, so that none of them agrees for want of a case.
+  // Every way of ending a period must occur, or the comparison would pass trivially.
   for (const end of ['commit', 'election', 'quorum']) expect(ends.get(end), end).toBeGreaterThan(RUNS / 40);
 }, 240_000);

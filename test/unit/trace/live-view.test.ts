@@ -16,7 +16,10 @@ it('A live view counts an operation that is recorded after its stretch was shown
   expect(view.snapshot(1e9, 1e9).operations[0]).toMatchObject({ invoked: 2, acknowledged: 2, maxMs: 7 });
 });
 
-/** For two seconds n2 takes in a message of n1 every 10 ms, and with each an operation is acknowledged. */
+/**
+ * Creates a view in which, for two seconds, n2 receives a message from n1 and an operation is acknowledged
+ * every 10 ms.
+ */
 function steadyView(): LiveView {
   const view = new LiveView('raft');
   for (let atNs = 0; atNs < 2e9; atNs += 1e7) {

@@ -1,6 +1,7 @@
 /**
- * The spools of a run in which membership changes: n1 leads n1, n2, n3; its log is compacted; n4 joins as a learner and is sent a
- * snapshot, takes n1's place through a joint configuration, and is handed the leadership; n1 is removed.
+ * Writes the spools of a run with membership changes. n1 leads n1, n2 and n3, and compacts its log. n4 joins
+ * as a learner, receives a snapshot, replaces n1 through a joint configuration, and becomes the leader by a
+ * leadership transfer. Finally, n1 is removed.
  */
 import type { Configuration, ProgressState } from '../../../src-main/consensus/replica.ts';
 import type { EventId } from '../../../src-main/trace/model/events.ts';
@@ -24,9 +25,8 @@ export const JOINT: Configuration = {
 };
 export const LAST: Configuration = { ...NOBODY, voters: ['n2', 'n3', 'n4'] };
 
-/** Bytes of the snapshot. */
 export const SNAPSHOT_BYTES = 300_000;
-/** When things happen, in ms. */
+/** The time of each step, in milliseconds. */
 export const TIMES = {
   compacted: 500,
   joined: 600,
@@ -79,7 +79,10 @@ function start(run: SampleRun, node: string, of: number, configuration: Configur
   run.record('lab', { kind: 'process-ready', node, of });
 }
 
-/** `leader` asks first whether it could win `term`, 10 ms later stands for it, and wins with the vote of `voter`. */
+/**
+ * Records an election: `leader` starts a pre-vote for `term`, becomes a candidate 10 ms later, and wins with
+ * the vote of `voter`.
+ */
 export function electWithPreVote(run: SampleRun, leader: string, voter: string, term: number): void {
   const startNs = run.nowNs;
   const log = { lastLogIndex: 0, lastLogTerm: 0 };
@@ -160,7 +163,10 @@ function commit(run: SampleRun, nodes: readonly string[], index: number, configu
   }
 }
 
-/** n4 comes up knowing nobody, is made a learner by entry 13, and is sent the snapshot in two chunks. */
+/**
+ * n4 starts with an empty configuration, becomes a learner through entry 13, and receives the snapshot in two
+ * chunks.
+ */
 function join(run: SampleRun): void {
   start(run.at(TIMES.joined), 'n4', 1, NOBODY);
   run.at(TIMES.learner).record('lab', {
@@ -222,7 +228,7 @@ function install(run: SampleRun, cause: EventId): void {
 
 const EVERYBODY = ['n1', 'n2', 'n3', 'n4'];
 
-/** n4 takes n1's place: entry 14 is the joint configuration, entry 15 leaves it. */
+/** n4 replaces n1: entry 14 is the joint configuration, and entry 15 leaves it. */
 function replaceMember(run: SampleRun): void {
   run.at(TIMES.joint).record('lab', {
     kind: 'operator',
@@ -250,7 +256,7 @@ function replaceMember(run: SampleRun): void {
   run.flush();
 }
 
-/** Entry 15 commits when n4 has taken over. */
+/** Transfers leadership to n4, which then commits entry 15. */
 function handOver(run: SampleRun): void {
   run.at(TIMES.transfer).record('lab', {
     kind: 'operator',

@@ -1,4 +1,4 @@
-/** A recorded run in which membership changes and logs are compacted, asked for everything that a window shows of it. */
+/** Runs the window's queries on a recorded run with membership changes and log compaction. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** A trace of an earlier version that may not be written where it lies. */
+/** Migration of an old trace that cannot be written in place. */
 import { copyFileSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -8,7 +8,7 @@ import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
-/** Whoever may do everything may write in any folder; so the system's refusal is put in its place. */
+/** The root user can write to any folder, so the error from the operating system is mocked. */
 let refusal = '';
 vi.mock('../../../src-main/trace/migrate/migrate-file.ts', async (load) => ({
   ...(await load<typeof MigrateFile>()),

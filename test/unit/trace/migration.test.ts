@@ -1,4 +1,7 @@
-/** Traces of earlier versions, as they were recorded then (`test/golden/traces`), and what was answered from them then. */
+/**
+ * Opens traces that earlier versions recorded (`test/golden/traces`), and compares query results with those
+ * stored at the time.
+ */
 import {
   chmodSync,
   copyFileSync,
@@ -44,11 +47,14 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Leaves the file as it stands when the power goes in the middle of a migration: half of it is written, and its journal knows the rest. */
+/**
+ * Simulates a power loss during a migration: half of the file is rewritten, and the rollback journal still
+ * exists.
+ */
 function interruptMigration(): void {
   const before = readFileSync(file);
   const database = openDatabase(file);
-  // So that the journal is whole before the last page is written.
+  // This makes the journal complete before the last page is written.
   database.pragma('synchronous = OFF');
   database.exec('BEGIN');
   migrate(database);
@@ -61,8 +67,9 @@ function interruptMigration(): void {
 }
 
 /**
- * Answers without what a version may say differently: its number, the size of the file, the order of lanes that begin together, and from
- * when on a leader was lost, which earlier versions told wrongly.
+ * Removes what may differ between versions from a query result: the schema version, the file size, the order
+ * of lanes that start together, and the time at which a leader was lost, which earlier versions computed
+ * incorrectly.
  */
 function comparable(query: QueryName, answer: unknown): unknown {
   if (query === 'elections')
@@ -255,7 +262,7 @@ describe('a trace of version 3', () => {
     });
     expect(trace.query('leaderless', {}).leaderless).toEqual([
       { leader: 'n3', fromNs: 600e6, toNs: second?.firstCommitNs, endedBy: 'commit', election: 2 },
-      // Paused for so long, and nobody wrote.
+      // The leader was paused for this period, and no client wrote.
       { leader: 'n2', fromNs: 1_700e6, toNs: 1_760e6, endedBy: 'quorum', election: null },
     ]);
     trace.close();
@@ -282,7 +289,7 @@ describe('a trace of version 1', () => {
     for (const part of ['pages', 'forms'] as const)
       expect(verifyTrace(file, part, () => undefined)).toEqual([]);
     expect(readdirSync(folder)).toEqual(['v1.qlab', 'v1.qlab-journal']);
-    // Its head says that it is of this version already.
+    // The file header already shows the current version.
     expect(fileNeedsMigration(file)).toBe(true);
     migrateExternalTrace(file);
     expect(fileNeedsMigration(file)).toBe(false);

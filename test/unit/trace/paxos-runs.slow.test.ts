@@ -1,4 +1,4 @@
-/** Traces of Paxos: logs with holes, and values that are accepted again in a higher ballot. */
+/** Paxos traces, with gaps in logs and values that are accepted again in a higher ballot. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -39,7 +39,7 @@ function slotsOf(spans: readonly SlotSpan[] = []): number[] {
   return spans.flatMap(({ first, last }) => Array.from({ length: last - first + 1 }, (_, at) => first + at));
 }
 
-/** Slot by slot, because a range may stand in several rows. */
+/** Lists runs slot by slot, because one range may be stored in several rows. */
 function bySlot(runs: readonly Held[]): string[] {
   return runs
     .flatMap(({ first, last, term, ballot }) =>
@@ -88,7 +88,7 @@ describe('a trace of Paxos', () => {
       expect.arrayContaining(['created', 'adopted', 'appended', 'durable', 'acknowledged']),
     );
     expect(story.moments.some(({ text }) => text.includes('first proposed in ballot'))).toBe(true);
-    // Each ballot has one proposer, and its Accepts belong to the story, too.
+    // Each ballot has one proposer, and the story includes its Accept messages.
     const proposed = story.moments.filter(({ stage }) => stage === 'created' || stage === 'adopted');
     expect(proposed.map(({ where, ballot }) => [where, ballot])).toEqual(
       proposed.map(({ ballot }) => [`n${(ballot ?? 0) % 100}`, ballot]),
@@ -102,7 +102,7 @@ describe('a trace of Paxos', () => {
     trace.close();
   });
 
-  // With reads by lease and by ReadIndex, snapshots, disks that are wiped, and processes that die.
+  // These seeds include lease reads, ReadIndex reads, snapshots, wiped disks and crashes.
   it.each([1, 3, 5, 22])('speaks of ballots and slots in all its sentences (seed %i)', async (seed) => {
     await record(seed);
     const trace = openTrace(file);
@@ -121,7 +121,8 @@ describe('a trace of Paxos', () => {
     for (const format of ['perfetto', 'shiviz'] as const) {
       const out = path.join(folder, `run.${format}`);
       exportTrace({ ...EXPORT, traceFile: file, out, part: `${out}.part`, format }, () => undefined);
-      // ShiViz gets the kind of each event before its sentence; kinds are the same for all protocols.
+      // The ShiViz export puts the event kind before each description, and kinds are the same for all
+      // protocols.
       const text = readFileSync(out, 'utf8').replaceAll(/^(\S+ \{.*?\} \d+ \S+) \S+/gm, '$1');
       expect(text).toMatch(/ballot \d+\.n\d/);
       expect(text).toMatch(format === 'shiviz' ? /sends Accept .*, slots \d/ : /Accept to .*"slots":"\d/);
@@ -140,7 +141,7 @@ describe('a trace of Paxos', () => {
         const knowing = nodes.filter(({ known }) => known?.[at] === true);
         if (term === null) expect(knowing).toEqual([]);
         else if (knowing.length === 0) unaware++;
-        // Whoever knows it holds this very value, unless a snapshot took its place.
+        // A node that knows the slot is chosen holds the same value, unless a snapshot replaced it.
         if (term !== null) for (const { cells } of knowing) expect([term, null]).toContain(cells[at]);
       }
     }
@@ -166,7 +167,7 @@ describe('a trace of Paxos', () => {
       const first = firstCommitNs === null ? null : at(firstCommitNs);
       if (first?.slot)
         expect(counted(first.acceptances).length).toBeGreaterThanOrEqual(first.acceptances.needed);
-      // An answer takes its time from the acceptor to the proposer.
+      // A reply takes time to travel from the acceptor to the proposer.
       const untilNs = Math.min(firstCommitNs ?? electedNs, electedNs + 20e6);
       for (let atNs = electedNs; atNs < untilNs; atNs += 0.2e6)
         for (const { stage } of at(atNs)?.acceptances.answers ?? []) stages.add(stage);
@@ -187,7 +188,7 @@ describe('a trace of Paxos', () => {
       expect(trace.query('ballot', { ballot: term, atNs: electedNs - 1 })?.takenUp).toBeNull();
       const taken = trace.query('ballot', { ballot: term, atNs: electedNs })?.takenUp;
       const again = slotsOf(taken?.again);
-      // Whatever it accepted in this ballot and had not created in it.
+      // The slots that the leader accepted in this ballot but that were first proposed in an earlier one.
       const adopted = events.flatMap(({ event }) =>
         event.kind === 'accept' && event.source === leader && event.ballot === term && event.term < term
           ? slotsOf([event])

@@ -1,4 +1,4 @@
-/** How SQLite answers what a reader asks: by the index meant for it, never by reading a long table from end to end. */
+/** Checks SQLite's query plans: every reader query must use an index, and never scan a long table. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -64,7 +64,9 @@ function ask<Q extends QueryName>(query: Q, params: QueryParams<Q>): unknown {
   return queryHandlers[query](trace, params);
 }
 
-/** Every query, over windows so wide that slots answer and so narrow that events do. */
+/**
+ * Runs every query, over time ranges wide enough to use the aggregates and narrow enough to use the events.
+ */
 function askEverything(): void {
   ask('info', {});
   ask('totals', {});
@@ -122,7 +124,7 @@ async function traceOf(protocol: 'paxos' | 'basic-paxos'): Promise<TraceConnecti
   return paxos;
 }
 
-/** Queries that only a run without a leader answers. */
+/** Runs the queries that apply only to basic Paxos. */
 async function askOfProposers(): Promise<void> {
   const paxos = await traceOf('basic-paxos');
   const { durationNs } = queryHandlers.info(paxos, {});
@@ -136,7 +138,10 @@ async function askOfProposers(): Promise<void> {
   expect(ballots.length).toBeGreaterThan(0);
 }
 
-/** Queries that only a run with ballots answers, at moments when slots are open and when they are compacted. */
+/**
+ * Runs the queries that apply only to runs with ballots, both while slots are open and after they are
+ * compacted.
+ */
 async function askOfPaxos(): Promise<void> {
   const paxos = await traceOf('paxos');
   const { durationNs } = queryHandlers.info(paxos, {});
@@ -168,7 +173,7 @@ describe('a reader’s queries', () => {
       .prepare("SELECT name FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL")
       .pluck()
       .all() as string[];
-    // These two serve the recorder, and the stories of single entries.
+    // These two indexes serve the recorder and the query for the story of an entry.
     const others = new Set(['entry_open', 'entry_by_end']);
     for (const index of indexes)
       if (!others.has(index)) expect(plans).toMatch(new RegExp(`INDEX ${index}\\b`));
