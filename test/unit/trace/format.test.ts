@@ -88,7 +88,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-describe('the ten queries of the page', () => {
+describe('the ten example queries in the manual', () => {
   const queries = queriesIn('ten-queries').map(({ title, sql }): [title: string, sql: string] => [
     title,
     sql,
@@ -111,11 +111,11 @@ describe('the ten queries of the page', () => {
     rmSync(folderOfRun, { recursive: true });
   });
 
-  it('are ten', () => {
+  it('are all found', () => {
     expect(queries).toHaveLength(10);
   });
 
-  it.each(queries)('answer in any SQLite shell: %s', (_title, sql) => {
+  it.each(queries)('return rows in any SQLite shell: %s', (_title, sql) => {
     // The JSON arrow operators need SQLite 3.38, and many systems have an older version.
     expect(sql).not.toContain('->');
     const rows = long.prepare(sql).all() as Record<string, unknown>[];
@@ -145,7 +145,7 @@ describe('the ten queries of the page', () => {
   });
 });
 
-describe('the description of the trace format', () => {
+describe('the manual’s page on the trace format', () => {
   const computedFrom = (trace: SqliteDatabase): Record<string, number | string>[] => {
     if (trace.prepare("SELECT 1 FROM temp.sqlite_master WHERE name = 'change'").get() === undefined)
       trace.exec(sqlIn('who-could-commit') + sqlIn('elections'));
@@ -157,14 +157,14 @@ describe('the description of the trace format', () => {
   const recordedSql = `SELECT number, term, leader, previous_leader, lost_ns, started_ns, first_candidacy_ns, elected_ns,
     first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms, split_votes, event FROM election ORDER BY number`;
 
-  it('computes from the events the very elections that the trace holds', () => {
+  it('has SQL that derives the recorded elections from the events', () => {
     const computed = computedFrom(database);
     const recorded = database.prepare(recordedSql).all();
     expect(recorded).toHaveLength(5);
     expect(computed).toEqual(recorded);
   });
 
-  it('computes from the events the very stretches without a leader that the trace holds', () => {
+  it('has SQL that derives the recorded leaderless periods from the events', () => {
     computedFrom(database);
     const recorded = database
       .prepare('SELECT from_ns, to_ns, leader, ended_by, election FROM leaderless ORDER BY from_ns')
@@ -173,7 +173,7 @@ describe('the description of the trace format', () => {
     expect(recorded.length).toBeGreaterThan(3);
   });
 
-  it('computes those with a PreVote too: detection ends where the first node began to ask', () => {
+  it('also derives elections with PreVote, where detection ends at the first pre-vote', () => {
     const recorded = changed.prepare(recordedSql).all() as Record<string, number | string>[];
     expect(computedFrom(changed)).toEqual(recorded);
     expect(
@@ -187,7 +187,7 @@ describe('the description of the trace format', () => {
     ]);
   });
 
-  it('tells when each configuration was adopted and committed, and what snapshots let the nodes forget', () => {
+  it('has SQL that lists when each configuration was adopted and committed, and which entries were compacted', () => {
     const rows = changed.prepare(configurations ?? '').all() as Record<string, unknown>[];
     expect(rows.map(({ entry, voters, learners }) => [entry, voters, learners])).toEqual([
       [13, '["n1","n2","n3"]', '["n4"]'],
@@ -202,7 +202,7 @@ describe('the description of the trace format', () => {
     expect(changed.prepare(compacted ?? '').all()).toEqual([{ node: 'n1', entries: 10, times: 1 }]);
   });
 
-  it('computes the figures that the tables hold', () => {
+  it('has SQL whose counts match the tables', () => {
     const counted = database.prepare(figures ?? '').get();
     const operations = "SELECT count(*) FROM operation WHERE outcome = '";
     const count = (sql: string): unknown => database.prepare(sql).pluck().get();
@@ -216,12 +216,12 @@ describe('the description of the trace format', () => {
     });
   });
 
-  it('names the file’s mark and its version', () => {
+  it('states the application id and the schema version', () => {
     expect(page).toContain(String(APPLICATION_ID));
     expect(page).toContain(`| ${SCHEMA_VERSION}, the version of this format`);
   });
 
-  it('says a word of every column that a trace has, and of no other', () => {
+  it('documents exactly the columns that a trace has', () => {
     const columns = [...expectedSchemaObjects()]
       .filter(([, statement]) => statement.startsWith('CREATE TABLE'))
       .map(([table]) => {

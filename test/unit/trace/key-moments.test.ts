@@ -48,7 +48,7 @@ function operations(...rows: [invokedMs: number, completedMs: number, outcome: s
 }
 
 describe('the key moments', () => {
-  it('are the loss of the leader and its end, as the stretches without a leader tell them', () => {
+  it('include the loss of the leader and the recovery, matching the leaderless periods', () => {
     const trace = openTrace(file);
     const [first] = trace.query('leaderless', {}).leaderless;
     const [election] = trace.query('elections', {}).elections;
@@ -62,14 +62,14 @@ describe('the key moments', () => {
     });
   });
 
-  it('are none where nothing happened, and the cluster is up once its nodes have started', () => {
+  it('are null if nothing happened, and the cluster counts as up once its nodes have started', () => {
     change('DELETE FROM leaderless', 'DELETE FROM election', 'DELETE FROM operation');
     const { upNs, ...others } = ask();
     expect(others).toEqual({ leaderLost: null, recovered: null, unanswered: null, firstFinding: null });
     expect(upNs).toBeGreaterThan(0);
   });
 
-  it('name the earliest finding, in whatever order they were written', () => {
+  it('include the earliest finding, regardless of the order in which findings were written', () => {
     const insert = 'INSERT INTO finding (rule, at_ns, event, text) VALUES';
     change(
       `${insert} ('log-matching', 500, NULL, 'later')`,
@@ -79,30 +79,30 @@ describe('the key moments', () => {
   });
 });
 
-describe('the longest time without an answer', () => {
+describe('the longest time without a response', () => {
   const unanswered = (): number[] | null => {
     const found = ask().unanswered;
     return found && [found.fromNs / MS, found.toNs / MS];
   };
 
-  it('begins with the first call that had to wait: a time in which nobody asked is none', () => {
+  it('starts at the first call that had to wait, and excludes idle time', () => {
     operations([0, 10, 'ok'], [500, 520, 'ok'], [521, 525, 'ok']);
     expect(unanswered()).toEqual([500, 520]);
   });
 
-  it('is not ended by a call that was given up', () => {
+  it('does not end at a call that failed or timed out', () => {
     operations([0, 10, 'ok'], [11, 100, 'unknown'], [101, 200, 'fail'], [201, 230, 'ok'], [231, 250, 'ok']);
     expect(unanswered()).toEqual([11, 230]);
   });
 
-  it('goes on to the last call where no answer came any more, and is all of a run without any answer', () => {
+  it('extends to the last call if no further response came, and covers a whole run without responses', () => {
     operations([0, 10, 'ok'], [12, 90, 'unknown']);
     expect(unanswered()).toEqual([12, 90]);
     operations([5, 50, 'unknown'], [51, 90, 'unknown']);
     expect(unanswered()).toEqual([5, 90]);
   });
 
-  it('leaves out the time before the first answer, when the cluster was only starting', () => {
+  it('excludes the startup time before the first response', () => {
     operations([0, 400, 'ok'], [401, 411, 'ok']);
     expect(unanswered()).toEqual([401, 411]);
   });

@@ -14,7 +14,7 @@ const PAXOS_RUNS = sized(10, 100);
 /** A seed in which a leader commits and steps down at the same timestamp. */
 const AT_ONCE = 900;
 
-it(`leaderless time and its parts are what SQL finds in the events, in ${RUNS} runs`, async () => {
+it(`leaderless time and its phases match the manual’s SQL in ${RUNS} runs`, async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'leaderless-'));
   const ends = new Map<unknown, number>();
   try {

@@ -17,21 +17,19 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-describe('the limits of a trace', () => {
-  it('are far away for a small one on an empty disk', () => {
+describe('the size limits of a trace', () => {
+  it('are not reached by a small trace on an empty disk', () => {
     expect(new TraceLimitChecker(file, {}, () => 1_000 * MB).reached()).toBeUndefined();
   });
 
-  it('count what its write-ahead log holds', () => {
+  it('include the write-ahead log', () => {
     const limits = new TraceLimitChecker(file, { traceBytesMax: 2_000 }, () => 1_000 * MB);
     expect(limits.reached(0)).toBeUndefined();
     writeFileSync(`${file}-wal`, 'x'.repeat(1_000));
-    expect(limits.reached(5_000)).toMatch(
-      /^the trace has reached the size that it may have \(2 kB\); allow it more/,
-    );
+    expect(limits.reached(5_000)).toMatch(/^the trace has reached its size limit \(2 kB\); raise the limit/);
   });
 
-  it('keep some of the disk free, and say how much was left', () => {
+  it('reserve free disk space, and report how much is left', () => {
     let free = 300 * MB;
     const asked: string[] = [];
     const limits = new TraceLimitChecker(file, {}, (of) => {
@@ -42,12 +40,12 @@ describe('the limits of a trace', () => {
     free = 255 * MB;
     expect(limits.reached(100)).toBeUndefined();
     expect(limits.reached(1_000)).toBe(
-      `only 255 MB are left on the disk of ${file}, and 256 MB are kept free; make room, or record elsewhere`,
+      `only 255 MB is left on the disk that holds ${file}, and 256 MB must stay free; free up space or record to another disk`,
     );
     expect(asked).toEqual([folder, folder]);
   });
 
-  it('stay reached', () => {
+  it('stay reached after space is freed', () => {
     let free = 0;
     const limits = new TraceLimitChecker(file, {}, () => free);
     const reason = limits.reached(0);

@@ -3,7 +3,7 @@ import { LiveView } from '../../../src-main/trace/recorder/live-view.ts';
 
 const head = { source: 'load', incarnation: 1, seq: 1, step: 0 };
 
-it('A live view counts an operation that is recorded after its stretch was shown', () => {
+it('A live view counts an operation that is recorded after its time range was shown', () => {
   const view = new LiveView('raft');
   const served = (operation: string, tookNs: number): void => {
     view.event({ ...head, atNs: 0, kind: 'invoke', operation, client: 'c1', call: 'get', key: 'k' });
@@ -31,7 +31,7 @@ function steadyView(): LiveView {
 }
 
 it.for([1.5e9, 1.55e9, 1.99e9])(
-  'A live view tells the rate of a link over a whole second, at %d ns',
+  'A live view reports the rate of a link over a whole second, at %d ns',
   (atNs) => {
     expect(steadyView().snapshot(atNs, atNs).links).toEqual([{ from: 'n1', to: 'n2', perSecond: 100 }]);
   },

@@ -7,7 +7,7 @@ import type { Configuration, ProgressState } from '../../../src-main/consensus/r
 import type { EventId } from '../../../src-main/trace/model/events.ts';
 import { MS, SampleRun, replicate } from './sample-run.ts';
 
-const NOBODY: Configuration = {
+const NO_MEMBERS: Configuration = {
   voters: [],
   outgoing: [],
   learners: [],
@@ -15,15 +15,15 @@ const NOBODY: Configuration = {
   autoLeave: false,
   storage: {},
 };
-const FIRST: Configuration = { ...NOBODY, voters: ['n1', 'n2', 'n3'] };
+const FIRST: Configuration = { ...NO_MEMBERS, voters: ['n1', 'n2', 'n3'] };
 export const WITH_LEARNER: Configuration = { ...FIRST, learners: ['n4'] };
 export const JOINT: Configuration = {
-  ...NOBODY,
+  ...NO_MEMBERS,
   voters: ['n2', 'n3', 'n4'],
   outgoing: ['n1', 'n2', 'n3'],
   autoLeave: true,
 };
-export const LAST: Configuration = { ...NOBODY, voters: ['n2', 'n3', 'n4'] };
+export const LAST: Configuration = { ...NO_MEMBERS, voters: ['n2', 'n3', 'n4'] };
 
 export const SNAPSHOT_BYTES = 300_000;
 /** The time of each step, in milliseconds. */
@@ -52,7 +52,7 @@ export function writeMembershipRun(folder: string): SampleRun {
   compact(run.at(TIMES.compacted));
   join(run);
   replaceMember(run);
-  handOver(run);
+  transferLeadership(run);
   for (let index = 16; index <= 20; index++)
     replicate(run.at(1_140 + (index - 15) * 25), 'n4', ['n2', 'n3'], 2, index);
   leave(run);
@@ -168,7 +168,7 @@ function commit(run: SampleRun, nodes: readonly string[], index: number, configu
  * chunks.
  */
 function join(run: SampleRun): void {
-  start(run.at(TIMES.joined), 'n4', 1, NOBODY);
+  start(run.at(TIMES.joined), 'n4', 1, NO_MEMBERS);
   run.at(TIMES.learner).record('lab', {
     kind: 'operator',
     command: { kind: 'change-membership', changes: [{ kind: 'add-learner', node: 'n4' }] },
@@ -226,7 +226,7 @@ function install(run: SampleRun, cause: EventId): void {
   run.record('n4', { kind: 'restore', index: 12, bytes: SNAPSHOT_BYTES }, cause);
 }
 
-const EVERYBODY = ['n1', 'n2', 'n3', 'n4'];
+const ALL_NODES = ['n1', 'n2', 'n3', 'n4'];
 
 /** n4 replaces n1: entry 14 is the joint configuration, and entry 15 leaves it. */
 function replaceMember(run: SampleRun): void {
@@ -242,7 +242,7 @@ function replaceMember(run: SampleRun): void {
     },
     origin: 'window',
   });
-  change(run, EVERYBODY, 14, JOINT);
+  change(run, ALL_NODES, 14, JOINT);
   run.record('n4', {
     kind: 'role',
     from: 'learner',
@@ -251,13 +251,13 @@ function replaceMember(run: SampleRun): void {
     reason: 'the configuration of entry 14',
   });
   for (const peer of ['n2', 'n3', 'n4']) progress(run.at(TIMES.joint + 3), 'n1', peer, 14);
-  commit(run.at(TIMES.joint + 5), EVERYBODY, 14, JOINT);
-  change(run.at(TIMES.left), EVERYBODY, 15, LAST);
+  commit(run.at(TIMES.joint + 5), ALL_NODES, 14, JOINT);
+  change(run.at(TIMES.left), ALL_NODES, 15, LAST);
   run.flush();
 }
 
 /** Transfers leadership to n4, which then commits entry 15. */
-function handOver(run: SampleRun): void {
+function transferLeadership(run: SampleRun): void {
   run.at(TIMES.transfer).record('lab', {
     kind: 'operator',
     command: { kind: 'transfer', node: 'n4' },

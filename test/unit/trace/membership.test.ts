@@ -31,19 +31,19 @@ afterAll(() => {
 
 function nodeAt(ms: number, id: string): NodeState {
   const found = trace.query('stateAt', { atNs: ms * MS }).nodes.find((node) => node.id === id);
-  if (found === undefined) throw new Error(`${id} is not there at ${ms} ms`);
+  if (found === undefined) throw new Error(`${id} does not exist at ${ms} ms`);
   return found;
 }
 
 describe('the state of a cluster whose members change', () => {
-  it('has a node from the moment it appears, and lists all that ever were', () => {
+  it('includes a node from the time it appears, while the run info lists every node', () => {
     expect(trace.query('info', {}).nodes).toEqual(['n1', 'n2', 'n3', 'n4']);
     const ids = (ms: number): string[] => trace.query('stateAt', { atNs: ms * MS }).nodes.map(({ id }) => id);
     expect(ids(500)).toEqual(['n1', 'n2', 'n3']);
     expect(ids(TIMES.joined)).toEqual(['n1', 'n2', 'n3', 'n4']);
   });
 
-  it('knows who goes by which configuration and whether it is committed', () => {
+  it('tracks each node’s active configuration and whether it is committed', () => {
     expect(nodeAt(100, 'n1').configuration).toMatchObject({ index: 0, committed: true });
     expect(nodeAt(TIMES.learner, 'n1').configuration).toEqual({
       configuration: WITH_LEARNER,
@@ -63,13 +63,13 @@ describe('the state of a cluster whose members change', () => {
     });
   });
 
-  it('tells learners and pre-candidates from voters and candidates', () => {
+  it('distinguishes learners and pre-candidates from voters and candidates', () => {
     expect(nodeAt(151, 'n1')).toMatchObject({ role: 'pre-candidate', term: 0, votes: ['n1'] });
     expect(nodeAt(TIMES.joined, 'n4')).toMatchObject({ role: 'learner', storageId: 'disk-n4' });
     expect(nodeAt(TIMES.joint, 'n4')).toMatchObject({ role: 'follower' });
   });
 
-  it('follows leases and transfers from their beginning to their end', () => {
+  it('tracks leases and leadership transfers from start to end', () => {
     expect(nodeAt(300, 'n1').lease).toEqual({ sinceNs: 165 * MS, forMs: 135 });
     expect(nodeAt(TIMES.transfer, 'n1')).toMatchObject({
       lease: null,
@@ -79,7 +79,7 @@ describe('the state of a cluster whose members change', () => {
     expect(nodeAt(TIMES.elected, 'n1').transfer).toBeNull();
   });
 
-  it('cuts leases to the window like lanes, and leaves a lane whole where only the lease changed', () => {
+  it('clips leases to the time range, and does not split a lane when only the lease changes', () => {
     const lease = { node: 'n1', fromNs: 165 * MS, toNs: TIMES.transfer * MS };
     const { segments, leases } = trace.query('lanes', { fromNs: 0, toNs: 3_000 * MS });
     expect(leases).toEqual([lease]);
@@ -90,7 +90,7 @@ describe('the state of a cluster whose members change', () => {
     ]);
   });
 
-  it('knows what a log has let go of, and how far a snapshot has come', () => {
+  it('tracks log compaction and the progress of a snapshot transfer', () => {
     expect(nodeAt(TIMES.compacted, 'n1')).toMatchObject({
       snapshot: { index: 12, term: 1 },
       compacted: 10,
@@ -122,7 +122,7 @@ describe('the state of a cluster whose members change', () => {
     });
   });
 
-  it('opens as an earlier lab stored it', async () => {
+  it('is read from a keyframe that an earlier version stored', async () => {
     const older = join(folder, 'older.qlab');
     const run = new SampleRun(join(folder, 'older'));
     run.at(0).record('lab', { kind: 'run-started', nodes: ['n1'] });
@@ -154,7 +154,7 @@ describe('the state of a cluster whose members change', () => {
 });
 
 describe('the logs', () => {
-  it('show entries, what a snapshot holds, and members in words', () => {
+  it('show entries, the range that a snapshot covers, and readable configurations', () => {
     const { nodes, commands } = trace.query('logs', {
       atNs: (TIMES.installed + 6) * MS,
       firstIndex: 9,
@@ -167,7 +167,7 @@ describe('the logs', () => {
     expect(commands[4]).toBe('members n1 n2 n3, learner n4');
   });
 
-  it('keep in the table what ended by compaction, with what it said', () => {
+  it('keep compacted entries in the table, with the time of their removal', () => {
     const database = openDatabase(file, { readonly: true });
     const ended = database
       .prepare("SELECT first, last, to_ns FROM entry WHERE node = 'n1' AND to_ns IS NOT NULL ORDER BY first")
@@ -182,7 +182,7 @@ describe('the logs', () => {
     database.close();
   });
 
-  it('follow what an incarnation finds: entries it had let go of only in memory are there again', async () => {
+  it('restore entries that a restarted node had compacted only in memory', async () => {
     const run = new SampleRun(join(folder, 'restart'));
     run.at(0).record('lab', { kind: 'run-started', nodes: ['n1'] });
     startNode(run.at(1), 'n1', 1, 1, 8, 8);
@@ -212,7 +212,7 @@ describe('the logs', () => {
 });
 
 describe('lanes', () => {
-  it('begin when a node appears, as a learner, and end with its stop', () => {
+  it('start when a node appears as a learner, and end when it stops', () => {
     const { segments } = trace.query('lanes', { fromNs: 0, toNs: 3_000 * MS });
     const of = (node: string): unknown[] =>
       segments.filter((one) => one.node === node).map(({ status, role }) => `${status} ${role}`);
@@ -222,7 +222,7 @@ describe('lanes', () => {
     expect(of('n4').at(-1)).toBe('running leader');
   });
 
-  it('carry a mark for each change of members, snapshot, transfer and lost lease', () => {
+  it('have a mark for each membership change, snapshot, transfer and lost lease', () => {
     const { marks } = trace.query('marks', { fromNs: 0, toNs: 3_000 * MS, buckets: 600 });
     const of = (kind: string): string[] =>
       marks.filter((mark) => mark.kind === kind).map(({ node, atNs }) => `${node} ${atNs / MS}`);
@@ -235,13 +235,13 @@ describe('lanes', () => {
     const coarse = trace.query('marks', { fromNs: 0, toNs: 3_000 * MS, buckets: 1 }).marks;
     expect(coarse.find(({ node, kind }) => node === 'n1' && kind === 'configuration-adopted')).toMatchObject({
       count: 3,
-      text: 'n1 adopts the configuration of entry 13: n1 n2 n3, learner n4',
+      text: 'n1 adopts the configuration in entry 13: n1 n2 n3, learner n4',
     });
   });
 });
 
 describe('messages', () => {
-  it('of elections, snapshots and reads come before heartbeats, and answers say whether they agreed', () => {
+  it('about elections, snapshots and reads come before heartbeats, and replies show whether they were granted', () => {
     const rows = trace.query('messages', {
       fromNs: 0,
       toNs: 3_000 * MS,
@@ -259,12 +259,12 @@ describe('messages', () => {
   });
 });
 
-describe('sentences', () => {
+describe('event descriptions', () => {
   const told = (event: TraceEvent): string => describeEvent(event, 'raft');
   const head = { source: 'n1', incarnation: 1, seq: 1, atNs: 0, step: 1 };
   const mark = { index: 840, term: 3, hash: 7 };
 
-  it('say what a snapshot, a lease, a read and a transfer did', () => {
+  it('cover snapshots, leases, reads and leadership transfers', () => {
     expect([
       told({
         ...head,
@@ -300,23 +300,23 @@ describe('sentences', () => {
         kind: 'transfer',
         stage: 'timeout-now',
         to: 'n2',
-        reason: 'n2 holds the log up to 9',
+        reason: 'n2 has caught up to entry 9',
       }),
       told({ ...head, kind: 'restore', index: 840, bytes: 90 }),
       told({ ...head, kind: 'apply', from: 3, to: 5, hash: 9, skipped: [4] }),
     ]).toEqual([
-      'n1 has 5 of 9 bytes of the snapshot of entry 840 from n2',
-      'n1 removes the entries up to 840 from its log: a snapshot holds what they led to',
+      'n1 has received 5 of 9 bytes of the snapshot at entry 840 from n2',
+      'n1 compacts its log: a snapshot replaces the entries up to 840',
       'n1 loses its lease: no quorum answered',
-      'n1 is asked for 2 reads by ReadIndex at commit index 7, until round 12 of heartbeats confirms the leader',
-      'n1 confirms 1 read by the lease: it may be served once entry 7 is applied',
-      'n1 tells n2 to time out now: n2 holds the log up to 9',
-      'n1 takes over the state of the snapshot of entry 840, 90 bytes',
-      'n1 applies entries 3–5; entry 4 changes nothing, a retry of what was applied before',
+      'n1 starts 2 reads using ReadIndex at commit index 7, and waits for heartbeat round 12 to confirm the leader',
+      'n1 confirms 1 read using its lease: it can be served once entry 7 is applied',
+      'n1 tells n2 to start an election now: n2 has caught up to entry 9',
+      'n1 restores its state from the snapshot at entry 840, 90 bytes',
+      'n1 applies entries 3–5; entry 4 is a duplicate from a client retry, with no effect',
     ]);
   });
 
-  it('tell a promise from a vote and a pre-candidacy from a candidacy', () => {
+  it('distinguish a pre-vote from a vote, and a pre-candidate from a candidate', () => {
     expect(
       told({
         ...head,
@@ -341,7 +341,7 @@ describe('sentences', () => {
     ).toBe('n1 counts the promise of n2 in term 5: 2 of 2 needed');
   });
 
-  it('tell who takes part and what was asked for', () => {
+  it('name the members of a configuration and the requested change', () => {
     expect(told({ ...head, kind: 'configuration', stage: 'adopted', index: 14, configuration: JOINT })).toBe(
       'n1 adopts the joint configuration of entry 14: n1 n2 n3 → n2 n3 n4',
     );

@@ -34,9 +34,9 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-describe('a trace of version 1 that cannot be written', () => {
+describe('a version 1 trace that cannot be written', () => {
   it.each(['SQLITE_READONLY', 'SQLITE_CANTOPEN', 'SQLITE_IOERR_WRITE', 'SQLITE_FULL'])(
-    'is brought to this version in a copy that leaves nothing behind (%s), and stays as it is itself',
+    'is left unchanged and migrated in a temporary copy that is removed afterwards (%s)',
     (code) => {
       refusal = code;
       const trace = openTrace(file);
@@ -54,7 +54,7 @@ describe('a trace of version 1 that cannot be written', () => {
     },
   );
 
-  it('is refused where something else is wrong with it', () => {
+  it('is rejected if the migration fails for another reason', () => {
     refusal = 'SQLITE_CORRUPT';
     expect(() => openTrace(file)).toThrow(/v1\.qlab is damaged/);
     expect(readdirSync(temporary)).toEqual([]);

@@ -91,7 +91,7 @@ function comparable(query: QueryName, answer: unknown): unknown {
 }
 
 describe.each([1, 2, 3, 4])('a trace of version %i', (version) => {
-  it('answers every query as it did when it was recorded', () => {
+  it('returns the same query results as when it was recorded', () => {
     copyFileSync(join(GOLDEN, `v${version}.qlab`), file);
     const asked = JSON.parse(readFileSync(join(GOLDEN, `v${version}.answers.json`), 'utf8')) as Asked[];
     const trace = openTrace(file);
@@ -106,7 +106,7 @@ describe.each([1, 2, 3, 4])('a trace of version %i', (version) => {
     expect(asked.length).toBeGreaterThan(40);
   });
 
-  it('is of this version afterwards, table by table, in one file, with its bookmarks', () => {
+  it('has the current schema after migration, stays a single file, and keeps its bookmarks', () => {
     copyFileSync(join(GOLDEN, `v${version}.qlab`), file);
     openTrace(file).close();
     const database = openDatabase(file, { readonly: true });
@@ -125,7 +125,7 @@ describe.each([1, 2, 3, 4])('a trace of version %i', (version) => {
     expect(readdirSync(folder)).toEqual(['v1.qlab']);
   });
 
-  it('has the very densities, lanes and marks that a recorder of this version writes', () => {
+  it('has the same densities, lanes and marks that the current recorder writes', () => {
     copyFileSync(join(GOLDEN, `v${version}.qlab`), file);
     openTrace(file).close();
     const database = openDatabase(file, { readonly: true });
@@ -160,13 +160,15 @@ describe.each([1, 2, 3, 4])('a trace of version %i', (version) => {
   });
 });
 
-describe('a trace of version 2 whose recorder is at work', () => {
-  it('is left as it is until the run is over', () => {
+describe('a trace of version 2 that is still being recorded', () => {
+  it('is not migrated until the run has ended', () => {
     copyFileSync(join(GOLDEN, 'v2.qlab'), file);
     const database = openDatabase(file);
     const recording = "UPDATE run SET status = 'recording', recorder_pid = ?, recorder_token = ?";
     database.prepare(recording).run(process.pid, recorderToken());
-    expect(() => openTrace(file)).toThrow(/is being recorded by an earlier Quorum Lab\. Open it once/);
+    expect(() => openTrace(file)).toThrow(
+      /is being recorded by an earlier version of Quorum Lab\. Open it after/,
+    );
     expect(database.pragma('user_version', { simple: true })).toBe(2);
     database.exec("UPDATE run SET status = 'complete'");
     database.close();
@@ -223,7 +225,7 @@ describe('a trace of version 5', () => {
 });
 
 describe('a trace of version 4', () => {
-  it('of Paxos tells after its migration what stood in every log, and in which ballot it was accepted', () => {
+  it('has the contents and ballots of every Paxos log after migration', () => {
     copyFileSync(join(GOLDEN, 'v4-paxos.qlab'), file);
     const trace = openTrace(file);
     const { logs } = { logs: trace.query('logs', { atNs: 2_000e6, count: 100 }) };
@@ -248,7 +250,7 @@ describe('a trace of version 4', () => {
 });
 
 describe('a trace of version 3', () => {
-  it('tells after its migration how long its leader could not commit, which it had told from the first candidacy on', () => {
+  it('has the full leaderless time after migration, not only the time since the first candidacy', () => {
     copyFileSync(join(GOLDEN, 'v3.qlab'), file);
     const trace = openTrace(file);
     const [, second] = trace.query('elections', {}).elections;
@@ -270,7 +272,7 @@ describe('a trace of version 3', () => {
 });
 
 describe('a trace of version 1', () => {
-  it('is read in a copy of this version where it comes from elsewhere, and stays as it is itself', () => {
+  it('is left unchanged and read from a migrated copy if it is external', () => {
     const trace = openTrace(file, { foreign: true });
     expect(trace.query('info', {}).schemaVersion).toBe(SCHEMA_VERSION);
     trace.close();
@@ -280,7 +282,7 @@ describe('a trace of version 1', () => {
     expect(readdirSync(folder)).toEqual(['v1.qlab']);
   });
 
-  it('is whole again after a migration that was interrupted, wherever it lies', () => {
+  it('recovers from an interrupted migration, even if it is external', () => {
     interruptMigration();
     const trace = openTrace(file, { foreign: true });
     expect(trace.query('info', {}).schemaVersion).toBe(SCHEMA_VERSION);
@@ -297,11 +299,11 @@ describe('a trace of version 1', () => {
     expect(readdirSync(folder)).toEqual(['v1.qlab']);
   });
 
-  it('is refused where its tables are not those of version 1', () => {
+  it('is rejected if its tables do not match version 1', () => {
     const database = openDatabase(file);
     database.exec('ALTER TABLE density ADD COLUMN more INTEGER');
     database.close();
-    const refusal = /is damaged: its tables are not those of a trace/;
+    const refusal = /is damaged: its tables do not match the trace schema/;
     expect(() => openTrace(file)).toThrow(refusal);
     expect(() => openTrace(file, { foreign: true })).toThrow(refusal);
     expect(() => migrateExternalTrace(file)).toThrow(refusal);

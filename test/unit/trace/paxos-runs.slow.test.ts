@@ -48,9 +48,9 @@ function bySlot(runs: readonly Held[]): string[] {
     .sort();
 }
 
-describe('a trace of Paxos', () => {
+describe('a Paxos trace', () => {
   it.each([2, 7, 11, 13, 21])(
-    'has in its rows what its events fold into, at any moment (seed %i)',
+    'has entry rows that match the state replayed from its events at any time (seed %i)',
     async (seed) => {
       await record(seed);
       const trace = openTrace(file);
@@ -74,7 +74,7 @@ describe('a trace of Paxos', () => {
     },
   );
 
-  it('tells the story of a value through the ballots in which it was accepted', async () => {
+  it('follows a value through the ballots in which it was accepted', async () => {
     await record(11);
     const trace = openTrace(file);
     const database = openDatabase(file, { readonly: true });
@@ -103,20 +103,23 @@ describe('a trace of Paxos', () => {
   });
 
   // These seeds include lease reads, ReadIndex reads, snapshots, wiped disks and crashes.
-  it.each([1, 3, 5, 22])('speaks of ballots and slots in all its sentences (seed %i)', async (seed) => {
-    await record(seed);
-    const trace = openTrace(file);
-    const { events } = trace.query('events', { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER, limit: 50_000 });
-    const marks = trace.query('marks', { fromNs: 0, toNs: 1e12, buckets: 1_000 }).marks;
-    trace.close();
-    const sentences = [...events, ...marks].map(({ text }) => text);
-    expect(sentences.length).toBeGreaterThan(1_000);
-    expect(new Set(sentences.flatMap(wordsOfRaft))).toEqual(new Set());
-    expect(sentences.some((text) => /leads ballot \d+\.n\d/.test(text))).toBe(true);
-    expect(sentences.filter((text) => /ballot \d{3}/.test(text))).toEqual([]);
-  });
+  it.each([1, 3, 5, 22])(
+    'uses ballots and slots, not Raft terms, in all event descriptions (seed %i)',
+    async (seed) => {
+      await record(seed);
+      const trace = openTrace(file);
+      const { events } = trace.query('events', { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER, limit: 50_000 });
+      const marks = trace.query('marks', { fromNs: 0, toNs: 1e12, buckets: 1_000 }).marks;
+      trace.close();
+      const sentences = [...events, ...marks].map(({ text }) => text);
+      expect(sentences.length).toBeGreaterThan(1_000);
+      expect(new Set(sentences.flatMap(wordsOfRaft))).toEqual(new Set());
+      expect(sentences.some((text) => /leads ballot \d+\.n\d/.test(text))).toBe(true);
+      expect(sentences.filter((text) => /ballot \d{3}/.test(text))).toEqual([]);
+    },
+  );
 
-  it('is exported to Perfetto and ShiViz in the same words', async () => {
+  it('uses the same vocabulary in Perfetto and ShiViz exports', async () => {
     await record(3);
     for (const format of ['perfetto', 'shiviz'] as const) {
       const out = path.join(folder, `run.${format}`);
@@ -130,7 +133,7 @@ describe('a trace of Paxos', () => {
     }
   });
 
-  it('knows a slot as chosen from the moment that an accept quorum has it on disk, before any node does', async () => {
+  it('shows a slot as chosen once an accept quorum has it on disk, before any node learns that', async () => {
     await record(11);
     const trace = openTrace(file);
     const { durationNs } = trace.query('info', {});
@@ -149,7 +152,7 @@ describe('a trace of Paxos', () => {
     trace.close();
   });
 
-  it('tells how a ballot fills: promises until it leads, then acceptances, and what came too late to count', async () => {
+  it('shows the replies to a ballot: promises until it leads, then acceptances, and late replies', async () => {
     await record(11);
     const trace = openTrace(file);
     const { elections } = trace.query('elections', {});
@@ -177,7 +180,7 @@ describe('a trace of Paxos', () => {
     trace.close();
   });
 
-  it('lists what a new leader took up: values that earlier ballots had begun, and holes', async () => {
+  it('lists the slots that a new leader recovered: values from earlier ballots, and gaps', async () => {
     await record(11);
     const trace = openTrace(file);
     const { elections } = trace.query('elections', {});
@@ -203,12 +206,12 @@ describe('a trace of Paxos', () => {
     trace.close();
   });
 
-  it('is not written in the form of etcd, which knows Raft alone, and the refusal names what works', async () => {
+  it('cannot be exported in the Raft-only etcd format, and the error lists the alternatives', async () => {
     await record(2);
     const out = path.join(folder, 'run.etcd.ndjson');
     const options = { ...EXPORT, traceFile: file, out, part: `${out}.part` };
     expect(() => exportTrace({ ...options, format: 'etcd-ndjson' }, () => undefined)).toThrow(
-      /is a run of Paxos, and etcd-ndjson can only tell of Raft\. Export it as ndjson/,
+      /is a Paxos run, but etcd-ndjson supports only Raft\. Export it as ndjson/,
     );
     expect(exportTrace({ ...options, format: 'ndjson' }, () => undefined).events).toBeGreaterThan(100);
   });

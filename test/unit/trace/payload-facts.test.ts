@@ -7,7 +7,7 @@ import type { EventPayload } from '../../../src-main/trace/model/events.ts';
 import { SpoolReader } from '../../../src-main/trace/spool/reader.ts';
 import { writeSampleRun } from './sample-run.ts';
 
-it('The text of every payload of a run tells the same as the payload', () => {
+it('The columns extracted from a payload’s JSON text match those of the parsed payload', () => {
   const folder = mkdtempSync(join(tmpdir(), 'payloads-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const run = writeSampleRun(folder);
@@ -26,17 +26,17 @@ it('The text of every payload of a run tells the same as the payload', () => {
 
 it.each([
   [
-    'a term of something inside',
+    'a term in a nested object',
     '{"kind":"operator","command":{"kind":"x","term":3},"origin":"test"}',
     null,
     null,
   ],
-  ['a term behind something inside', '{"kind":"send","body":{"term":3},"term":4}', 4, null],
-  ['a text that looks like a field', '{"kind":"invoke","value":",\\"term\\":3"}', null, null],
+  ['a term after a nested object', '{"kind":"send","body":{"term":3},"term":4}', 4, null],
+  ['a string that looks like a field', '{"kind":"invoke","value":",\\"term\\":3"}', null, null],
   ['fields in another order', '{"term":5,"kind":"deliver","message":"n1/1/2"}', 5, 'n1/1/2'],
-  ['the term that a node came to', '{"kind":"term","from":4,"to":5,"reason":"a vote"}', 5, null],
-  ['an id that is escaped', '{"kind":"drop","message":"n\\u0031/1/2","reason":""}', null, 'n1/1/2'],
-])('%s is not mistaken', (_, json, term, cause) => {
+  ['the new term of a term event', '{"kind":"term","from":4,"to":5,"reason":"a vote"}', 5, null],
+  ['an escaped id', '{"kind":"drop","message":"n\\u0031/1/2","reason":""}', null, 'n1/1/2'],
+])('extracts the right columns for %s', (_, json, term, cause) => {
   const { kind } = JSON.parse(json) as EventPayload;
   expect(columnsFromJson(json)).toEqual({ kind, term, cause });
 });

@@ -155,7 +155,7 @@ async function askOfPaxos(): Promise<void> {
 }
 
 describe('a reader’s queries', () => {
-  it('read no long table from end to end', () => {
+  it('never scan a long table', () => {
     const scanning: string[] = [];
     for (const sql of asked) {
       for (const { detail } of planOf(sql)) {
@@ -167,7 +167,7 @@ describe('a reader’s queries', () => {
     expect(asked.size).toBeGreaterThan(30);
   });
 
-  it('are answered by every index that a trace has, so that none is kept for nothing', () => {
+  it('use every index of the trace, so that no index is wasted', () => {
     const plans = [...asked].flatMap((sql) => planOf(sql).map(({ detail }) => detail)).join('\n');
     const indexes = trace.database
       .prepare("SELECT name FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL")

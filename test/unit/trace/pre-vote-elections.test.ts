@@ -20,8 +20,8 @@ function role(ms: number, node: string, from: Role, to: Role, term: number): [nu
 const firstLeader = [role(10, 'n1', 'follower', 'candidate', 1), role(20, 'n1', 'candidate', 'leader', 1)];
 const n2Wins = [role(600, 'n2', 'pre-candidate', 'candidate', 2), role(610, 'n2', 'candidate', 'leader', 2)];
 
-describe('an election with a PreVote', () => {
-  it('begins with the asking that led to it, not with that of a node that is cut off and asks for ever', () => {
+describe('an election with PreVote', () => {
+  it('starts at the pre-vote that led to it, not at the endless pre-votes of an isolated node', () => {
     const election = detect(
       ...firstLeader,
       role(100, 'n5', 'follower', 'pre-candidate', 1),
@@ -36,7 +36,7 @@ describe('an election with a PreVote', () => {
     });
   });
 
-  it('does not begin with an asking that was given up before anybody stood', () => {
+  it('does not start at a pre-vote that was abandoned before any candidacy', () => {
     const election = detect(
       ...firstLeader,
       role(100, 'n2', 'follower', 'pre-candidate', 1),
@@ -47,7 +47,7 @@ describe('an election with a PreVote', () => {
     expect(election?.firstCandidacyNs).toBe(590 * MS);
   });
 
-  it('does not begin with the asking of a node that died in that same moment', () => {
+  it('does not start at the pre-vote of a node that crashed at the same time', () => {
     const death = { kind: 'process-exited', node: 'n3', of: 1, reason: 'killed', code: null } as const;
     const election = detect(
       ...firstLeader,
@@ -60,7 +60,7 @@ describe('an election with a PreVote', () => {
     expect(election).toMatchObject({ lostNs: 90 * MS, firstCandidacyNs: 590 * MS });
   });
 
-  it('counts promises for no votes', () => {
+  it('does not count pre-votes as votes', () => {
     const promise = { term: 2, voter: 'n3', granted: true, votes: 2, needed: 2 } as const;
     const election = detect(
       ...firstLeader,
@@ -71,7 +71,7 @@ describe('an election with a PreVote', () => {
     expect(election?.voters).toEqual(['n2']);
   });
 
-  it('starts when the leader stepped down by itself, before anybody stood', () => {
+  it('starts when the leader stepped down by itself, before any candidacy', () => {
     const election = detect(
       ...firstLeader,
       role(400, 'n1', 'leader', 'follower', 1),
