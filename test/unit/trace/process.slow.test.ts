@@ -1,4 +1,4 @@
-/** Recorder and reader as the processes that they are, spoken to as the lab speaks to them. */
+/** Runs the recorder and the reader as real processes, and talks to them as the lab does. */
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -36,7 +36,7 @@ async function kill(child: ChildProcess): Promise<void> {
   await exited;
 }
 
-/** A forked entry and what it has said so far. */
+/** A forked process and the messages received from it so far. */
 class Peer<From extends { kind: string }, To extends object> {
   readonly child: ChildProcess;
   readonly #heard: From[] = [];
@@ -56,7 +56,7 @@ class Peer<From extends { kind: string }, To extends object> {
     this.child.send(message);
   }
 
-  /** The next message of the kind for which `matches` holds; others are passed over. */
+  /** Waits for the next message of this kind that satisfies `matches`, and skips all others. */
   async hear<K extends From['kind']>(
     kind: K,
     matches: (message: Extract<From, { kind: K }>) => boolean = () => true,
@@ -114,7 +114,7 @@ describe('a recorder process', () => {
     ]);
     expect(snapshot.elections.map((election) => election.leader)).toEqual(['n1', 'n2']);
     expect(snapshot.votes).toHaveLength(6);
-    // By the clock the run is an hour old.
+    // The rate is 0 because the run's clock started an hour ago.
     expect(snapshot.links).toContainEqual({ from: 'n2', to: 'n3', perSecond: 0 });
     expect(snapshot.notable.map((one) => one.text)).toContain(
       'n2 becomes leader of term 3: votes from n2, n3',

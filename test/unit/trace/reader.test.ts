@@ -251,7 +251,7 @@ describe('a reader, asked', () => {
         lostNs: 299 * MS,
         detectionMs: 101,
         campaignMs: 105,
-        // No client waited for a write when n2 took office.
+        // No client was waiting for a write when n2 became the leader.
         firstCommitMs: null,
         downtimeMs: 2,
         splitVotes: 0,
@@ -343,7 +343,7 @@ describe('a reader, asked', () => {
       lastIndex: 6,
       commands: ['put lamp gone'],
     });
-    // What n1 had written for a client that nobody could answer is gone once it hears the new leader.
+    // n1's uncommitted entry is removed once n1 hears from the new leader.
     const { nodes } = trace.query('logs', { atNs: 799 * MS, firstIndex: 5, count: 4 });
     expect(nodes.map(({ node, removed }) => [node, removed?.map((entry) => entry?.term ?? null)])).toEqual([
       ['n1', [null, 1, null, null]],

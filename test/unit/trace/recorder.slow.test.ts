@@ -46,7 +46,7 @@ const TABLES: Record<string, string> = {
   spool: 'SELECT * FROM spool ORDER BY file',
 };
 
-/** Everything that a trace says, whatever the order in which it was recorded. */
+/** Returns the contents of a trace in a form that is independent of the recording order. */
 function contents(file: string): Record<string, unknown[]> {
   const database = openDatabase(file, { readonly: true });
   const all: Record<string, unknown[]> = {};
@@ -64,7 +64,7 @@ function contents(file: string): Record<string, unknown[]> {
   return { ...all, states };
 }
 
-/** The sample run with enough operations behind it for several keyframes. */
+/** Writes the sample run, followed by enough operations for several keyframes. */
 function writeLongRun(into: string): SampleRun {
   const run = writeSampleRun(into);
   for (let index = 9; index <= 200; index++)
@@ -79,7 +79,7 @@ async function recordAtOnce(name: string, spoolFolder: string): Promise<string> 
   return file;
 }
 
-/** A small generator of reproducible draws in [0, bound). */
+/** Creates a seeded generator of random integers in [0, bound). */
 function draws(seed: number): (bound: number) => number {
   let state = seed;
   return (bound) => {
@@ -161,7 +161,7 @@ describe('a recording', () => {
     async (eventsApart) => {
       const run = writeLongRun(folder);
       const lab = run.at(1_350).begin('lab');
-      // Longer than what is read at once, so that the rest of the run has been recorded before what follows.
+      // This is larger than one read, so the rest of the run is recorded before the following events.
       const command = { kind: 'note', text: 'x'.repeat(2 ** 21) };
       run.record('lab', { kind: 'operator', command, origin: 'test' });
       lab.flush();

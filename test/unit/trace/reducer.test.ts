@@ -5,7 +5,7 @@ import { countHeldMessages, LISTED_HELD_MESSAGES_MAX } from '../../../src-main/t
 import { initialState, reduce, upgradeStoredState } from '../../../src-main/trace/model/reducer.ts';
 import type { ClusterState, NodeState } from '../../../src-main/trace/model/state.ts';
 
-/** Folds events of one source each; the n-th happens at n ms. */
+/** Reduces the events to a state. The nth event happens at n ms. */
 function fold(...events: [source: string, payload: EventPayload][]): ClusterState {
   const state = initialState(['n1', 'n2']);
   for (const [at, [source, payload]] of events.entries()) {
@@ -116,7 +116,7 @@ describe('messages that doors hold', () => {
       LISTED_HELD_MESSAGES_MAX + 3,
       1,
     ]);
-    // A newer one does not overtake those that are only counted.
+    // A newer message does not overtake those that are only counted.
     const fewer = n1(...all, letPass('n2/1/0'), letPass(`n2/1/${LISTED_HELD_MESSAGES_MAX}`), each(900));
     expect(fewer.held).toHaveLength(LISTED_HELD_MESSAGES_MAX - 1);
     expect(fewer.heldBehind).toEqual({ n2: 3 });

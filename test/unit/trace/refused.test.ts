@@ -17,7 +17,7 @@ import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { sampleHeader, writeSampleRun } from './sample-run.ts';
 
-/** SQLite's own choice. */
+/** SQLite's default page size. */
 const PAGE_BYTES = 4_096;
 
 let folder: string;
@@ -36,7 +36,7 @@ async function recordSample(): Promise<void> {
   await TraceRecording.start(file, run.spoolFolder, sampleHeader()).close('complete', 'over');
 }
 
-/** Changes a recorded trace with SQL, as somebody with bad intentions may. */
+/** Modifies a recorded trace with SQL, as an attacker could. */
 async function tamper(sql: string): Promise<void> {
   await recordSample();
   const database = openDatabase(file);

@@ -1,4 +1,7 @@
-/** The spools of a small run as its processes would write them: three nodes, two elections, a kill, a restart, a lost tail. */
+/**
+ * Writes the spools of a small sample run: three nodes, two elections, a kill, a restart and a truncated log
+ * tail.
+ */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventId } from '../../../src-main/trace/model/events.ts';
@@ -26,7 +29,7 @@ export function sampleHeader(nodes = ['n1', 'n2', 'n3']): RunHeader {
   };
 }
 
-/** Writes events of several sources on one clock that only this class moves. */
+/** Writes the events of several sources, using one manually advanced clock. */
 export class SampleRun {
   readonly spoolFolder: string;
   readonly originNs = process.hrtime.bigint() - 3_600_000_000_000n;
@@ -64,7 +67,7 @@ export class SampleRun {
     return eventId(this.writer(source).record(payload, ++this.#step, cause, this.nowNs));
   }
 
-  /** Sends a message and, unless it is to be lost, has it arrive and taken in. */
+  /** Records a send and, unless the options say otherwise, the arrival and delivery of the message. */
   message(
     from: string,
     to: string,
@@ -102,7 +105,7 @@ interface MessageOptions {
   undelivered?: boolean;
 }
 
-/** One operation that the leader replicates to `followers` and that is acknowledged 2 ms later. */
+/** Records one operation that the leader replicates to `followers` and that is acknowledged 2 ms later. */
 export function replicate(
   run: SampleRun,
   leader: string,
@@ -178,7 +181,9 @@ export function replicate(
   run.flush();
 }
 
-/** A node takes its first steps: found on its disk is a log of one term up to `lastIndex`, applied up to `applied`. */
+/**
+ * Records the start of a node whose disk has a log of one term up to `lastIndex`, applied up to `applied`.
+ */
 export function startNode(
   run: SampleRun,
   node: string,
@@ -208,7 +213,7 @@ export function startNode(
   run.record('lab', { kind: 'process-ready', node, of });
 }
 
-/** `leader` stands for election 5 ms after the timer fired and wins with the vote of `voter`. */
+/** Records an election: the timer of `leader` fires, and it wins 5 ms later with the vote of `voter`. */
 export function elect(run: SampleRun, leader: string, voter: string, term: number, oldTerm: number): EventId {
   const startNs = run.nowNs;
   const fired = run.record(leader, { kind: 'timer-fired', timer: 'election', lateNs: 400_000 });
@@ -242,8 +247,9 @@ export function elect(run: SampleRun, leader: string, voter: string, term: numbe
 }
 
 /**
- * The whole run: n1 leads term 1, writes entries 1 to 5, appends 6 which nobody gets, is killed at 300 ms; n3 stands in term 2
- * without success, n2 wins term 3 at 505 ms and writes 6 to 8; n1 comes back at 700 ms and has its entry 6 overwritten.
+ * Writes the whole run. n1 leads term 1, commits entries 1 to 5, appends entry 6 without replicating it, and
+ * is killed at 300 ms. n3 fails to win term 2. n2 wins term 3 at 505 ms and writes entries 6 to 8. n1
+ * restarts at 700 ms, and its entry 6 is overwritten.
  */
 export function writeSampleRun(folder: string): SampleRun {
   const run = new SampleRun(folder);

@@ -1,4 +1,4 @@
-/** Searching a trace that is too long to be read at once. */
+/** Searches in a trace that is too long to scan in one query. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -36,7 +36,9 @@ afterAll(() => {
 });
 afterEach(() => vi.restoreAllMocks());
 
-/** A clock on which a search takes no time at all, or ends after each stretch that it looks at. */
+/**
+ * Mocks the clock, so that a search either takes no time or times out after each time range that it scans.
+ */
 function clock(stepMs: 0 | 5_000): void {
   let nowMs = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += stepMs));
@@ -68,7 +70,7 @@ describe('a search for a text that is not through in good time', () => {
 
   it.each(['next', 'previous'] as const)('takes a step on from where it ended: %s', (direction) => {
     clock(0);
-    // An operation of the other end: only what has to do with it says its name.
+    // Search for an operation at the far end of the trace. Only its own events contain its id.
     const { operations } = trace.query('operations', { ...ALL, limit: 5_000 });
     const text = `"${operations.at(direction === 'next' ? -1 : 0)?.id}"`;
     const step = (atNs: number): QueryResult<'step'> =>

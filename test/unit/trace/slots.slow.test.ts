@@ -12,7 +12,7 @@ import { sampleHeader } from './sample-run.ts';
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-slots-'));
 let trace: OpenTrace;
 
-/** So busy that nobody looks at its operations and commits one by one. */
+/** Records a run so busy that queries use aggregates instead of single operations and commits. */
 beforeAll(async () => {
   const clients = ['c1', 'c2', 'c3', 'c4', 'c5', 'c6', 'c7', 'c8'].map((name) => writer(name, 1_500, 1));
   const file = path.join(folder, 'busy.qlab');
@@ -60,7 +60,7 @@ describe('what slots tell of a busy window', () => {
     expect(events.length).toBeGreaterThan(400);
     const { nodes, appended } = trace.query('commits', { ...window, buckets });
     expect(nodes.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3']);
-    // What happened is told within a slot of a millisecond.
+    // The aggregates have a resolution of one millisecond.
     const slot = Math.ceil(MS / widthNs);
     for (const { event } of ofKind('append')) {
       const at = (event.atNs - fromNs) / widthNs;

@@ -97,7 +97,7 @@ describe('the spools of a run that goes on', () => {
     expect(spools.round().events.map(({ seq }) => seq)).toEqual([1]);
     record();
     expect(spools.round().events.map(({ seq }) => seq)).toEqual([2]);
-    // Nothing new was read: nothing can come before what waits.
+    // Nothing new was read, so no event can precede the waiting one.
     expect(spools.round().events.map(({ seq }) => seq)).toEqual([3]);
     spools.close();
     writer.close();
@@ -157,7 +157,7 @@ describe('a spool in parts', () => {
     events.push(...spools.round(true).events);
     expect(events.map(({ seq }) => seq)).toEqual(Array.from({ length: 201 }, (_, at) => at + 1));
     expect(gapsOf(events).every((missing) => missing === 0)).toBe(true);
-    // Whoever had opened them reads them to their end.
+    // A reader that had already opened the deleted parts reads them to the end.
     const seen: SpooledEvent[] = [];
     for (let caughtUp = false; !caughtUp;) {
       const round = late.round(true);
@@ -207,7 +207,7 @@ describe('a spool in parts', () => {
     spools.round(true);
     const [first = '', ...others] = parts();
     const held = path.join(folder, first);
-    // A folder cannot be deleted like a file, whoever asks.
+    // Deleting a folder as if it were a file fails for every user, including root.
     rmSync(held);
     mkdirSync(held);
     let times = 0;
