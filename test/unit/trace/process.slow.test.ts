@@ -94,7 +94,7 @@ function snapshotWith(
 }
 
 describe('a recorder process', () => {
-  it('tells live snapshots, is read while it records, and closes the trace when told', async () => {
+  it('sends live snapshots, can be read while it records, and closes the trace on request', async () => {
     const run = writeSampleRun(folder);
     const recorder = startRecorder(run);
     await recorder.hear('ready');
@@ -139,7 +139,7 @@ describe('a recorder process', () => {
     trace.close();
   });
 
-  it('killed leaves a trace that says it was cut off, and started again goes on without missing anything', async () => {
+  it('leaves a truncated trace when killed, and resumes without gaps when restarted', async () => {
     const run = writeSampleRun(folder);
     const first = startRecorder(run);
     await first.hear('ready');
@@ -149,7 +149,7 @@ describe('a recorder process', () => {
     const trace = openTrace(join(folder, 'run.qlab'));
     expect(trace.query('info', {})).toMatchObject({
       status: 'truncated',
-      statusReason: 'cut off: its recorder ended without closing it',
+      statusReason: 'the recorder exited without closing the trace',
       events: 259,
     });
 
@@ -172,7 +172,7 @@ describe('a recorder process', () => {
     trace.close();
   });
 
-  it('leaves closing to one of ordinary priority when much is to be read for it', async () => {
+  it('at low priority leaves closing to a normal-priority recorder if the backlog is large', async () => {
     const run = writeSampleRun(folder);
     const value = 'x'.repeat(60_000);
     for (let number = 1; number <= 200; number++) {
@@ -197,7 +197,7 @@ describe('a recorder process', () => {
     trace.close();
   });
 
-  it('goes on after Ctrl+C in the terminal of its parent, and a reader too', async (context) => {
+  it('survives Ctrl+C in its parent’s terminal, as does a reader', async (context) => {
     if (process.platform === 'win32') context.skip('Windows cannot send SIGINT to a single process');
     const run = writeSampleRun(folder);
     const recorder = startRecorder(run);
@@ -214,7 +214,7 @@ describe('a recorder process', () => {
     expect(JSON.parse((await reader.hear('answer')).json)).toMatchObject({ status: 'complete' });
   });
 
-  it('says why it cannot record', async () => {
+  it('reports why it cannot record', async () => {
     const run = writeSampleRun(folder);
     run.close();
     writeFileSync(join(folder, 'run.qlab'), 'something else');
@@ -223,7 +223,7 @@ describe('a recorder process', () => {
     expect(error).toMatch(/run\.qlab is not a trace; choose another name/);
   });
 
-  it('leaves when its parent is gone', async () => {
+  it('exits when its parent disconnects', async () => {
     const run = writeSampleRun(folder);
     const recorder = startRecorder(run);
     await recorder.hear('ready');
@@ -234,13 +234,13 @@ describe('a recorder process', () => {
   });
 });
 
-describe('a recorder process at a limit', () => {
-  it('says so while it goes on recording, and closes the trace as truncated with the reason', async () => {
+describe('a recorder process that reaches a limit', () => {
+  it('reports the limit, keeps recording, and closes the trace as truncated with that reason', async () => {
     const run = writeSampleRun(folder);
     const recorder = startRecorder(run, false, { traceBytesMax: 20 * 1024 });
     const { reason } = await recorder.hear('limit');
     expect(reason).toBe(
-      'the trace has reached the size that it may have (20.5 kB); allow it more, or record a shorter run',
+      'the trace has reached its size limit (20.5 kB); raise the limit or record a shorter run',
     );
     run.at(900).record('lab', { kind: 'run-stopped', reason });
     run.close();
@@ -253,7 +253,7 @@ describe('a recorder process at a limit', () => {
 });
 
 describe('a reader process', () => {
-  it('answers questions, says what is wrong with one, and refuses what is no trace', async () => {
+  it('answers queries, reports an invalid query, and rejects a missing trace', async () => {
     const run = writeSampleRun(folder);
     run.close();
     const recorder = startRecorder(run);
@@ -271,11 +271,11 @@ describe('a reader process', () => {
     reader.say({ kind: 'query', id: 8, query: 'nonsense', params: {} } as unknown as ToReader);
     expect(await reader.hear('error')).toMatchObject({
       id: 8,
-      error: 'a trace cannot be asked for "nonsense"',
+      error: 'unknown trace query "nonsense"',
     });
 
     const refusing = new Peer<FromReader, ToReader>('reader/main.ts');
     refusing.say({ kind: 'start', traceFile: join(folder, 'absent.qlab') });
-    expect((await refusing.hear('refused')).error).toMatch(/There is no file .*absent\.qlab/);
+    expect((await refusing.hear('refused')).error).toMatch(/absent\.qlab does not exist/);
   });
 });

@@ -44,8 +44,8 @@ function step(
   return trace.query('step', asked) as StepResult | null;
 }
 
-describe('a reader, asked', () => {
-  it('for info and totals, says what the run was and how much there is of everything', () => {
+describe('a reader query', () => {
+  it('for info and totals returns the metadata and counts of the run', () => {
     expect(trace.query('info', {})).toMatchObject({
       runId: sampleHeader().runId,
       status: 'complete',
@@ -67,7 +67,7 @@ describe('a reader, asked', () => {
     });
   });
 
-  it('for the state, folds it up to the very moment', () => {
+  it('for the state replays events up to the exact time', () => {
     expect(nodeAt(149, 'n1')).toMatchObject({ role: 'follower', term: 0 });
     expect(nodeAt(150, 'n1')).toMatchObject({ role: 'candidate', term: 1, votedFor: 'n1' });
     expect(nodeAt(155, 'n1')).toMatchObject({ role: 'leader', leader: 'n1', votes: ['n1', 'n2'] });
@@ -86,7 +86,7 @@ describe('a reader, asked', () => {
     expect(trace.query('stateAt', { atNs: 10_000 * MS }).faults).toEqual([]);
   });
 
-  it('for lanes, cuts every node’s life where status, role or term change', () => {
+  it('for lanes splits each lane where the status, role or term changes', () => {
     const { segments } = trace.query('lanes', ALL);
     const ofN1 = segments.filter((segment) => segment.node === 'n1');
     expect(
@@ -110,7 +110,7 @@ describe('a reader, asked', () => {
     expect(clipped.every((segment) => segment.fromNs === 200 * MS && segment.toNs === 250 * MS)).toBe(true);
   });
 
-  it('for messages, gives those that touch the window, elections first, and says how many there are', () => {
+  it('for messages returns those that overlap the time range, election messages first, and their total', () => {
     const all = trace.query('messages', { ...ALL, limit: 100, heartbeats: true });
     expect(all.total).toBe(35);
     expect(all.rows.slice(0, 6).every((row) => row.type.startsWith('RequestVote'))).toBe(true);
@@ -133,7 +133,7 @@ describe('a reader, asked', () => {
     ).toEqual([]);
   });
 
-  it('for messages of a crowded window, thins them evenly', () => {
+  it('for messages in a crowded time range samples them evenly', () => {
     const { rows } = trace.query('messages', {
       fromNs: 170 * MS,
       toNs: 270 * MS,
@@ -144,7 +144,7 @@ describe('a reader, asked', () => {
     expect(new Set(rows.map((row) => Math.floor(row.sentNs / (20 * MS)))).size).toBeGreaterThanOrEqual(5);
   });
 
-  it('for messages, tells how each copy ended and why', () => {
+  it('for messages returns the fate of each copy and the reason', () => {
     const { rows } = trace.query('messages', {
       fromNs: 295 * MS,
       toNs: 410 * MS,
@@ -152,13 +152,13 @@ describe('a reader, asked', () => {
       heartbeats: true,
     });
     expect(rows.map(({ from, to, type, fate, reason }) => [from, to, type, fate, reason])).toEqual([
-      ['n3', 'n1', 'RequestVote', 'lost', 'n1 was gone'],
+      ['n3', 'n1', 'RequestVote', 'lost', 'n1 was down'],
       ['n3', 'n2', 'RequestVote', 'dropped', 'cut'],
-      ['n1', 'n3', 'AppendEntries', 'lost', 'the run ended before it was taken in'],
+      ['n1', 'n3', 'AppendEntries', 'lost', 'the run ended before it was processed'],
     ]);
   });
 
-  it('for a message, decodes its body', () => {
+  it('for a message decodes its body', () => {
     const [vote] = trace.query('messages', { ...ALL, limit: 1, heartbeats: false }).rows;
     expect(trace.query('message', { id: vote?.id ?? '' })).toMatchObject({
       type: 'RequestVote',
@@ -172,12 +172,12 @@ describe('a reader, asked', () => {
     expect(trace.query('message', { id: 'nonsense' })).toBeNull();
   });
 
-  it('for events, filters by source, kind, term and text and counts all that match', () => {
+  it('for events filters by source, kind, term and text, and counts all matches', () => {
     const all = trace.query('events', { ...ALL, limit: 10 });
     expect(all.events).toHaveLength(10);
     expect(all.total).toBe(trace.query('info', {}).events);
     const newest = trace.query('events', { ...ALL, limit: 1, newestFirst: true });
-    expect(texts(newest)).toEqual(['the run stops: the scenario was over']);
+    expect(texts(newest)).toEqual(['The run stops: the scenario was over']);
 
     const wins = { kinds: ['role' as const], text: 'LEADER of' };
     expect(texts(trace.query('events', { ...ALL, limit: 10, filter: wins }))).toEqual([
@@ -193,19 +193,19 @@ describe('a reader, asked', () => {
       events: [{ id: 'lab/1/1' }, { id: 'lab/1/2' }],
     });
     const window = { fromNs: 300 * MS, toNs: 400 * MS, limit: 10 };
-    expect(texts(trace.query('events', window))).toEqual(['n1 is dead: killed by SIGKILL']);
+    expect(texts(trace.query('events', window))).toEqual(['n1 is killed by SIGKILL']);
   });
 
-  it('for an event, finds it by its id', () => {
+  it('for an event finds it by id', () => {
     expect(trace.query('event', { id: 'lab/1/1' })).toMatchObject({
-      text: 'the run starts with 3 nodes',
+      text: 'The run starts with 3 nodes',
       event: { atNs: 0 },
     });
     expect(trace.query('event', { id: 'lab/1/999' })).toBeNull();
     expect(trace.query('event', { id: '' })).toBeNull();
   });
 
-  it('for a chain, leads from the first cause through the event to what it caused', () => {
+  it('for a causal chain returns the causes and effects of an event', () => {
     const { events } = trace.query('events', { ...ALL, limit: 1, filter: { kinds: ['persist-completed'] } });
     expect(events).toHaveLength(1);
     const [answer] = trace.query('events', { ...ALL, limit: 1, filter: { kinds: ['deliver'] } }).events;
@@ -214,22 +214,22 @@ describe('a reader, asked', () => {
     expect(effects.map((effect) => effect.event.kind)).toEqual(['arrive', 'deliver']);
   });
 
-  it('for a step, finds the nearest moment of the kind on either side', () => {
+  it('for a step finds the nearest event of the given kind in either direction', () => {
     expect(step('election', 0, 'next')).toMatchObject({ atNs: 155 * MS });
     expect(step('election', 155, 'next')).toMatchObject({ atNs: 505 * MS });
     expect(step('election', 505, 'next')).toBeNull();
     expect(step('election', 505, 'previous')).toMatchObject({ atNs: 155 * MS });
-    expect(step('fault', 0, 'next')).toMatchObject({ atNs: 299 * MS, text: 'fault f1 begins: kill on n1' });
+    expect(step('fault', 0, 'next')).toMatchObject({ atNs: 299 * MS, text: 'Fault f1 starts: kill on n1' });
     expect(step('term', 400, 'next')).toMatchObject({
       atNs: 500 * MS,
-      text: 'n2 enters term 3 from 2: election timeout',
+      text: 'n2 moves from term 2 to 3: election timeout',
     });
     expect(step('term', 400, 'previous')).toMatchObject({ atNs: 150 * MS });
     expect(step('message', 300, 'previous')).toMatchObject({ atNs: 298 * MS });
     expect(step('finding', 0, 'next')).toBeNull();
   });
 
-  it('for a step among events of one moment, takes them one by one', () => {
+  it('for a step visits events with the same timestamp one by one', () => {
     const seen: string[] = [];
     let at = step('event', 399, 'next');
     while (at !== null && at.atNs === 400 * MS) {
@@ -240,7 +240,7 @@ describe('a reader, asked', () => {
     expect(step('event', 400, 'previous', 'n3/1/35')).toMatchObject({ id: 'n3/1/34' });
   });
 
-  it('for elections and faults, gives them with all their parts', () => {
+  it('for elections and faults returns all their fields', () => {
     expect(trace.query('elections', {}).elections).toMatchObject([
       { term: 1, leader: 'n1', startedNs: 12 * MS, downtimeMs: null },
       {
@@ -274,14 +274,14 @@ describe('a reader, asked', () => {
     ]);
   });
 
-  it('for operations, gives none but their number where they are more than asked for, if told so', () => {
+  it('for operations with allOrNone returns only the total if it exceeds the limit', () => {
     const window = { fromNs: 181 * MS, toNs: 201 * MS };
     const ask = (limit: number) => trace.query('operations', { ...window, limit, allOrNone: true });
     expect(ask(1)).toEqual({ operations: [], total: 2 });
     expect(ask(2).operations).toHaveLength(2);
   });
 
-  it('for operations, gives those that touch the window and their figures by buckets', () => {
+  it('for operations returns those that overlap the time range, and metrics per bucket', () => {
     const { operations, total } = trace.query('operations', { fromNs: 181 * MS, toNs: 201 * MS, limit: 10 });
     expect(total).toBe(2);
     expect(operations).toMatchObject([
@@ -307,7 +307,7 @@ describe('a reader, asked', () => {
     ]);
   });
 
-  it.each([3, 9, 900, 1_800])('for density, counts every event once in %i buckets', (count) => {
+  it.each([3, 9, 900, 1_800])('for density counts every event once in %i buckets', (count) => {
     const { buckets, endNs } = trace.query('density', { ...ALL, buckets: count });
     expect(endNs).toBe(800 * MS);
     expect(buckets).toHaveLength(count);
@@ -320,7 +320,7 @@ describe('a reader, asked', () => {
     ]);
   });
 
-  it('for commits, says where each node’s commit index came to', () => {
+  it('for commits returns each node’s commit index per bucket', () => {
     const { nodes } = trace.query('commits', { ...ALL, buckets: 3 });
     expect(nodes).toEqual([
       { node: 'n1', indexes: [5, null, null] },
@@ -328,7 +328,7 @@ describe('a reader, asked', () => {
     ]);
   });
 
-  it('for logs, lays the nodes’ logs beside each other and says what the entries are', () => {
+  it('for logs aligns the nodes’ logs and describes the entries', () => {
     expect(trace.query('logs', { atNs: 600 * MS, count: 4 })).toMatchObject({
       firstIndex: 5,
       lastIndex: 8,

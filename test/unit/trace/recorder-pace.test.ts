@@ -8,18 +8,18 @@ import {
 describe('A recorder', () => {
   const behind = { recorded: 4_000, caughtUp: false, backlogBytes: 5e6 };
 
-  it('does not rest while megabytes wait, whether somebody watches or not', () => {
+  it('does not sleep while it has a backlog of megabytes, whether or not it is watched', () => {
     expect([WATCHED_POLLING, UNWATCHED_POLLING].map((pace) => nextPollDelayMs(pace, behind, 250))).toEqual([
       0, 0,
     ]);
   });
 
-  it('rests when it keeps up, and when a reader keeps it from writing', () => {
+  it('sleeps when it keeps up, and when a reader blocks its writes', () => {
     expect(nextPollDelayMs(UNWATCHED_POLLING, { ...behind, backlogBytes: 1_000 }, 0)).toBe(250);
     expect(nextPollDelayMs(UNWATCHED_POLLING, { ...behind, recorded: 0 }, 0)).toBe(250);
   });
 
-  it('rests longer and longer while nothing happens', () => {
+  it('backs off while nothing happens', () => {
     const quiet = { recorded: 0, caughtUp: true, backlogBytes: 0 };
     expect([0, 40, 80, 160].map((rested) => nextPollDelayMs(WATCHED_POLLING, quiet, rested))).toEqual([
       40, 80, 160, 160,

@@ -89,7 +89,7 @@ function draws(seed: number): (bound: number) => number {
 }
 
 describe('a recording', () => {
-  it('is one file without side files once it is closed', async () => {
+  it('is a single file without journal files once it is closed', async () => {
     const run = writeSampleRun(folder);
     run.close();
     const file = await recordAtOnce('run.qlab', run.spoolFolder);
@@ -106,7 +106,7 @@ describe('a recording', () => {
   });
 
   it.each([1, 2, 3, 4])(
-    'is the same however its spools grow and wherever its recorder is cut off and started again (draw %i)',
+    'is the same however its spools grow and whenever its recorder is restarted (seed %i)',
     async (seed) => {
       const run = writeLongRun(folder);
       const expected = contents(await recordAtOnce('expected.qlab', run.spoolFolder));
@@ -141,23 +141,20 @@ describe('a recording', () => {
   it.each([
     ['one thread', false],
     ['two threads', true],
-  ])(
-    'made at one go by %s from finished spools is the very trace that a recorder writes while the run lasts',
-    async (_, eventsApart) => {
-      const run = writeLongRun(folder);
-      const expected = contents(await recordAtOnce('expected.qlab', run.spoolFolder));
-      const file = join(folder, 'run.qlab');
-      writeFileSync(file, 'an older file of that name');
-      const recording = TraceRecording.make(file, run.spoolFolder, sampleHeader(), { eventsApart });
-      expect(readFileSync(file, 'utf8')).toBe('an older file of that name');
-      await recording.close('complete', 'over');
-      expect(contents(file)).toEqual(expected);
-      expect(readdirSync(folder).sort()).toEqual(['expected.qlab', 'run.qlab', 'spool']);
-    },
-  );
+  ])('built in one pass by %s from finished spools equals a trace recorded live', async (_, eventsApart) => {
+    const run = writeLongRun(folder);
+    const expected = contents(await recordAtOnce('expected.qlab', run.spoolFolder));
+    const file = join(folder, 'run.qlab');
+    writeFileSync(file, 'an older file of that name');
+    const recording = TraceRecording.make(file, run.spoolFolder, sampleHeader(), { eventsApart });
+    expect(readFileSync(file, 'utf8')).toBe('an older file of that name');
+    await recording.close('complete', 'over');
+    expect(contents(file)).toEqual(expected);
+    expect(readdirSync(folder).sort()).toEqual(['expected.qlab', 'run.qlab', 'spool']);
+  });
 
   it.each([false, true])(
-    'made at one go puts into its place what a source told too late (events apart: %s)',
+    'built in one pass puts late events in the right order (separate event thread: %s)',
     async (eventsApart) => {
       const run = writeLongRun(folder);
       const lab = run.at(1_350).begin('lab');
@@ -180,13 +177,13 @@ describe('a recording', () => {
     },
   );
 
-  it('that is made at one go is written without a journal', () => {
+  it('built in one pass is written without a journal', () => {
     const database = openForBuild(join(folder, 'run.qlab'));
     expect(database.pragma('journal_mode', { simple: true })).toBe('off');
     database.close();
   });
 
-  it('that cannot be made says which file, and leaves nothing behind', async () => {
+  it('that cannot be built names the file in its error, and leaves nothing behind', async () => {
     const run = writeSampleRun(folder);
     run.close();
     const recording = TraceRecording.make(join(folder, 'run.qlab'), run.spoolFolder, sampleHeader(), {
@@ -197,14 +194,14 @@ describe('a recording', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('that is not made to its end leaves nothing behind', () => {
+  it('that is abandoned while being built leaves nothing behind', () => {
     const run = writeSampleRun(folder);
     run.close();
     TraceRecording.make(join(folder, 'run.qlab'), run.spoolFolder, sampleHeader()).abandon();
     expect(readdirSync(folder)).toEqual(['spool']);
   });
 
-  it('folds the same state live as a reader finds at its end', () => {
+  it('has the same live state as a reader computes at its end', () => {
     const run = writeLongRun(folder);
     const file = join(folder, 'run.qlab');
     const recording = TraceRecording.start(file, run.spoolFolder, sampleHeader());
@@ -217,7 +214,7 @@ describe('a recording', () => {
     recording.abandon();
   });
 
-  it('says gap for what a damaged spool lacks, at the moment of the event before it', async () => {
+  it('records a gap for events missing from a damaged spool, at the time of the preceding event', async () => {
     const run = new SampleRun(folder);
     run.at(1).record('lab', { kind: 'run-started', nodes: ['n1', 'n2', 'n3'] });
     startNode(run.at(2), 'n1', 1);
@@ -242,12 +239,12 @@ describe('a recording', () => {
       filter: { kinds: ['gap'] },
     });
     expect(events.map(({ id, event, text }) => ({ id, text, atNs: event.atNs }))).toEqual([
-      { id: 'recorder/1/1', text: 'the recording lacks events 2–3 of n1, incarnation 1', atNs: 2 * MS },
+      { id: 'recorder/1/1', text: 'The trace is missing events 2–3 of n1, incarnation 1', atNs: 2 * MS },
     ]);
     trace.close();
   });
 
-  it('says gap for a spool whose end is damaged, and cuts one that was torn by its writer’s death', async () => {
+  it('records a gap for a spool with a damaged tail, but not for a write torn by a crash', async () => {
     const run = new SampleRun(folder);
     for (const node of ['n1', 'n2']) {
       startNode(run.at(1), node, 1);
@@ -267,21 +264,21 @@ describe('a recording', () => {
     expect(
       trace.query('events', { fromNs: 0, toNs: 10 * MS, limit: 10, filter: { kinds: ['gap'] } }).events[0]
         ?.text,
-    ).toBe('the recording lacks event 2 of n1, incarnation 1');
+    ).toBe('The trace is missing event 2 of n1, incarnation 1');
     trace.close();
   });
 
-  it('refuses to go on in the file of another run', async () => {
+  it('refuses to resume in the file of another run', async () => {
     const run = writeSampleRun(folder);
     run.close();
     const file = await recordAtOnce('run.qlab', run.spoolFolder);
     const other = { ...sampleHeader(), runId: '01890a5d-ac96-774b-bcce-b302099a8058' };
-    expect(() => TraceRecording.start(file, run.spoolFolder, other)).toThrow(/holds another run/);
+    expect(() => TraceRecording.start(file, run.spoolFolder, other)).toThrow(/contains a different run/);
   });
 });
 
-describe('a recording that was cut off', () => {
-  it('takes in the rest of its spools when it is folded, and says that it was cut off', async () => {
+describe('recovering a recording from its spools', () => {
+  it('reads the remaining events, and marks the trace as truncated', async () => {
     const run = writeLongRun(folder);
     const expected = contents(await recordAtOnce('expected.qlab', run.spoolFolder));
     const cut = join(folder, 'cut');
@@ -299,7 +296,7 @@ describe('a recording that was cut off', () => {
     const trace = openTrace(file);
     expect(trace.query('info', {})).toMatchObject({
       status: 'truncated',
-      statusReason: 'cut off: its recorder ended without closing it',
+      statusReason: 'the recorder exited without closing the trace',
     });
     trace.close();
     const { run: _run, ...rest } = contents(file);
@@ -308,7 +305,7 @@ describe('a recording that was cut off', () => {
     expect(readdirSync(folder).filter((name) => name.startsWith('run.qlab'))).toEqual(['run.qlab']);
   });
 
-  it('stays as it is when it is folded although it is complete', async () => {
+  it('leaves a complete trace unchanged', async () => {
     const run = writeSampleRun(folder);
     run.close();
     const file = await recordAtOnce('run.qlab', run.spoolFolder);

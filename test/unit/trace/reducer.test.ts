@@ -42,7 +42,7 @@ const killed: [string, EventPayload] = [
   { kind: 'process-exited', node: 'n1', of: 1, reason: 'killed', code: null, signal: 'SIGKILL' },
 ];
 
-describe('the configuration of a node that comes up with a log', () => {
+describe('the configuration of a node that starts with a log', () => {
   const of = (...voters: string[]): Configuration => ({
     voters,
     outgoing: [],
@@ -55,7 +55,7 @@ describe('the configuration of a node that comes up with a log', () => {
     'n1',
     { ...started[1], configuration: of('n1', 'n2') } as EventPayload,
   ];
-  it('makes a node that came back on another disk a learner: it has forgotten what it promised', () => {
+  it('makes a node that restarted with another disk a learner, because it has lost its votes', () => {
     const known = { ...of('n1', 'n2'), storage: { n1: 'disk-1' } };
     const on = (storageId: string): string =>
       n1(['n1', { ...started[1], configuration: known, storageId } as EventPayload]).role;
@@ -66,7 +66,7 @@ describe('the configuration of a node that comes up with a log', () => {
     { kind: 'configuration', stage: 'committed', index, configuration },
   ];
 
-  it('stays the newest one while those before it are committed anew', () => {
+  it('stays the newest one while earlier configurations are committed again', () => {
     const inForce = { configuration: of('n1', 'n2'), index: null, committed: null };
     expect(n1(comesUp, commits(1, of('n1'))).configuration).toEqual(inForce);
     expect(n1(comesUp, commits(1, of('n1')), commits(2, of('n1', 'n2'))).configuration).toEqual({
@@ -77,7 +77,7 @@ describe('the configuration of a node that comes up with a log', () => {
   });
 });
 
-describe('messages that doors hold', () => {
+describe('held messages', () => {
   const hold: [string, EventPayload] = [
     'n1',
     { kind: 'hold', message: 'n2/1/7', from: 'n2', type: 'AppendEntries', term: 2, fault: 'f1' },
@@ -87,18 +87,18 @@ describe('messages that doors hold', () => {
     { kind: 'release', message: 'n2/1/7', how },
   ];
 
-  it('wait until they are released, each copy of a message by itself', () => {
+  it('wait until they are released, each copy separately', () => {
     expect(n1(hold, hold).held).toHaveLength(2);
     expect(n1(hold, hold, release('deliver')).held).toMatchObject([{ id: 'n2/1/7', sinceNs: 2_000_000 }]);
     expect(n1(hold, hold, release('deliver'), release('drop')).held).toEqual([]);
   });
 
-  it('go on waiting when a copy passes, and are gone with the process', () => {
+  it('stay held when a copy is delivered, and disappear when the process exits', () => {
     expect(n1(hold, release('twice')).held).toHaveLength(1);
     expect(n1(spawned, hold, killed).held).toEqual([]);
   });
 
-  it('are named up to a number, and those behind are counted by sender until they are released', () => {
+  it('are listed up to a limit, and the rest are counted per sender until they are released', () => {
     const each = (seq: number, from = 'n2'): [string, EventPayload] => [
       'n1',
       { kind: 'hold', message: `${from}/1/${seq}`, from, type: 'AppendEntries', term: 2, fault: 'f1' },
@@ -130,7 +130,7 @@ describe('the state of a node', () => {
     expect(n1()).toMatchObject({ status: 'absent', role: 'follower', term: 0, log: [] });
   });
 
-  it('starts, runs with what it found on its disk, and knows nothing volatile', () => {
+  it('after startup contains what was on its disk and no volatile state', () => {
     expect(n1(spawned)).toMatchObject({ status: 'starting', pid: 41, port: 20_001, incarnation: 1 });
     expect(n1(spawned, started)).toMatchObject({
       status: 'running',
@@ -146,7 +146,7 @@ describe('the state of a node', () => {
     });
   });
 
-  it('keeps its last term, vote and log when it is killed, and says so', () => {
+  it('keeps its last term, vote and log when it is killed', () => {
     expect(n1(spawned, started, killed)).toMatchObject({
       status: 'killed',
       statusSinceNs: 3_000_000,
@@ -157,7 +157,7 @@ describe('the state of a node', () => {
     });
   });
 
-  it('says why it failed', () => {
+  it('contains the error when it fails', () => {
     const error = 'log.db, row 3: checksum is wrong';
     const failed: [string, EventPayload] = [
       'lab',
@@ -166,7 +166,7 @@ describe('the state of a node', () => {
     expect(n1(spawned, started, failed)).toMatchObject({ status: 'failed', error });
   });
 
-  it('does not mind the end of an earlier incarnation', () => {
+  it('ignores the exit of an earlier incarnation', () => {
     const again: [string, EventPayload] = ['lab', { kind: 'process-spawned', node: 'n1', pid: 42, of: 2 }];
     expect(n1(spawned, started, again, killed)).toMatchObject({
       status: 'starting',
@@ -188,7 +188,7 @@ describe('the state of a node', () => {
     expect(n1(spawned, started, killed, resumed)).toMatchObject({ status: 'killed' });
   });
 
-  it('has no vote of its own as a candidate that the configuration has removed', () => {
+  it('has no self-vote for a candidate that was removed from the configuration', () => {
     const configuration = {
       ...{ voters: ['n2', 'n3'], outgoing: [], learners: [], learnersNext: [] },
       ...{ autoLeave: false, storage: {} },
@@ -198,7 +198,7 @@ describe('the state of a node', () => {
     expect(upgradeStoredState(state).nodes[0]?.votes).toEqual([]);
   });
 
-  it('gives up its vote with its term, and counts votes as a candidate', () => {
+  it('clears the vote in a new term, and counts a candidate’s votes', () => {
     const node = n1(
       started,
       ['n1', { kind: 'term', from: 2, to: 3, reason: '' }],
@@ -224,7 +224,7 @@ describe('the state of a node', () => {
     });
   });
 
-  it('joins entries of one term and cuts what conflicts', () => {
+  it('merges entries of one term and truncates conflicting entries', () => {
     const node = n1(
       started,
       ['n1', { kind: 'append', first: 4, last: 5, term: 2, hash: 52 }],
@@ -251,7 +251,7 @@ describe('the state of a node', () => {
 });
 
 describe('the connections of a node', () => {
-  it('are those that it keeps itself, and are gone when it starts anew', () => {
+  it('include only the outbound connections that are up', () => {
     const link = (peer: string, state: 'up' | 'down') => ({ kind: 'link', peer, state, reason: '' }) as const;
     const state = fold(
       ['n1', link('n2', 'up')],
@@ -264,7 +264,7 @@ describe('the connections of a node', () => {
 });
 
 describe('the state of a cluster', () => {
-  it('counts operations and knows the clients and the faults there are', () => {
+  it('counts operations, and tracks the clients and the active faults', () => {
     const state = fold(
       ['lab', { kind: 'operator', command: { kind: 'workload', clients: 8 }, origin: 'window' }],
       [
@@ -292,7 +292,7 @@ describe('the state of a cluster', () => {
     expect(state.atNs).toBe(9_000_000);
   });
 
-  it('takes in nodes that join later, in order of their numbers, and no other process', () => {
+  it('adds nodes that join later in numeric order, and ignores other processes', () => {
     const state = fold(
       ['n10', { kind: 'term', from: 1, to: 2, reason: '' }],
       ['lab', { kind: 'process-spawned', node: 'n4', pid: 44, of: 1 }],

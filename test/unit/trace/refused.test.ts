@@ -54,9 +54,9 @@ function refusal(path = file): string {
   throw new Error('the file was opened');
 }
 
-describe('a file that is no trace is refused with its name and a remedy:', () => {
-  it('one that is missing', () => {
-    expect(refusal()).toBe(`There is no file ${file}. Check its path, or choose another trace.`);
+describe('an invalid trace file is rejected with its name and a remedy:', () => {
+  it('a missing file', () => {
+    expect(refusal()).toBe(`${file} does not exist. Check the path, or choose another trace.`);
   });
 
   it('a folder', () => {
@@ -64,52 +64,52 @@ describe('a file that is no trace is refused with its name and a remedy:', () =>
     expect(refusal()).toMatch(/is a folder, not a trace\. Choose a trace/);
   });
 
-  it('an empty one', () => {
+  it('an empty file', () => {
     writeFileSync(file, '');
     expect(refusal()).toMatch(/run\.qlab is empty\. Choose a trace/);
   });
 
-  it('a text', () => {
+  it('a text file', () => {
     writeFileSync(file, 'Not a trace at all, but long enough to hold the head of one.'.repeat(10));
-    expect(refusal()).toMatch(/run\.qlab is not a trace: it is no SQLite file\. Choose a trace/);
+    expect(refusal()).toMatch(/run\.qlab is not a trace: it is not an SQLite file\. Choose a trace/);
   });
 
-  it('the database of something else', () => {
+  it('another program’s database', () => {
     const database = openDatabase(file);
     database.exec('CREATE TABLE event (id INTEGER)');
     database.close();
-    expect(refusal()).toMatch(
-      /run\.qlab is not a trace: it is an SQLite file of something else\. Choose a trace/,
-    );
+    expect(refusal()).toMatch(/run\.qlab is an SQLite file, but not a trace\. Choose a trace/);
   });
 
-  it('one of a later version', async () => {
+  it('a trace of a later version', async () => {
     const later = SCHEMA_VERSION + 1;
     await tamper(`PRAGMA user_version = ${later}`);
     expect(refusal()).toContain(
-      `recorded by a later Quorum Lab (trace version ${later}; this one reads ${SCHEMA_VERSION}). Update Quorum Lab`,
+      `recorded by a later version of Quorum Lab (trace version ${later}; this one reads up to ${SCHEMA_VERSION}). Update Quorum Lab`,
     );
   });
 
-  it('one that was cut short, at whatever page', async () => {
+  it('a trace truncated at any page', async () => {
     await recordSample();
     const whole = readFileSync(file);
     expect(whole.length / PAGE_BYTES).toBeGreaterThan(40);
     for (let bytes = whole.length - PAGE_BYTES; bytes > 0; bytes -= PAGE_BYTES) {
       truncateSync(file, bytes);
       expect(refusal()).toBe(
-        `${file} is cut short: it has ${bytes} of ${whole.length} bytes. Copy it again from where it came.`,
+        `${file} is incomplete: it has ${bytes} of ${whole.length} bytes. Copy it again from its source.`,
       );
     }
     writeFileSync(file, whole.subarray(0, whole.length - 1));
-    expect(refusal()).toMatch(/run\.qlab is cut short/);
+    expect(refusal()).toMatch(/run\.qlab is incomplete/);
     writeFileSync(file, whole.subarray(0, 50));
-    expect(refusal()).toMatch(/run\.qlab is (cut short|damaged|not a trace)/);
+    expect(refusal()).toMatch(/run\.qlab is (incomplete|damaged|not a trace)/);
   });
 
-  it('one whose tables are not those of a trace', async () => {
+  it('a trace with a missing table', async () => {
     await tamper('DROP TABLE message');
-    expect(refusal()).toMatch(/run\.qlab is damaged: its tables are not those of a trace\. Copy it again/);
+    expect(refusal()).toMatch(
+      /run\.qlab is damaged: its tables do not match the trace schema\. Copy it again/,
+    );
   });
 
   it.each([
@@ -122,12 +122,12 @@ describe('a file that is no trace is refused with its name and a remedy:', () =>
     'CREATE VIRTUAL TABLE extra USING fts5 (text)',
     'DELETE FROM run',
     "UPDATE run SET run_id = '../../elsewhere'",
-  ])('one in which something lies in wait (%s)', async (sql) => {
+  ])('a trace that was tampered with (%s)', async (sql) => {
     await tamper(sql);
     expect(refusal()).toMatch(/run\.qlab is damaged: .*\. Copy it again/);
   });
 
-  it('one with garbage for pages', async () => {
+  it('a trace with corrupt pages', async () => {
     await recordSample();
     const bytes = readFileSync(file);
     bytes.fill(0x5a, 100);
@@ -135,7 +135,7 @@ describe('a file that is no trace is refused with its name and a remedy:', () =>
     expect(refusal()).toMatch(/run\.qlab is damaged: .*\. Copy it again/);
   });
 
-  it('one whose journal names other files, which would be removed', async () => {
+  it('a trace whose journal names other files, which SQLite would delete', async () => {
     await recordSample();
     writeFileSync(
       `${file}-journal`,
@@ -144,7 +144,7 @@ describe('a file that is no trace is refused with its name and a remedy:', () =>
     expect(refusal()).toMatch(/run\.qlab-journal names other files, .*\. Remove it/);
   });
 
-  it('and nothing is left beside it', () => {
+  it('and no files are left next to it', () => {
     writeFileSync(file, 'x'.repeat(1_000));
     refusal();
     expect(readdirSync(folder)).toEqual(['run.qlab']);
@@ -152,7 +152,7 @@ describe('a file that is no trace is refused with its name and a remedy:', () =>
 });
 
 describe('a trace', () => {
-  it('that was cut at whatever page, and whose head hides it, shows what is left or is refused', async () => {
+  it('that is truncated at any page, with a matching header, returns the remaining data or is rejected', async () => {
     await recordSample();
     const whole = readFileSync(file);
     const questions = (trace: OpenTrace): (() => unknown)[] => [
@@ -184,7 +184,7 @@ describe('a trace', () => {
     expect(answered).toBeGreaterThan(0);
   });
 
-  it('with a value that no recorder writes is refused, also where a page of its table is damaged', async () => {
+  it('with an oversized value is rejected, even if a page of that table is damaged', async () => {
     await tamper('UPDATE event SET body = zeroblob(6 << 20) WHERE key = 1');
     const database = openDatabase(file, { readonly: true });
     const last = database
@@ -196,20 +196,20 @@ describe('a trace', () => {
     database.close();
     const bytes = readFileSync(file);
     writeFileSync(file, bytes.fill(0xff, (last - 1) * PAGE_BYTES, last * PAGE_BYTES));
-    expect(() => openTrace(file, { foreign: true })).toThrow(/a value of event\.body is 6 MiB long/);
+    expect(() => openTrace(file, { foreign: true })).toThrow(/a value in event\.body is too large \(6 MiB\)/);
   });
 
-  it('whose events are damaged answers with an error instead of a lie, and goes on answering', async () => {
+  it('with damaged events returns an error instead of a wrong result, and still answers other queries', async () => {
     await tamper(`UPDATE event SET body = '{"kind": broken' WHERE kind = 'commit'`);
     const trace = openTrace(file);
     expect(() => trace.query('stateAt', { atNs: 800e6 })).toThrow(
-      /run\.qlab cannot answer "stateAt": event n1\/1\/\d+ is damaged; copy/,
+      /The query "stateAt" failed on .*run\.qlab: event n1\/1\/\d+ is damaged; copy/,
     );
     expect(trace.query('info', {}).status).toBe('complete');
     trace.close();
   });
 
-  it('with a circle of causes ends the chain', async () => {
+  it('with a cycle of causes returns a finite chain', async () => {
     await tamper(`UPDATE event SET cause = 'lab/1/2' WHERE source = 'lab' AND seq = 1;
       UPDATE event SET cause = 'lab/1/1' WHERE source = 'lab' AND seq = 2`);
     const trace = openTrace(file);

@@ -44,9 +44,9 @@ function clock(stepMs: 0 | 5_000): void {
   vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += stepMs));
 }
 
-describe('a search for a text that is not through in good time', () => {
+describe('a text search that runs out of time', () => {
   it.each([false, true])(
-    'says where to go on, and comes to the same in the end (newest first: %s)',
+    'returns where to resume, and eventually gives the same result (newest first: %s)',
     (newestFirst) => {
       clock(0);
       const whole = trace.query('events', { ...ALL, limit: 50_000, filter, newestFirst });
@@ -68,7 +68,7 @@ describe('a search for a text that is not through in good time', () => {
     },
   );
 
-  it.each(['next', 'previous'] as const)('takes a step on from where it ended: %s', (direction) => {
+  it.each(['next', 'previous'] as const)('resumes a step from where it stopped: %s', (direction) => {
     clock(0);
     // Search for an operation at the far end of the trace. Only its own events contain its id.
     const { operations } = trace.query('operations', { ...ALL, limit: 5_000 });
@@ -90,8 +90,8 @@ describe('a search for a text that is not through in good time', () => {
   });
 });
 
-describe('a filter on the messages of a long stretch', () => {
-  it('gives those that were sent up to where its search ended', () => {
+describe('a message filter over a long time range', () => {
+  it('returns the messages sent before the point where the search stopped', () => {
     const asked = { ...ALL, toNs: trace.query('info', {}).durationNs + 1, limit: 50_000, heartbeats: true };
     clock(0);
     const whole = trace.query('messages', { ...asked, filter: { text: 'n3' } });

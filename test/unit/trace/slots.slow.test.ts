@@ -24,8 +24,8 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-describe('what slots tell of a busy window', () => {
-  it('of operations is how many there were, and how long they took within 2.2 %', () => {
+describe('the aggregates of a busy time range', () => {
+  it('give exact operation counts, and latencies within 2.2%', () => {
     const [widthNs, buckets] = [300 * MS, 27];
     const window = { fromNs: 0, toNs: widthNs * buckets };
     const { operations, total } = trace.query('operations', { ...window, limit: 50_000 });
@@ -51,7 +51,7 @@ describe('what slots tell of a busy window', () => {
     }
   });
 
-  it.each([0.5, 1, 10])('of commits is where each node came to, in buckets of %s ms', (widthMs) => {
+  it.each([0.5, 1, 10])('give each node’s commit index, in buckets of %s ms', (widthMs) => {
     const [widthNs, fromNs, buckets] = [widthMs * MS, 2_000.5 * MS, 1_000];
     const window = { fromNs, toNs: fromNs + widthNs * buckets };
     const ofKind = (kind: EventKind) =>

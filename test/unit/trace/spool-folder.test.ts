@@ -53,8 +53,8 @@ function everything(): { events: SpooledEvent[]; roundMax: number } {
   return { events, roundMax };
 }
 
-describe('the spools of a run that is over', () => {
-  it('are handed out in order of time, and of a node that was restarted often only a little is held at once', () => {
+describe('the spools of a finished run', () => {
+  it('are read in time order, without loading all incarnations of a node at once', () => {
     for (let restart = 0; restart < RESTARTS; restart++)
       for (const node of ['n1', 'n2']) writeSpool(node, restart + 1, restart * 1e6 + 1, EVENTS, 100);
     writeSpool('lab', 1, 0, RESTARTS, 1e6);
@@ -64,7 +64,7 @@ describe('the spools of a run that is over', () => {
     expect(roundMax).toBeLessThan(events.length / 2);
   });
 
-  it('are handed out to their end also where incarnations hold nothing, or came to the same moment', () => {
+  it('are read to the end even if incarnations are empty or share a timestamp', () => {
     for (const incarnation of [1, 2, 3, 10, 11]) writeSpool('n1', incarnation, 7, incarnation % 2, 1);
     writeSpool('n2', 1, 3, 5, 1);
     const { events } = everything();
@@ -78,8 +78,8 @@ describe('the spools of a run that is over', () => {
   });
 });
 
-describe('the spools of a run that goes on', () => {
-  it('are held back for a round by one who comes late too: an effect may be read before its cause', () => {
+describe('the spools of a live run', () => {
+  it('are held back for one round, even by a reader that starts late, because an effect may be read before its cause', () => {
     const writer = new SpoolWriter({
       folder,
       source: 'n1',
@@ -103,7 +103,7 @@ describe('the spools of a run that goes on', () => {
     writer.close();
   });
 
-  it('are let go of where a node has been started again: thousands of restarts leave one open file', () => {
+  it('are closed once their node has restarted, so that restarts do not accumulate open files', () => {
     const spools = new SpoolFolder(folder, new Map());
     const seen: string[] = [];
     const look = (): void => {
@@ -121,7 +121,7 @@ describe('the spools of a run that goes on', () => {
   });
 });
 
-describe('a spool in parts', () => {
+describe('a spool split into parts', () => {
   const PART_BYTES = 2_000;
 
   function writeParts(events: number): SpoolWriter {
@@ -142,7 +142,7 @@ describe('a spool in parts', () => {
   const parts = (): string[] => readdirSync(folder).sort(byPart);
   const gapsOf = (events: readonly SpooledEvent[]): number[] => events.map(({ missing }) => missing);
 
-  it('is read as one, and what was read may go while it is written on', () => {
+  it('is read as one stream, and consumed parts can be deleted while writing continues', () => {
     const writer = writeParts(200);
     const spools = new SpoolFolder(folder, new Map());
     const late = new SpoolFolder(folder, new Map());
@@ -170,7 +170,7 @@ describe('a spool in parts', () => {
     expect(parts().length).toBeLessThan(5);
   });
 
-  it('goes on for a recorder that takes over, and lacks its beginning for one who knows nothing of it', () => {
+  it('resumes for a recorder that takes over, but lacks its beginning for one without saved progress', () => {
     writeParts(200).close();
     const first = new SpoolFolder(folder, new Map());
     const { progress } = first.round(true);
@@ -187,7 +187,7 @@ describe('a spool in parts', () => {
     for (const open of [first, next, stranger]) open.close();
   });
 
-  it('is not read twice where the folder still lists a deleted part', () => {
+  it('is not read twice if the folder still lists a deleted part', () => {
     writeParts(200).close();
     const spools = new SpoolFolder(folder, new Map());
     spools.round(true);
@@ -200,7 +200,7 @@ describe('a spool in parts', () => {
     spools.close();
   });
 
-  it('is let go of later where another program holds a part of it', () => {
+  it('retries deleting a part that another program holds open', () => {
     writeParts(200).close();
     const spools = new SpoolFolder(folder, new Map());
     spools.round(true);
@@ -223,7 +223,7 @@ describe('a spool in parts', () => {
     spools.close();
   });
 
-  it('tells what is missing where a part is damaged', () => {
+  it('reports the missing events if a part is damaged', () => {
     writeParts(200).close();
     const second = path.join(folder, parts()[1] ?? '');
     truncateSync(second, statSync(second).size - 20);
