@@ -1,4 +1,4 @@
-/** What is wrong with the text of a scenario is said with file, line and column. */
+/** Checks that errors in a scenario are reported with file, line and column. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';

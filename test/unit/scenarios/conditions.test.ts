@@ -5,7 +5,7 @@ import { ConditionEvaluator } from '../../../src-main/scenarios/performing/condi
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { initialState } from '../../../src-main/trace/model/reducer.ts';
 
-/** A recording in which nodes stand for election, and which counts the events that it hands out. */
+/** A fake recording in which nodes start elections. It counts how many events it returns. */
 class Campaigns {
   readonly latest: ObservedSnapshot = { atNs: 0, state: initialState(['n1', 'n2']), notable: [] };
   leader = 'n1';

@@ -3,7 +3,7 @@ import { canAllPropose } from '../../../src-main/scenarios/performing/connected.
 import { initialState } from '../../../src-main/trace/model/reducer.ts';
 import type { NodeState } from '../../../src-main/trace/model/state.ts';
 
-/** Three nodes, of which the last ones are as told and the others propose. */
+/** Returns three nodes. The last ones have the given statuses, and the others are running proposers. */
 function proposersBut(...others: NodeState['status'][]): NodeState[] {
   const { nodes } = initialState(['n1', 'n2', 'n3']);
   return nodes.map((node, at) => {

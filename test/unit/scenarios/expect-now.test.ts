@@ -15,7 +15,7 @@ type Happened = 'acknowledged' | 'elected' | 'asked' | 'heartbeat';
 const SNAPSHOT_MS = 40;
 const BEHIND_MS_MAX = 60_000;
 
-/** A run of which everything is recorded, and shown so much later. */
+/** A fake run that records every event but reports it only after a fixed lag. */
 class LateRecording {
   readonly live = new LiveState();
   readonly #events: { readonly atMs: number; readonly what: Happened }[] = [];
@@ -30,7 +30,7 @@ class LateRecording {
     setTimeout(() => this.#events.push({ atMs, what }), atMs - this.#nowMs);
   }
 
-  /** What becomes of an expectation that is looked at from that moment on. */
+  /** Returns the result of an expectation that is evaluated starting at `atMs`. */
   async meet(expectation: Expectation, atMs: number): Promise<ExpectationResult> {
     const nowNs = (): number => this.#nowMs * 1e6;
     const cluster: Partial<ControllableCluster> = {
@@ -133,7 +133,7 @@ describe.each([0, 1_500])('what is expected of a stretch, recorded %d ms late,',
     });
   });
 
-  /** Nobody sees the leader lead: only its election is told. */
+  /** The snapshots never show a node as leader. Only the election events are reported. */
   function withElections(...atMs: readonly number[]): LateRecording {
     const run = new LateRecording(lagMs);
     for (const at of atMs) run.happens('elected', at);

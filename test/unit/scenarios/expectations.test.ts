@@ -16,7 +16,7 @@ it('memory is expected of every process of a run, at its highest', () => {
     measured: 'n2 held 749 MB',
   });
   expect(met(751, 120)).toMatchObject({ met: false, measured: 'n1 held 751 MB' });
-  // The simulation has none.
+  // A simulated run has no processes to measure.
   expect(met()).toMatchObject({ met: true });
   const { error } = expectationSchema.safeParse({ memoryUnder: '750' });
   expect(error?.issues[0]?.message).toBe('"750" is no size; write 500 MB or 2 GB');

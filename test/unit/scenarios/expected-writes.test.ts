@@ -10,7 +10,7 @@ import { recordSimulated } from '../../../src-main/scenarios/run-simulated.ts';
 import { readStoredScenario } from '../../../src-main/scenarios/scenario.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 
-/** Whether writesGoOn and writesStop are met with `for`, and then with `during`. */
+/** Returns whether writesGoOn and writesStop are met, first with `for` and then with `during`. */
 async function verdicts(readRatio: number): Promise<boolean[]> {
   const scenario = readStoredScenario(
     'writes.yaml',

@@ -1,4 +1,4 @@
-/** `lab fork` of a simulated run, as people type it. */
+/** Tests `quorum-lab fork` on a simulated run, through the command line. */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
@@ -103,7 +103,8 @@ describe('lab fork', () => {
     child.stderr.setEncoding('utf8').on('data', (text: string) => (said += text));
     const closed = once(child, 'close');
     try {
-      // Not just any new name: the command first tests the folder with a short-lived entry, before it handles Ctrl-C.
+      // Wait for this specific prefix: the command first probes the folder with a short-lived entry, before
+      // it handles Ctrl-C.
       const isWriting = () => traces().some((name) => name.startsWith('.quorum-lab-fork-'));
       await expect.poll(isWriting, { timeout: 30_000 }).toBe(true);
     } finally {

@@ -1,4 +1,7 @@
-/** A scenario that was run in virtual time, forked: the same up to the moment, and from there what is asked for. */
+/**
+ * Tests forks of a simulated scenario. A fork is identical up to the fork time, and applies the requested
+ * changes from then on.
+ */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -44,7 +47,7 @@ async function run(...forks: VirtualFork[]): Promise<TraceEvent[]> {
   return events;
 }
 const until = (events: readonly TraceEvent[], atNs: number) => events.filter((event) => event.atNs <= atNs);
-/** A fork leaves no mark of its own on these. */
+/** Returns the events of the nodes, which a fork without changes does not affect. */
 const ofNodes = (events: readonly TraceEvent[]) =>
   events.filter(({ source }) => source.startsWith('n')).map((event) => ({ ...event, cause: undefined }));
 const asked = (events: readonly TraceEvent[]) =>

@@ -3,7 +3,7 @@ import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.t
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 
-/** Longer than anybody lets a simulation run. */
+/** A scenario that is far too long to simulate to its end. */
 const TEXT = `format: quorum-lab/scenario
 version: 1
 title: Idle
@@ -17,7 +17,7 @@ it('a simulated run can be ended while nobody in it waits for anything', async (
   const ended = new AbortController();
   const plan = { scenario, nodes: ['n1', 'n2', 'n3'], seed: 1, signal: ended.signal };
   const run = new VirtualRun({ ...plan, options: resolveClusterSetup(scenario).options }, () => undefined);
-  // Comes to pass only if the simulation lets others work.
+  // This timer fires only if the simulation yields to the event loop.
   setTimeout(() => ended.abort(), 10);
   const { performed, reason } = await run.perform();
   expect(performed.interrupted).toBe(true);

@@ -12,7 +12,10 @@ const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const WINDOW = { fromNs: 0, toNs: 10_000 };
 const WIDTH = 1_000;
 
-/** Messages between any nodes at any times, some of no length, many at the same moment, some never delivered. */
+/**
+ * Generates messages between random nodes at random times. Some have zero latency, many share a timestamp,
+ * and some are never delivered.
+ */
 const traffic = fc
   .array(
     fc.record({

@@ -1,4 +1,7 @@
-/** What the Timeline puts on its canvas: forms and colours that no data structure tells. */
+/**
+ * Tests the shapes and colours that the Timeline draws on its canvas, which cannot be checked through its
+ * data structures.
+ */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { FaultRow, LaneSegment, LeaderlessRow, MessageRow } from '../../../src-main/api/index.ts';
 import { createTimeAxis } from '../../../src-renderer/drawing/axis.ts';
@@ -29,7 +32,7 @@ import { election, fault, message, segment } from './timeline-rows.ts';
 
 const palette = makePalette({ colour, term: () => '#305070', curve: () => '#305070', rem: 16 });
 const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: ['n1', 'n2', 'n3'], faultRows: 1 });
-/** A pixel is a millisecond. */
+/** One pixel is one millisecond. */
 const axis = createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
 const [lane] = layout.lanes;
 if (!lane) throw new Error('there is no lane');
@@ -192,7 +195,7 @@ describe('the moment of the cursor', () => {
     drawRuler(context, layout, [{ x: 200, label: '0.2 s' }], palette);
     const [moment, label] = drawn.filter(({ call }) => call === 'fillText');
     expect(label?.args[0]).toBe('0.2 s');
-    // A text stands around its middle.
+    // Text is centred vertically on its y coordinate.
     for (const text of [moment, label]) expect(Number(text?.args[2]) + 6).toBeLessThan(layout.bookmarksPx);
   });
 });

@@ -40,7 +40,10 @@ describe('operations over time', () => {
     expect(series.p50[0]?.x).toBeCloseTo(0.025);
   });
 
-  /** Buckets of 50 ms for a client that is answered every `everyMs`, except during the outage. */
+  /**
+   * Builds the series from 50 ms buckets for a client that gets a reply every `everyMs`, except during the
+   * outage.
+   */
   function steady(everyMs: number, seconds: number, outageMs = { from: 0, to: 0 }) {
     const counts = new Array<number>(seconds * 20).fill(0);
     for (let ms = 0; ms < seconds * 1_000; ms += everyMs) {

@@ -1,4 +1,4 @@
-/** What the Timeline draws of the messages that pass a filter, and what it says of the others. */
+/** Tests which messages the Timeline draws under a filter, and how it reports those it omits. */
 import { describe, expect, it } from 'vitest';
 import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type { QueryResult, QueryParams } from '../../../src-main/api/index.ts';
@@ -20,7 +20,10 @@ const NOTHING = {
   marks: { marks: [] },
 };
 
-/** A message each tenth of a second of 100 s. Of a window no more than `limit` are given, and nothing that was sent `searchNs` after its beginning. */
+/**
+ * Loads the Timeline from a fake 100 s trace with one message every 100 ms. A query returns at most `limit`
+ * messages and searches only the first `searchNs` of its range.
+ */
 function look(limit: number, searchNs = Infinity): Promise<TimelineData> {
   const query = (name: string, params: object): Promise<unknown> => {
     if (name !== 'messages') return Promise.resolve(NOTHING[name as keyof typeof NOTHING]);

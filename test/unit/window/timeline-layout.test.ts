@@ -211,7 +211,7 @@ describe('spans', () => {
     expect(formatElectionBreakdown(election({ firstCommitMs: null, firstCommitNs: null }))).toBe(
       '486 ms = 231 detect + 255 campaign, no commit',
     );
-    // The leader committed long after, when a client came.
+    // The leader's first commit came much later, when a client sent a request.
     expect(formatElectionBreakdown(election({ firstCommitMs: null }))).toBe(
       '486 ms = 231 detect + 255 campaign, nothing to commit',
     );

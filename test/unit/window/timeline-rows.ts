@@ -1,4 +1,4 @@
-/** Rows of a trace for the timeline's tests, with everything that a test does not speak of filled in. */
+/** Builders of trace rows for the Timeline tests. Fields that a test does not set get default values. */
 import type {
   ElectionRow,
   FaultRow,
@@ -79,7 +79,9 @@ export function fault(given: Partial<FaultRow>): FaultRow {
   };
 }
 
-/** Buckets of 50 ms from the run's start, with so many acknowledged operations each. */
+/**
+ * Returns 50 ms buckets from the start of the run, with the given number of acknowledged operations in each.
+ */
 export function buckets(acknowledged: readonly number[], invoked = 4): OperationBucket[] {
   return acknowledged.map((count, position) => ({
     fromNs: position * 50e6,

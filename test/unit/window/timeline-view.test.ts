@@ -134,7 +134,7 @@ describe('a view of a run that is played', () => {
 });
 
 describe('the first view of a run', () => {
-  /** The recording had begun when the window opened it; it has come to the end of the run by now, and the cluster has stopped. */
+  /** Opens a run just after it starts, and shows the Timeline only after the run has ended. */
   async function ended(meanwhile: (viewpoint: ViewportController) => void): Promise<ViewportController> {
     const run = reactive({ runId: 'a', endNs: 0.4 * SECOND, live: true });
     const cursor = reactive({ atNs: run.endNs, atEdge: true, playing: false, toEdge: () => undefined });
@@ -174,7 +174,7 @@ describe('the view of a run that comes back on the screen', () => {
     expect(viewpoint?.view.value).toEqual(fitRun(200 * SECOND));
   });
 
-  /** Looked at live until 12 s; the recording has gone on to 35 s since. */
+  /** Follows a live run until 12 s, after which the recording advances to 35 s. */
   async function left() {
     const run = reactive({ runId: 'a', endNs: 12 * SECOND, live: true });
     const cursor = reactive({ atNs: run.endNs, atEdge: true, playing: false, toEdge: () => undefined });

@@ -19,7 +19,7 @@ it.each([
   [{ min: 3_000 }, true, /^An election timeout is from 10 to 600000 ms, the shorter one first\.$/],
   [{ max: Number.NaN }, true, /^An election timeout/],
   [{ heartbeat: 1_000 }, true, /^A heartbeat comes more often than followers time out\.$/],
-  // Nobody sees the timeout with which it is compared.
+  // Without a leader the election timeout is hidden, so the message must not refer to it.
   [{ heartbeat: 1_000 }, false, /^Heartbeats come every 1 to 999 ms\.$/],
 ])('says what is wrong with %j', (changed, isLed, problem) => {
   const said = validateTimers({ ...etcd, ...changed }, isLed);
