@@ -24,16 +24,16 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
     /bad\.yaml:\d+:\d+: "2" is no duration/,
   ],
   [
-    'a duration beyond every timer',
+    'a duration above the limit',
     shipped.replace('after: 2s', 'after: 600h'),
-    /bad\.yaml:\d+:\d+: "600h" is longer than 500h/,
+    /bad\.yaml:\d+:\d+: "600h" exceeds the limit of 500h/,
   ],
   [
     'a node that is not in the cluster',
     shipped.replace('kill: leader', 'kill: n7'),
     /no node n7 in a cluster of 5/,
   ],
-  ['a later version', shipped.replace('version: 1', 'version: 2'), /reads scenarios of version 1/],
+  ['a later version', shipped.replace('version: 1', 'version: 2'), /supports only version 1 scenarios/],
   [
     'a profile that is not shipped',
     shipped.replace('profile: raft-paper', 'profile: lightning'),
@@ -47,10 +47,10 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   [
     'lease reads without CheckQuorum',
     shipped.replace('profile: raft-paper', 'profile: raft-paper\n  options: { reads: lease }'),
-    /bad\.yaml:\d+:21: reads is lease, but checkQuorum is off.*Turn checkQuorum on.*cluster\.options\.reads/,
+    /bad\.yaml:\d+:21: reads is set to lease, but checkQuorum is off.*Turn checkQuorum on.*cluster\.options\.reads/,
   ],
   [
-    'one node alone, and no word which',
+    '"only" without a node',
     shipped.replace('kill: leader', 'put: { key: a, value: 1, only: true }'),
     /bad\.yaml:\d+:\d+: "only" needs the node that is meant: add node: n2 in steps\.0\.put\.only/,
   ],
@@ -60,19 +60,19 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
     /bad\.yaml:\d+:\d+: the last voter would be gone.* in steps\.0\.remove/,
   ],
   [
-    'a node both voter and learner',
+    'a node added as both a voter and a learner',
     shipped.replace('kill: leader', 'add: [{ node: n6, as: voter }, { node: n6, as: learner }]'),
     /bad\.yaml:\d+:\d+: two changes concern n6 in steps\.0\.add/,
   ],
   [
-    'a rate that no client keeps to',
+    'a rate without clients',
     shipped.replace('clients: 8', 'perSecond: 800'),
     /bad\.yaml:\d+:14: a rate needs clients that keep to it, .* in workload\.perSecond/,
   ],
-  ['no YAML', 'a: [1\n', /bad\.yaml:2:1: not valid YAML/],
-  ['nothing in it', '', /bad\.yaml:1:1: the file is empty/],
+  ['invalid YAML', 'a: [1\n', /bad\.yaml:2:1: invalid YAML/],
+  ['an empty file', '', /bad\.yaml:1:1: the file is empty/],
   [
-    'an alias of nothing',
+    'an alias without an anchor',
     shipped.replace('nodes: 5', 'nodes: *five'),
     /bad\.yaml:\d+:\d+: the alias \*five has no anchor/,
   ],
@@ -83,7 +83,7 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   ],
   ['a Markdown fence', `\n\`\`\`yaml\n${shipped}\`\`\`\n`, /bad\.yaml:2:1: this line of backticks/],
   ['a closing fence alone', 'a: 1\n```\n', /bad\.yaml:2:1: this line of backticks/],
-  ['bad YAML after a fence inside a text', 'a: |\n  ```\nb: [1\n', /bad\.yaml:4:1: not valid YAML/],
+  ['invalid YAML after a fence inside a string', 'a: |\n  ```\nb: [1\n', /bad\.yaml:4:1: invalid YAML/],
   [
     'too many repetitions',
     shipped.replace('kill: leader', 'repeat: { times: 10001, steps: [{ say: x }] }'),
@@ -106,11 +106,11 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   ],
 ];
 
-it.each(scenarios)('a scenario is refused for %s', (_what, text, sentence) => {
+it.each(scenarios)('rejects a scenario with %s', (_what, text, sentence) => {
   expect(() => parseScenario('bad.yaml', text)).toThrow(sentence);
 });
 
-it('a rate may wait for clients that a later step brings, also one in a block', () => {
+it('accepts a rate without clients if a later step adds them, even inside a block', () => {
   const idle = shipped.replace('clients: 8', 'perSecond: 800');
   const step = 'repeat: { times: 1, steps: [{ workload: { clients: 8 } }] }';
   expect(parseScenario('good.yaml', idle.replace('steps:\n', `steps:\n  - ${step}\n`)).steps).toHaveLength(

@@ -36,8 +36,8 @@ class Campaigns {
   }
 }
 
-describe('a condition that something has happened', () => {
-  it('looks at each event once, however often it is asked', () => {
+describe('a condition on past events', () => {
+  it('reads each event once, however often it is evaluated', () => {
     const run = new Campaigns();
     const condition: Condition = { kind: 'campaigns', node: 'n1' };
     for (let count = 0; count < 100; count++) {
@@ -49,14 +49,14 @@ describe('a condition that something has happened', () => {
     expect(run.handedOut).toBe(101);
   });
 
-  it('counts only what came since the position that it is asked for', () => {
+  it('considers only events after the given position', () => {
     const run = new Campaigns();
     const condition: Condition = { kind: 'campaigns' };
     run.stands('n1');
     expect([0, 1, 0].map((position) => run.holds(condition, position))).toEqual([true, false, true]);
   });
 
-  it('goes by the node that a name means now', () => {
+  it('uses the node that a target currently refers to', () => {
     const run = new Campaigns();
     const condition: Condition = { kind: 'campaigns', node: 'leader' };
     run.stands('n2');

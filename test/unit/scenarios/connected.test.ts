@@ -12,7 +12,7 @@ function proposersBut(...others: NodeState['status'][]): NodeState[] {
   });
 }
 
-it('takes a cluster for ready where all propose, but for those that a fork leaves down or paused', () => {
+it('treats a cluster as ready if all nodes can propose, except those that a fork leaves down or paused', () => {
   expect(canAllPropose(proposersBut())).toBe(true);
   expect(canAllPropose(proposersBut('killed'))).toBe(true);
   expect(canAllPropose(proposersBut('paused'))).toBe(true);

@@ -77,8 +77,8 @@ class LateRecording {
   }
 }
 
-describe.each([0, 1_500])('what is expected of a stretch, recorded %d ms late,', (lagMs) => {
-  it('counts operations that were acknowledged in it, and no others', async () => {
+describe.each([0, 1_500])('an expectation over a time range, with the recording %d ms behind,', (lagMs) => {
+  it('counts only the operations acknowledged within the range', async () => {
     const run = new LateRecording(lagMs);
     for (let atMs = 5; atMs < 1_000; atMs += 10) run.happens('acknowledged', atMs);
     for (let atMs = 1_105; atMs < 2_000; atMs += 100) run.happens('acknowledged', atMs);
@@ -88,21 +88,21 @@ describe.each([0, 1_500])('what is expected of a stretch, recorded %d ms late,',
     expect({ met, measured }).toEqual({ met: true, measured: '9 acknowledged' });
   });
 
-  it('finds that operations stopped when it began', async () => {
+  it('detects that operations stopped at the start of the range', async () => {
     const run = new LateRecording(lagMs);
     for (let atMs = 5; atMs < 1_000; atMs += 10) run.happens('acknowledged', atMs);
     const { met, measured } = await run.meet({ writesStop: { for: 1_000, after: 0 } }, 1_000);
     expect({ met, measured }).toEqual({ met: true, measured: '0 acknowledged' });
   });
 
-  it('finds that operations went on until it ended', async () => {
+  it('detects that operations continued until the end of the range', async () => {
     const run = new LateRecording(lagMs);
     run.happens('acknowledged', 1_950);
     const { met, measured } = await run.meet({ writesStop: { for: 1_000, after: 0 } }, 1_000);
     expect({ met, measured }).toEqual({ met: false, measured: '1 acknowledged' });
   });
 
-  it('knows of an election in it, and not of those before and after', async () => {
+  it('detects an election within the range, and ignores those before and after', async () => {
     const calm = new LateRecording(lagMs);
     calm.happens('elected', 990);
     calm.happens('elected', 2_200);
@@ -115,16 +115,16 @@ describe.each([0, 1_500])('what is expected of a stretch, recorded %d ms late,',
     });
   });
 
-  it('knows whether somebody was elected in time', async () => {
+  it('detects whether a leader was elected in time', async () => {
     const { met, measured } = await withElections(950, 1_400).meet({ leaderWithin: 500 }, 1_000);
     expect({ met, measured }).toEqual({ met: true, measured: expect.stringMatching(/^n2 after 4\d\d ms$/) });
     expect(await withElections(950, 1_600).meet({ leaderWithin: 500 }, 1_000)).toMatchObject({
       met: false,
-      measured: 'nobody leads',
+      measured: 'no leader',
     });
   });
 
-  it('knows whether somebody was elected where nobody may be', async () => {
+  it('detects whether a leader was elected while none was expected', async () => {
     const expectation: Expectation = { noLeader: { for: 500, among: undefined } };
     expect(await withElections(950, 1_600).meet(expectation, 1_000)).toMatchObject({ met: true });
     expect(await withElections(1_450).meet(expectation, 1_000)).toMatchObject({
@@ -149,8 +149,8 @@ it.each<Expectation>([
   { noLeader: { for: 1_000, among: undefined } },
   { leaderWithin: 1_000 },
   { commitWithin: 1_000 },
-])('a recording that never catches up leaves nobody waiting, and nobody can say: %j', async (expectation) => {
+])('times out with an unknown result if the recording never catches up: %j', async (expectation) => {
   const { met, measured } = await new LateRecording(Infinity).meet(expectation, 1_000);
   expect(met).toBe(false);
-  expect(measured).toBe('nobody can say: the recording is more than 60 s behind the run');
+  expect(measured).toBe('unknown: the recording is more than 60 s behind the run');
 });

@@ -4,14 +4,14 @@ import { expectationSchema } from '../../../src-main/scenarios/language/expectat
 
 const MB = 1e6;
 
-it('memory is expected of every process of a run, at its highest', () => {
+it('memoryUnder applies to the peak memory of every process', () => {
   const expectation = expectationSchema.parse({ memoryUnder: '750 MB' });
   const held = (...most: number[]) =>
     most.map((mb, at) => ({ process: `n${at + 1}`, firstBytes: MB, maxBytes: mb * MB, lastBytes: MB }));
   const met = (...most: number[]) =>
     evaluateExpectation(expectation, { memory: held(...most) } as unknown as RunOutcome);
   expect(met(120, 749)).toEqual({
-    text: 'no process holds 750 MB of memory',
+    text: 'every process uses less than 750 MB of memory',
     met: true,
     measured: 'n2 held 749 MB',
   });
@@ -19,10 +19,10 @@ it('memory is expected of every process of a run, at its highest', () => {
   // A simulated run has no processes to measure.
   expect(met()).toMatchObject({ met: true });
   const { error } = expectationSchema.safeParse({ memoryUnder: '750' });
-  expect(error?.issues[0]?.message).toBe('"750" is no size; write 500 MB or 2 GB');
+  expect(error?.issues[0]?.message).toBe('"750" is not a valid size; use a value such as 500 MB or 2 GB');
 });
 
-it('ballots outbid are counted over all proposers', () => {
+it('ballotsOutbid counts the preempted ballots of all proposers', () => {
   const expectation = expectationSchema.parse({ ballotsOutbid: { atLeast: 5 } });
   const ballots = (...outbid: number[]) =>
     outbid.map((one, at) => ({ node: `n${at + 1}`, chosen: 1, outbid: one }));

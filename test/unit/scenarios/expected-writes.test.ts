@@ -53,6 +53,6 @@ it('does not count reads as writes, with for or with during', async () => {
   expect(await verdicts(1)).toEqual([false, true, false, true]);
 });
 
-it('counts the writes among reads, with for and with during', async () => {
+it('counts the writes of a mixed workload, with for and with during', async () => {
   expect(await verdicts(0.5)).toEqual([true, false, true, false]);
 });

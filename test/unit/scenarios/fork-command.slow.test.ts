@@ -56,8 +56,8 @@ function fork(...more: string[]): Promise<{ code: number; stdout: string; stderr
 
 const traces = () => readdirSync(folder).filter((name) => name !== 'home');
 
-describe('lab fork', () => {
-  it('puts the new trace in the place of an older one, and only when it is whole', async () => {
+describe('quorum-lab fork', () => {
+  it('replaces an existing trace only when the new one is complete', async () => {
     const older = readFileSync(second);
     const refused = await fork('--trace', second, '--option', 'clientSessions=false');
     expect(refused.stderr).toContain('The option clientSessions cannot change in flight');
@@ -76,7 +76,7 @@ describe('lab fork', () => {
   }, 60_000);
 
   it.each(['simulation', 'process'])(
-    'leaves no run behind when it is refused: %s',
+    'leaves no run behind if the fork is rejected: %s',
     async (engine) => {
       const { code, stderr } = await fork('--engine', engine, '--option', 'electionTimeoutMs.min=9000');
       expect(stderr).toContain('electionTimeoutMs');
@@ -86,15 +86,15 @@ describe('lab fork', () => {
     60_000,
   );
 
-  it('never writes over the run that is forked', async () => {
+  it('never overwrites the run being forked', async () => {
     const before = readFileSync(first);
     const { code, stderr } = await fork('--trace', first);
-    expect(stderr).toContain('first.qlab is the run that is forked, and stays as it is');
+    expect(stderr).toContain('first.qlab is the run being forked and cannot be overwritten');
     expect(code).toBe(2);
     expect(readFileSync(first).equals(before)).toBe(true);
   }, 60_000);
 
-  it('leaves nothing when it is interrupted', async (context) => {
+  it('leaves no files behind when interrupted', async (context) => {
     if (process.platform === 'win32') context.skip('Windows cannot send SIGINT to a single process');
     const long = path.join(folder, 'home', 'long.json');
     writeFileSync(long, idleScenario('For an hour', { clients: 8 }, 3_600_000));
@@ -111,7 +111,7 @@ describe('lab fork', () => {
       child.kill('SIGINT');
     }
     expect((await closed)[0]).toBe(1);
-    expect(said).toContain('The fork was interrupted; nothing of it is left.');
+    expect(said).toContain('The fork was interrupted. Nothing was saved.');
     expect(traces()).toEqual(['first.qlab', 'second.qlab']);
   }, 60_000);
 });

@@ -56,7 +56,7 @@ const asked = (events: readonly TraceEvent[]) =>
   );
 
 describe('a simulated scenario', () => {
-  it('goes on as it did with other timers, from the moment on', async () => {
+  it('continues with the same steps but different timers after the fork time', async () => {
     const atNs = 1.8 * SECOND;
     const [before, after] = [await run(), await run(fork(atNs, { options: { heartbeatMs: 20 } }))];
     expect(until(after, atNs)).toEqual(until(before, atNs));
@@ -64,7 +64,7 @@ describe('a simulated scenario', () => {
     expect(asked(after)).toEqual(['workload', 'kill', 'fork', 'set-options', 'restart', 'heal', 'end']);
   });
 
-  it('goes on with other steps, and with other luck, and can be forked again', async () => {
+  it('continues with different steps or a different seed, and can be forked again', async () => {
     const instead = fork(0.9 * SECOND, {
       scenario: text('  - pause: follower\n    for: 500ms\n  - after: 1s\n    heal: all\n'),
     });
@@ -77,19 +77,19 @@ describe('a simulated scenario', () => {
     expect(ofNodes(twice)).not.toEqual(ofNodes(once));
   });
 
-  it('is not forked where it was over, nor with what cannot change in flight', async () => {
-    await expect(run(fork(60 * SECOND))).rejects.toThrow(/^The scenario was over at \d\.\d+ s\. Fork/);
+  it('cannot be forked after its end, or with an option that cannot change while running', async () => {
+    await expect(run(fork(60 * SECOND))).rejects.toThrow(/^The scenario finished at \d\.\d+ s\. Fork/);
     const flawed = fork(SECOND, { options: { clientSessions: false } });
     await expect(run(flawed)).rejects.toThrow('The option clientSessions cannot change in flight');
   });
 });
 
-describe('its trace', () => {
+describe('the trace of a simulated scenario', () => {
   let folder: string;
   beforeEach(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-fork-'))));
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('holds all that the fork takes, and so does that of the fork', async () => {
+  it('contains everything needed to fork it, and so does the trace of the fork', async () => {
     const plan = { title: 'A leader dies', profile: 'raft-paper', options, nodes: 3, seed: 5 };
     const header = createRunHeader({ ...plan, scenario: first });
     const traceFile = path.join(folder, 'first.qlab');
@@ -116,17 +116,17 @@ describe('its trace', () => {
   }, 60_000);
 });
 
-describe('the page on forks', () => {
+describe('the manual page on forks', () => {
   const page = readFileSync(path.resolve(import.meta.dirname, '../../../resources/docs/fork.md'), 'utf8');
   const example = (language: string) => page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
 
-  it('shows actions and a scenario that a fork takes', () => {
+  it('has valid examples of actions and of a scenario', () => {
     expect(readActions(example('json')).map(({ kind }) => kind)).toEqual(['fault']);
     expect(parseScenario('fork.md', example('yaml')).steps).toHaveLength(3);
   });
 });
 
-it('a run of processes is not replayed', () => {
+it('does not replay a run on real processes', () => {
   const info = { title: 'A run', profile: 'raft-paper', scenario: first } as Parameters<
     typeof readReplaySource
   >[0];

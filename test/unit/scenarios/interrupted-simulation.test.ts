@@ -12,7 +12,7 @@ steps:
   - { after: 20h, end: run }
 `;
 
-it('a simulated run can be ended while nobody in it waits for anything', async () => {
+it('a simulated run can be interrupted while it is idle', async () => {
   const scenario = parseScenario('idle.yaml', TEXT);
   const ended = new AbortController();
   const plan = { scenario, nodes: ['n1', 'n2', 'n3'], seed: 1, signal: ended.signal };

@@ -45,7 +45,7 @@ const clocksOf = (messages: readonly MessageRow[]) =>
   computeLogicalClocks({ nodes: NODES, messages, segments: [], window: WINDOW });
 
 describe('the causal order', () => {
-  it('puts every receipt at least one column to the right of its sending', () => {
+  it('puts every delivery at least one column to the right of its send', () => {
     fc.assert(
       fc.property(traffic, (messages) => {
         const { sent, ended } = clocksOf(messages);
@@ -57,7 +57,7 @@ describe('the causal order', () => {
     );
   });
 
-  it('keeps the order of what a node did, and its moments apart', () => {
+  it('preserves the order of each node’s events, with different times in different columns', () => {
     fc.assert(
       fc.property(traffic, (messages) => {
         const { sent, ended } = clocksOf(messages);
@@ -78,7 +78,7 @@ describe('the causal order', () => {
     );
   });
 
-  it('reads the same from moments to places and from places to moments, on every lane and beside them', () => {
+  it('round-trips between time and position, both on a lane and outside the lanes', () => {
     fc.assert(
       fc.property(traffic, fc.nat(10_000), (messages, atNs) => {
         const axis = createCausalAxis(clocksOf(messages), WINDOW, WIDTH);
@@ -90,7 +90,7 @@ describe('the causal order', () => {
     );
   });
 
-  it('puts what is concurrent into one column, and an answer behind its question', () => {
+  it('puts concurrent events in the same column, and a reply after its request', () => {
     const { sent, ended } = clocksOf([
       message({ id: 'ask', from: 'n1', to: 'n2', sentNs: 100, deliveredNs: 900 }),
       message({ id: 'other', from: 'n4', to: 'n5', sentNs: 800, deliveredNs: 5_000 }),
@@ -102,7 +102,7 @@ describe('the causal order', () => {
     expect(ended.get('answer')).toBe((sent.get('answer') ?? 0) + 1);
   });
 
-  it('gives a change of role a column of its own', () => {
+  it('gives a role change its own column', () => {
     const clocks = computeLogicalClocks({
       nodes: NODES,
       messages: [message({ id: 'ask', from: 'n1', to: 'n2', sentNs: 500, deliveredNs: 900 })],
@@ -113,7 +113,7 @@ describe('the causal order', () => {
     expect(clocks.ended.get('ask')).toBe(4);
   });
 
-  it('counts steps before and after the cursor on its ruler', () => {
+  it('labels its ruler with steps before and after the cursor', () => {
     const chain = Array.from({ length: 20 }, (_, at) =>
       message({
         id: `m${at}`,

@@ -35,7 +35,7 @@ const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: ['n1', 'n2
 /** One pixel is one millisecond. */
 const axis = createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
 const [lane] = layout.lanes;
-if (!lane) throw new Error('there is no lane');
+if (!lane) throw new Error('the layout has no lane');
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -48,7 +48,7 @@ function drawnLane(given: Partial<LaneSegment>): DrawnCall[] {
 }
 
 describe('the lane of a process', () => {
-  it('that is dead has no bar but a dotted line behind a cross and a word', () => {
+  it('has a cross, a label and a dotted line instead of a bar if the process is down', () => {
     const drawn = drawnLane({ status: 'killed' });
     expect(drawn.some(({ call }) => call === 'fillRect' || call === 'fill')).toBe(false);
     const [line, cross] = drawn.filter(({ call }) => call === 'stroke');
@@ -57,7 +57,7 @@ describe('the lane of a process', () => {
     expect(drawn.find(({ call }) => call === 'fillText')?.args[0]).toBe('killed');
   });
 
-  it('that is paused is barred from end to end and framed', () => {
+  it('is striped from end to end and outlined if the process is paused', () => {
     const drawn = drawnLane({ status: 'paused' });
     const bars = drawn.filter(({ call, fillStyle }) => call === 'fillRect' && fillStyle === colour.down);
     expect(bars.length).toBeGreaterThan(30);
@@ -85,7 +85,7 @@ describe('arrows', () => {
     expect(strokes(given)[0]?.strokeStyle).toBe(colour[name]);
   });
 
-  it('that were refused are dashed in the colour of their type', () => {
+  it('of rejections are dashed, in the colour of their type', () => {
     expect(strokes({ type: 'RequestVoteReply', granted: false })[0]).toMatchObject({
       strokeStyle: colour.ok,
       dash: [3, 3],
@@ -94,7 +94,7 @@ describe('arrows', () => {
 });
 
 describe('the strip under a lane', () => {
-  it('is filled where the commit index of that node rose, pale where only its log grew, and empty elsewhere', () => {
+  it('is solid where the node’s commit index advanced, pale where only its log grew, and empty elsewhere', () => {
     let pixels: { width: number; data: Uint8ClampedArray } | undefined;
     class Image {
       readonly width: number;
@@ -133,7 +133,7 @@ describe('the strip under a lane', () => {
 describe('a fault', () => {
   const cut: FaultRow = fault({ type: 'pause', targets: ['n1'], fromNs: 2e8, toNs: 7e8 });
 
-  it('is a band above the lanes for as long as it lasted, with its name', () => {
+  it('is a labelled band above the lanes that spans its duration', () => {
     const { context, drawn } = recordedCanvas();
     drawFaults(context, [{ item: cut, row: 0 }], layout, axis, palette);
     const [band] = drawn.filter(({ call }) => call === 'fillRect');
@@ -142,7 +142,7 @@ describe('a fault', () => {
     expect(String(drawn.find(({ call }) => call === 'fillText')?.args[0])).toMatch(/n1/);
   });
 
-  it('tints the lane of its node and no other', () => {
+  it('tints only the lane of its node', () => {
     const { context, drawn } = recordedCanvas();
     expect(drawFaultShade(context, [cut], layout, axis, 1e9, palette)).toBe(1);
     expect(drawn.find(({ call }) => call === 'fillRect')).toMatchObject({
@@ -152,8 +152,8 @@ describe('a fault', () => {
   });
 });
 
-describe('a name above the lanes', () => {
-  it('means what it names when it is pressed, and leads to the beginning of that', () => {
+describe('a label above the lanes', () => {
+  it('selects its item when clicked, and moves the cursor to the start of that item', () => {
     const vote = election({ number: 3, startedNs: 1e8, electedNs: 1.01e8, firstCommitNs: 1.02e8 });
     const stretch: LeaderlessRow = {
       ...{ leader: 'n4', fromNs: 6e8, toNs: 6.01e8 },
@@ -186,8 +186,8 @@ describe('a name above the lanes', () => {
   });
 });
 
-describe('the moment of the cursor', () => {
-  it('and those of the ruler stand above the flags of bookmarks', () => {
+describe('the timestamp of the cursor', () => {
+  it('is drawn above the bookmark flags, as are the ruler labels', () => {
     const { context, drawn } = recordedCanvas();
     drawCursor(context, layout, axis, { atNs: 5e8, text: '0.500 s', ticks: [] }, palette);
     const flag = drawn.find(({ call }) => call === 'roundRect')?.args.map(Number) ?? [];

@@ -15,8 +15,8 @@ import { locateLatencySample } from '../../../src-renderer/features/latency/late
 import { renderLatencyChart } from '../../../src-renderer/features/report/latency-chart.ts';
 import { buckets, election, fault } from './timeline-rows.ts';
 
-describe('figures of a run', () => {
-  it('take the median over the stretches without a leader that are over', () => {
+describe('the election metrics of a run', () => {
+  it('use the median of the leaderless periods that have ended', () => {
     const stretch = (ms: number | null): LeaderlessRow => ({
       ...{ leader: 'n1', fromNs: 1e9, toNs: ms === null ? null : 1e9 + ms * 1e6 },
       ...{ endedBy: ms === null ? null : 'commit', election: null },
@@ -26,14 +26,14 @@ describe('figures of a run', () => {
     expect(figures).toEqual({ elections: 2, medianLeaderlessMs: 215, downtimeMaxMs: 700, splitVotes: 1 });
   });
 
-  it('are empty, not zero, without elections', () => {
+  it('are null, not zero, if there was no election', () => {
     expect(summarizeElections([], [])).toMatchObject({ medianLeaderlessMs: null, downtimeMaxMs: null });
     expect(median([])).toBeNull();
   });
 });
 
 describe('operations over time', () => {
-  it('count per second and place each value in the middle of its bucket', () => {
+  it('are counted per second, with each value at the midpoint of its bucket', () => {
     const series = buildOperationSeries(buckets([5, 0, 10]), 150e6);
     expect(series.perSecond.map(({ y }) => y)).toEqual([100, 0, 200]);
     expect(series.p50.map(({ y }) => y)).toEqual([2, 2]);
@@ -54,7 +54,7 @@ describe('operations over time', () => {
   }
 
   it.each([2_000, 200, 100, 93, 33, 7, 1])(
-    'show a steady load of one per %d ms as a level line',
+    'show a steady load of one operation per %d ms as a flat line',
     (everyMs) => {
       const { perSecond, intervals, p50 } = steady(everyMs, 90);
       expect(intervals.length).toBeGreaterThanOrEqual(8);
@@ -63,14 +63,14 @@ describe('operations over time', () => {
     },
   );
 
-  it('still show an outage, as no throughput and as one break in the latency line', () => {
+  it('still show an outage, as zero throughput and a single gap in the latency line', () => {
     const { perSecond, p99 } = steady(100, 12, { from: 5_400, to: 7_200 });
     expect(perSecond.filter(({ y }) => y === 0).map(({ x }) => Math.floor(x))).toEqual(new Array(20).fill(6));
     expect(p99.filter(({ y }) => y === null)).toHaveLength(1);
     expect(p99.filter(({ y }) => y !== null)).toHaveLength(102);
   });
 
-  it('draw a bucket without neighbours as a dot, also in the report', () => {
+  it('draw an isolated bucket as a dot, in the report too', () => {
     const sparse = buckets([1, 1, 1, 0, 0, 0, 0, 0, 1]);
     const { p50 } = buildOperationSeries(sparse, 410e6);
     expect(p50.map((_, at) => isIsolatedPoint(p50, at))).toEqual([false, false, false, false, true]);
@@ -78,20 +78,20 @@ describe('operations over time', () => {
     expect(chart?.text.match(/<circle/g)).toHaveLength(2);
   });
 
-  it('count the last bucket as far as the recording goes, and not at all when it has hardly begun', () => {
+  it('scale the last bucket to its recorded part, and omit it if that part is very short', () => {
     expect(buildOperationSeries(buckets([5, 4]), 90e6).perSecond[1]?.y).toBeCloseTo(100);
     expect(buildOperationSeries(buckets([5, 4]), 60e6).perSecond).toHaveLength(1);
   });
 
-  it('stand on a logarithmic axis of whole decades', () => {
+  it('use a logarithmic axis of whole decades', () => {
     expect(decadeRange([1.5, null, 14])).toEqual({ min: 1, max: 100 });
     expect(decadeRange([3, 4])).toEqual({ min: 1, max: 10 });
     expect(decadeRange([null])).toEqual({ min: 0.1, max: 100 });
   });
 });
 
-describe('a value of a distribution', () => {
-  it('leads to the stretch without a leader that lasted so long, with or without an election', () => {
+describe('a value in a distribution', () => {
+  it('links to the leaderless period of that length, with or without an election', () => {
     const elections = [election({ number: 2, startedNs: 5e9 })];
     const ended = { leader: 'n1', fromNs: 5e9, toNs: 5.4e9, endedBy: 'commit', election: 2 } as const;
     const quiet = { leader: 'n2', fromNs: 9e9, toNs: 9.06e9, endedBy: 'quorum', election: null } as const;
@@ -101,25 +101,25 @@ describe('a value of a distribution', () => {
   });
 });
 
-describe('comma-separated values', () => {
-  it('quote what would break them', () => {
+describe('CSV output', () => {
+  it('quotes fields that contain commas or quotation marks', () => {
     expect(formatCsvRow(['x,y', null])).toBe('"x,y",\r\n');
     expect(formatCsvRow(['say "hi"'])).toBe('"say ""hi"""\r\n');
   });
 
-  it('hold no formula, whatever a run is called', () => {
+  it('escapes text that a spreadsheet would treat as a formula', () => {
     expect(formatCsvRow(['=1+2', -3])).toBe("'=1+2,-3\r\n");
     expect(formatCsvRow(['@x', '+1', '-', '=\n1', '\tx'])).toBe("'@x,'+1,-,\"'=\n1\",'\tx\r\n");
   });
 
-  it('begin with a mark where a spreadsheet would take their letters for others', () => {
+  it('starts with a byte order mark if it contains non-ASCII text', () => {
     expect(addBomIfNeeded('a,b\r\n')).toBe('a,b\r\n');
     expect(addBomIfNeeded('é,b\r\n')).toBe('\ufeffé,b\r\n');
   });
 });
 
 describe('a selected election or fault', () => {
-  it('is found by its own name and by the event that a step led to', () => {
+  it('is found by its own id or by the id of its event', () => {
     const elections = [election({ number: 1, event: 'n1/1/4' }), election({ number: 2, event: 'n3/1/99' })];
     expect(findElection(elections, '2')).toBe(elections[1]);
     expect(findElection(elections, 'n1/1/4')).toBe(elections[0]);

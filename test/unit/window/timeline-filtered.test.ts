@@ -52,8 +52,8 @@ function look(limit: number, searchNs = Infinity): Promise<TimelineData> {
   });
 }
 
-describe('messages that pass a filter', () => {
-  it('are drawn one by one, those beside the view too', async () => {
+describe('messages that match a filter', () => {
+  it('are drawn individually, including those just outside the view', async () => {
     const data = await look(1_000);
     expect(data.passing).toMatchObject({ total: 200, all: 5_000, drawn: 200 });
     expect(data.messages).toHaveLength(600);
@@ -61,14 +61,14 @@ describe('messages that pass a filter', () => {
     expect(describeOmittedMessages(data, view, 'time', RAFT_VOCABULARY)).toBeNull();
   });
 
-  it('are thinned where they are too many, and it is said how many are drawn', async () => {
+  it('are sampled if there are too many, with a note of how many are drawn', async () => {
     const data = await look(50);
     expect(describeOmittedMessages(data, view, 'time', RAFT_VOCABULARY)).toBe(
-      '50 of 200 arrows drawn; zoom in for each',
+      '50 of 200 arrows drawn; zoom in to see all',
     );
   });
 
-  it('are looked for in the view first, and it is said where the search ended', async () => {
+  it('are searched for in the view first, with a note of where the search stopped', async () => {
     const data = await look(1_000, 15 * SECOND);
     expect(data.messages).toHaveLength(150);
     expect(describeOmittedMessages(data, view, 'time', RAFT_VOCABULARY)).toBe(

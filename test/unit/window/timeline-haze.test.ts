@@ -17,15 +17,15 @@ const cellsOf = (haze: LinkTrafficCounts[], of: string) =>
     .groups.filter((group) => group.class === of)
     .flatMap(({ columns, gaps, level }) => [...columns].map((column, at) => [column, gaps[at], level]));
 
-describe('the density of messages', () => {
-  it('fills every gap that a message crosses, in its column', () => {
+describe('the message heat map', () => {
+  it('fills every gap between lanes that a message crosses, in its column', () => {
     expect(cellsOf([link({ from: 'n4', to: 'n2', counts: [-3, 1] })], 'entries')).toEqual([
       [3, 1, 5],
       [3, 2, 5],
     ]);
   });
 
-  it('is the denser the more went over a gap, on a logarithmic scale of five', () => {
+  it('shows the traffic across a gap in five logarithmic levels', () => {
     const cells = cellsOf([link({ counts: [1, 30, 1_000] })], 'entries');
     const levels = new Map(cells.map(([column, , level]) => [column, level]));
     expect(levels.get(2)).toBe(5);
@@ -33,21 +33,21 @@ describe('the density of messages', () => {
     expect(levels.get(0)).toBe(1);
   });
 
-  it('tells classes apart, and marks what was lost beside the lane that it never reached', () => {
+  it('separates message classes, and marks a lost message next to the lane of its receiver', () => {
     const haze = [link({}), link({ class: 'elections', from: 'n1', to: 'n3', lost: [0] })];
     expect(cellsOf(haze, 'entries')).toHaveLength(1);
     expect(cellsOf(haze, 'elections')).toHaveLength(2);
     expect(cellsOf(haze, 'lost').map(([column, gap]) => [column, gap])).toEqual([[0, 1]]);
   });
 
-  it('is empty for a cluster of one and for links to nodes without a lane', () => {
+  it('is empty for a single-node cluster and for links to nodes without a lane', () => {
     expect(buildMessageHeatMap({ haze: [link({})] }, ['n1'], WINDOW).groups).toEqual([]);
     expect(cellsOf([link({ to: 'n9' })], 'entries')).toEqual([]);
   });
 });
 
 describe('lanes of a long run', () => {
-  it('draw no more bars than there are pixels, and of those in one pixel the most telling', () => {
+  it('draw at most one bar per pixel, choosing the most significant', () => {
     const layout = layoutTimeline({ widthPx: 624, heightPx: 400, nodes: ['n1'], faultRows: 1 });
     const many = Array.from({ length: 20_000 }, (_, at) =>
       segment({

@@ -52,14 +52,14 @@ describe('the layout', () => {
 });
 
 describe('lanes', () => {
-  it('tell role and status by form', () => {
+  it('show role and status by their shape', () => {
     expect(getLaneShape(segment({ role: 'leader' }))).toBe('leader');
     expect(getLaneShape(segment({ role: 'leader', status: 'paused' }))).toBe('paused');
     expect(getLaneShape(segment({ role: 'leader', status: 'killed' }))).toBe('dead');
     expect(getLaneShape(segment({ status: 'starting' }))).toBe('absent');
   });
 
-  it('are labelled with what is unusual and the term', () => {
+  it('are labelled with the term and any unusual role or status', () => {
     expect(segmentLabel(segment({ term: 4 }))).toBe('term 4');
     expect(segmentLabel(segment({ term: 4, role: 'candidate' }))).toBe('candidate · term 4');
     expect(segmentLabel(segment({ status: 'killed' }))).toBe('killed');
@@ -90,7 +90,7 @@ describe('lanes', () => {
 });
 
 describe('messages', () => {
-  it('run from the moment of sending to the moment of delivery', () => {
+  it('run from the send time to the delivery time', () => {
     const [arrow] = layOutMessageArrows(
       [message({ sentNs: 1e8, arrivedNs: 1.5e8, deliveredNs: 2e8 })],
       layout,
@@ -100,7 +100,7 @@ describe('messages', () => {
     expect(arrow?.y2).toBeGreaterThan(arrow?.y1 ?? Infinity);
   });
 
-  it('end in a cross where they were not taken in: on the way when lost, at the receiver when they arrived', () => {
+  it('end in a cross if undelivered: partway if lost, at the receiver if they arrived', () => {
     const [lost, arrived] = layOutMessageArrows(
       [
         message({ fate: 'lost', arrivedNs: null, deliveredNs: null }),
@@ -114,13 +114,13 @@ describe('messages', () => {
     expect(lost?.y2).toBeLessThan(arrived?.y2 ?? 0);
   });
 
-  it('are told apart by type', () => {
+  it('are styled by type', () => {
     expect(getMessageStyle(message({ type: 'AppendEntries', entries: 3 }))).toBe('entries');
     expect(getMessageStyle(message({ type: 'AppendEntries' }))).toBe('heartbeat');
     expect(getMessageStyle(message({ type: 'RequestVoteReply' }))).toBe('vote-reply');
   });
 
-  it('are found under the pointer, the nearest first, and not from afar', () => {
+  it('are picked by their distance from the pointer, up to a limit', () => {
     const arrows = layOutMessageArrows(
       [
         message({ id: 'near', sentNs: 1e8, deliveredNs: 1e8 }),
@@ -135,7 +135,7 @@ describe('messages', () => {
   });
 });
 
-describe('the pointer', () => {
+describe('hit testing', () => {
   const scene: HitTestScene = {
     layout,
     axis,
@@ -163,16 +163,16 @@ describe('the pointer', () => {
             kind: 'operator',
             command: { kind: 'kill', node: 'n9' },
             origin: 'window',
-            refused: 'There is no node n9.',
+            refused: 'Unknown node n9.',
           },
-          text: 'window asks: kill n9 – refused: There is no node n9.',
+          text: 'You asked to kill n9 (rejected: Unknown node n9.)',
         },
       ],
       operations: null,
     },
   };
 
-  it('meets ruler, elections, faults, bars and clients where they are drawn', () => {
+  it('finds the ruler, elections, faults, bars and clients where they are drawn', () => {
     expect(hitTest(scene, 500, 10)?.kind).toBe('ruler');
     expect(hitTest(scene, 300, layout.electionsPx + 5)?.kind).toBe('election');
     expect(hitTest(scene, 500, layout.electionsPx + 5)).toBeUndefined();
@@ -198,12 +198,12 @@ describe('the pointer', () => {
 });
 
 describe('spans', () => {
-  it('add up: parts are rounded so that their sum is the rounded total', () => {
+  it('round their parts so that they add up to the rounded total', () => {
     expect(roundPreservingSum([231.4, 254.4, 7.4], 0)).toEqual([232, 254, 7]);
     expect(roundPreservingSum([0.26, 0.26, 0.26], 1).reduce((sum, part) => sum + part, 0)).toBeCloseTo(0.8);
   });
 
-  it('say how an election came together', () => {
+  it('break an election down into its phases', () => {
     expect(formatElectionBreakdown(election({}))).toBe('493 ms = 231 detect + 255 campaign + 7 commit');
     expect(formatElectionBreakdown(election({ splitVotes: 1 }))).toBe(
       '493 ms = 231 detect + 255 campaign, 1 split + 7 commit',
@@ -234,18 +234,18 @@ describe('spans', () => {
 });
 
 describe("the clients' row", () => {
-  it("tells of a silence with the election's own measure of it", () => {
+  it('labels a period without replies with the client downtime of its election', () => {
     const row = election({ startedNs: 200e6, electedNs: 500e6, firstCommitNs: 510e6 });
     const [stretch] = findDowntimePeriods(buckets([5, 6, 5, 0, 0, 0, 0, 0, 0, 0, 0, 6, 5]), [row]);
-    expect(stretch).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'clients waited 506 ms' });
+    expect(stretch).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'client downtime 506 ms' });
   });
 
-  it('says "about" where only the buckets know', () => {
+  it('says "about" if the length is only known from the buckets', () => {
     const [stretch] = findDowntimePeriods(buckets([5, 0, 0, 0, 0, 5]), []);
     expect(stretch?.text).toBe('nothing acknowledged for about 200 ms');
   });
 
-  it('is silent about a silence in which nobody asked, and about the time before the first answer', () => {
+  it('ignores periods without requests, and the time before the first reply', () => {
     expect(findDowntimePeriods(buckets([5, 0, 0, 0, 0, 0], 0), [])).toEqual([]);
     expect(findDowntimePeriods(buckets([0, 0, 0, 0, 5]), [])).toEqual([]);
   });
@@ -275,8 +275,8 @@ describe('the strip of a log', () => {
   });
 });
 
-describe('the logs', () => {
-  it('show their ends with room behind, and keep still while a few entries come', () => {
+describe('the visible range of the logs', () => {
+  it('shows the tail with space after it, and stays in place while a few entries are appended', () => {
     expect(firstIndexAtTail(3, 20)).toBe(1);
     const first = firstIndexAtTail(1_353, 20);
     expect(1_353).toBeLessThan(first + 20);
@@ -285,7 +285,7 @@ describe('the logs', () => {
     expect(steps.size).toBeLessThanOrEqual(2);
   });
 
-  it('page within the log', () => {
+  it('pages within the bounds of the log', () => {
     expect(firstIndexAfterPaging(100, 20, -1, 500)).toBe(82);
     expect(firstIndexAfterPaging(5, 20, -1, 500)).toBe(1);
     expect(firstIndexAfterPaging(495, 20, 1, 500)).toBe(500);

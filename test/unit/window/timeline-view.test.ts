@@ -45,7 +45,7 @@ describe('the viewport', () => {
     expect(xToTime(view, 1_000, 250)).toBe(2.5 * SECOND);
   });
 
-  it('keeps the moment under the pointer where it is while zooming', () => {
+  it('keeps the time under the pointer in place while zooming', () => {
     let view = fitRun(RUN);
     const at = 2.4775 * SECOND;
     const x = timeToX(view, 900, at);
@@ -55,7 +55,7 @@ describe('the viewport', () => {
     }
   });
 
-  it('goes from the whole run down to one microsecond and no further', () => {
+  it('zooms between the whole run and one microsecond', () => {
     let view = fitRun(RUN);
     for (let step = 0; step < 100; step++) view = zoomAt(view, 3 * SECOND, 0.5, RUN);
     expect(viewportSpan(view)).toBeCloseTo(SPAN_NS_MIN, 3);
@@ -71,14 +71,14 @@ describe('the viewport', () => {
     expect(late.fromNs).toBeLessThan(RUN);
   });
 
-  it('frames a stretch with a margin on both sides', () => {
+  it('frames a time range with a margin on both sides', () => {
     expect(frameRange(2 * SECOND, 3 * SECOND, 0.5, RUN)).toEqual({
       fromNs: 1.5 * SECOND,
       toNs: 3.5 * SECOND,
     });
   });
 
-  it('stands still while the cursor is inside and jumps ahead of it when it leaves', () => {
+  it('stays in place while the cursor is inside, and jumps ahead when the cursor leaves', () => {
     const view = { fromNs: 0, toNs: SECOND };
     expect(keepInView(view, 0.5 * SECOND, true, RUN)).toBe(view);
     const moved = keepInView(view, 0.97 * SECOND, true, RUN);
@@ -86,7 +86,7 @@ describe('the viewport', () => {
     expect(timeToX(moved, 300, 0.97 * SECOND)).toBeCloseTo(99, 0);
   });
 
-  it('moves along with a playing cursor, both ways, once it has come far enough', () => {
+  it('scrolls with a playing cursor in both directions once the cursor passes a threshold', () => {
     const view = { fromNs: SECOND, toNs: 2 * SECOND };
     expect(scrollWithCursor(view, 1.5 * SECOND, 1.6 * SECOND, RUN)).toBe(view);
     expect(scrollWithCursor(view, 1.6 * SECOND, 1.8 * SECOND, RUN).fromNs).toBeCloseTo(1.1 * SECOND, 3);
@@ -94,31 +94,31 @@ describe('the viewport', () => {
     expect(scrollWithCursor(view, 1.4 * SECOND, 1.2 * SECOND, RUN).fromNs).toBeCloseTo(0.9 * SECOND, 3);
   });
 
-  it('moves by the steps of a playing cursor only, wherever in the view somebody has put that', () => {
+  it('scrolls only as far as a playing cursor moves, wherever the user has placed it in the view', () => {
     const view = { fromNs: SECOND, toNs: 2 * SECOND };
     expect(scrollWithCursor(view, 1.9 * SECOND, 1.91 * SECOND, RUN).fromNs).toBeCloseTo(1.01 * SECOND, 3);
     expect(scrollWithCursor(view, 1.1 * SECOND, 1.09 * SECOND, RUN).fromNs).toBeCloseTo(0.99 * SECOND, 3);
   });
 
-  it('ends just behind the live edge when it follows it', () => {
+  it('ends just after the live position when following live', () => {
     const view = scrollToLive({ fromNs: 0, toNs: 2 * SECOND }, 30 * SECOND);
     expect(viewportSpan(view)).toBeCloseTo(2 * SECOND, 0);
     expect(view.toNs).toBeGreaterThan(30 * SECOND);
     expect(view.toNs).toBeLessThan(30.1 * SECOND);
   });
 
-  it('shows something sensible for a run that has recorded nothing', () => {
+  it('has a positive width for an empty run', () => {
     expect(viewportSpan(clampViewport(fitRun(0), 0))).toBeGreaterThan(0);
   });
 });
 
-describe('a view of a run that is played', () => {
-  it('that is moved by hand is not moved back', async () => {
+describe('the view during playback', () => {
+  it('does not snap back after the user pans it', async () => {
     const scope = effectScope();
     const run = reactive({ runId: 'a', endNs: RUN, live: false });
     const cursor = reactive({ atNs: 3 * SECOND, atEdge: false, playing: true, toEdge: () => undefined });
     const viewpoint = scope.run(() => createViewportController(run, cursor));
-    if (!viewpoint) throw new Error('there is no view');
+    if (!viewpoint) throw new Error('the viewport controller was not created');
     viewpoint.look({ fromNs: 2.4 * SECOND, toNs: 3.4 * SECOND });
     const share = async (): Promise<number> => {
       cursor.atNs += 0.01 * SECOND;
@@ -133,13 +133,13 @@ describe('a view of a run that is played', () => {
   });
 });
 
-describe('the first view of a run', () => {
+describe('the initial view of a run', () => {
   /** Opens a run just after it starts, and shows the Timeline only after the run has ended. */
   async function ended(meanwhile: (viewpoint: ViewportController) => void): Promise<ViewportController> {
     const run = reactive({ runId: 'a', endNs: 0.4 * SECOND, live: true });
     const cursor = reactive({ atNs: run.endNs, atEdge: true, playing: false, toEdge: () => undefined });
     const viewpoint = effectScope().run(() => createViewportController(run, cursor));
-    if (!viewpoint) throw new Error('there is no view');
+    if (!viewpoint) throw new Error('the viewport controller was not created');
     meanwhile(viewpoint);
     Object.assign(run, { endNs: 20 * SECOND, live: false });
     Object.assign(cursor, { atNs: run.endNs, atEdge: false });
@@ -148,21 +148,21 @@ describe('the first view of a run', () => {
     return viewpoint;
   }
 
-  it('shows all of one that ended before anybody looked', async () => {
+  it('shows the whole run if it ended before the Timeline was shown', async () => {
     const { view, follow } = await ended(() => undefined);
     expect(view.value).toEqual(fitRun(20 * SECOND));
     expect(follow.value).toBe('none');
   });
 
-  it('is as wide as somebody made it meanwhile, and has the cursor in it', async () => {
+  it('keeps a zoom level that the user set in the meantime, and contains the cursor', async () => {
     const { view } = await ended(({ look }) => look({ fromNs: 0.1 * SECOND, toNs: 0.2 * SECOND }));
     expect(viewportSpan(view.value)).toBeCloseTo(0.1 * SECOND, -3);
     expect(view.value.toNs).toBeGreaterThan(20 * SECOND);
   });
 });
 
-describe('the view of a run that comes back on the screen', () => {
-  it('is the one that somebody chose, all of the run too', () => {
+describe('the view when the Timeline is shown again', () => {
+  it('is the one that the user chose, even if that is the whole run', () => {
     const run = reactive({ runId: 'a', endNs: 200 * SECOND, live: false });
     const cursor = reactive({ atNs: 0, atEdge: false, playing: false, toEdge: () => undefined });
     const viewpoint = effectScope().run(() => createViewportController(run, cursor));
@@ -179,7 +179,7 @@ describe('the view of a run that comes back on the screen', () => {
     const run = reactive({ runId: 'a', endNs: 12 * SECOND, live: true });
     const cursor = reactive({ atNs: run.endNs, atEdge: true, playing: false, toEdge: () => undefined });
     const viewpoint = effectScope().run(() => createViewportController(run, cursor));
-    if (!viewpoint) throw new Error('there is no view');
+    if (!viewpoint) throw new Error('the viewport controller was not created');
     viewpoint.appear();
     for (const endNs of [20 * SECOND, 35 * SECOND]) {
       run.endNs = endNs;
@@ -189,21 +189,21 @@ describe('the view of a run that comes back on the screen', () => {
     return { run, cursor, viewpoint };
   }
 
-  it('follows the recording to where it has come meanwhile', async () => {
+  it('catches up with the live position', async () => {
     const { viewpoint } = await left();
     viewpoint.appear();
     expect(viewpoint.follow.value).toBe('edge');
     expect(viewportContains(viewpoint.view.value, 35 * SECOND)).toBe(true);
   });
 
-  it('has the cursor in it that was sent to play a moment long past', async () => {
+  it('contains the cursor if playback was started from a much earlier time', async () => {
     const { cursor, viewpoint } = await left();
     Object.assign(cursor, { atNs: SECOND, atEdge: false, playing: true });
     await nextTick();
     expect(viewportContains(viewpoint.view.value, SECOND)).toBe(true);
   });
 
-  it('is moved to the cursor from wherever it was put, and stays where the cursor is in it', async () => {
+  it('moves to the cursor, unless it already contains the cursor', async () => {
     const { cursor, viewpoint } = await left();
     Object.assign(cursor, { atNs: 5 * SECOND, atEdge: false, playing: true });
     await nextTick();
@@ -217,7 +217,7 @@ describe('the view of a run that comes back on the screen', () => {
     expect(viewpoint.view.value).toBe(value);
   });
 
-  it('is the stretch that somebody asked to be shown meanwhile, though the cursor is elsewhere', async () => {
+  it('shows a time range that was requested in the meantime, even if the cursor is elsewhere', async () => {
     const { viewpoint } = await left();
     viewpoint.leave();
     viewpoint.show(3 * SECOND, 4 * SECOND);
@@ -228,7 +228,7 @@ describe('the view of a run that comes back on the screen', () => {
     expect(viewportContains(viewpoint.view.value, 35 * SECOND)).toBe(true);
   });
 
-  it('follows the edge again that had gone out of it', async () => {
+  it('follows live again if the live position is out of view', async () => {
     const { viewpoint } = await left();
     viewpoint.look({ fromNs: 3 * SECOND, toNs: 5 * SECOND });
     viewpoint.appear();
@@ -238,7 +238,7 @@ describe('the view of a run that comes back on the screen', () => {
 });
 
 describe('the ruler', () => {
-  it('has labels that do not touch, from a day to a microsecond', () => {
+  it('has labels that do not overlap, at every zoom from a day to a microsecond', () => {
     for (let span = 1_000; span < 1e14; span *= 3.7) {
       for (const fromNs of [0, 17 * SECOND, 4_321 * SECOND]) {
         const view = { fromNs, toNs: fromNs + span };
@@ -255,12 +255,12 @@ describe('the ruler', () => {
     }
   });
 
-  it('writes tenths of seconds as in the field', () => {
+  it('labels tenths of a second with one decimal', () => {
     const labels = chooseTicks({ fromNs: 1.68 * SECOND, toNs: 3.1 * SECOND }, 900).map(({ label }) => label);
     expect(labels.slice(0, 4)).toEqual(['1.7 s', '1.8 s', '1.9 s', '2.0 s']);
   });
 
-  it('keeps buckets still while the view moves', () => {
+  it('keeps bucket boundaries fixed while the view moves', () => {
     const one = alignBuckets({ fromNs: 1_234_567, toNs: 91_234_567 }, 600_000);
     const other = alignBuckets({ fromNs: 2_134_567, toNs: 92_134_567 }, 600_000);
     expect((one.toNs - one.fromNs) / one.buckets).toBe(1_000_000);
@@ -269,29 +269,29 @@ describe('the ruler', () => {
     expect(one.toNs).toBeGreaterThanOrEqual(91_234_567);
   });
 
-  it('never asks for more buckets than the lab allows', () => {
+  it('never requests more buckets than the lab allows', () => {
     expect(alignBuckets({ fromNs: 0, toNs: 1e13 }, 1).buckets).toBeLessThanOrEqual(2_000);
   });
 });
 
-describe('moments and durations in words', () => {
-  it('writes moments with the decimals asked for', () => {
+describe('time formatting', () => {
+  it('formats timestamps with the requested number of decimals', () => {
     expect(formatTimestamp(2_477_530_412, 5)).toBe('2.47753 s');
     expect(formatTimestamp(2_477_530_412, 9)).toBe('2.477530412 s');
     expect(formatTimestamp(0, 0)).toBe('0 s');
   });
 
-  it('turns to minutes and hours without losing a carry', () => {
+  it('carries correctly into minutes and hours', () => {
     expect(formatTimestamp(59_999_999_999, 3)).toBe('1:00.000');
     expect(formatTimestamp(3_849_500_000_000, 1)).toBe('1:04:09.5');
   });
 
-  it('makes the cursor as precise as a pixel', () => {
+  it('shows the cursor time with the precision of one pixel', () => {
     expect(formatCursor(2_477_530_412, 1_000_000)).toBe('2.478 s');
     expect(formatCursor(2_477_530_412, 10)).toBe('2.47753041 s');
   });
 
-  it('gives durations three digits and a unit', () => {
+  it('formats durations with a unit and a suitable precision', () => {
     expect(formatDuration(94_000)).toBe('0.094 ms');
     expect(formatDuration(14_200_000)).toBe('14.2 ms');
     expect(formatDuration(506_000_000)).toBe('506 ms');
@@ -306,10 +306,10 @@ describe('moments and durations in words', () => {
   });
 });
 
-describe('the ruler in its three readings', () => {
+describe('the three modes of the ruler', () => {
   const startedAt = '2026-03-01T23:59:58.250Z';
 
-  it('counts from the start of the run, to the nanosecond', () => {
+  it('count from the start of the run, to the nanosecond', () => {
     const view = { fromNs: 2_477_530_000, toNs: 2_477_531_000 };
     expect(chooseTicks(view, 900).slice(0, 2)).toEqual([
       { atNs: 2_477_530_000, label: '2.4775300 s' },
@@ -318,7 +318,7 @@ describe('the ruler in its three readings', () => {
     expect(formatTimeAtZoom(RUN_TIME_SCALE, 2_477_530_417, 1)).toBe('2.477530417 s');
   });
 
-  it('counts before and after a moment, in the unit that the view asks for', () => {
+  it('count relative to a point in time, in a unit that suits the view', () => {
     const origin = 2_477_530_417;
     const near = { fromNs: origin - 400, toNs: origin + 600 };
     const labels = chooseTicks(near, 900, createRelativeScale(origin, near)).map(({ label }) => label);
@@ -339,7 +339,7 @@ describe('the ruler in its three readings', () => {
     expect(createRelativeScale(origin, { fromNs: 0, toNs: 9e9 }).write(origin - 2e9, 1)).toBe('−2.0 s');
   });
 
-  it('reads as a clock on the wall, over midnight and to the nanosecond', () => {
+  it('show wall-clock time, across midnight and to the nanosecond', () => {
     const wall = createWallClockScale(startedAt);
     expect(wall.write(0, 3)).toBe('23:59:58.250');
     expect(wall.write(1_750_000_001, 9)).toBe('00:00:00.000000001');
@@ -348,7 +348,7 @@ describe('the ruler in its three readings', () => {
     expect(ticks.find(({ label }) => label === '23:59:59.0')?.atNs).toBe(750_000_000);
   });
 
-  it('has labels that differ and do not touch, whatever it counts from', () => {
+  it('all have distinct labels that do not overlap', () => {
     for (let span = 1_000; span < 1e13; span *= 7.3) {
       const view = { fromNs: 17 * SECOND, toNs: 17 * SECOND + span };
       for (const scale of [
@@ -368,7 +368,7 @@ describe('the ruler in its three readings', () => {
   });
 });
 
-describe('what is held of a trace', () => {
+describe('the cached range of a trace', () => {
   const PLOT = 1_000;
   const view = { fromNs: 3 * SECOND, toNs: 4 * SECOND };
   function lookAt(at: { fromNs: number; toNs: number }, edgeNs = RUN): LoadedRange {
@@ -390,7 +390,7 @@ describe('what is held of a trace', () => {
     ).toBeLessThanOrEqual(2_000);
   });
 
-  it('is right for a pan within it and asked for anew before its end is reached', () => {
+  it('still covers a small pan, and is reloaded before the view reaches its end', () => {
     const loaded = lookAt(view);
     expect(needsReload(null, view, PLOT, RUN)).toBe(true);
     expect(needsReload(loaded, view, PLOT, RUN)).toBe(false);
@@ -400,14 +400,14 @@ describe('what is held of a trace', () => {
     expect(matchesView(loaded, { fromNs: 4.3 * SECOND, toNs: 5.3 * SECOND }, PLOT, RUN)).toBe(false);
   });
 
-  it('is not right at another zoom, nor when the edge in view has moved', () => {
+  it('is invalid at another zoom level, or when the live position in view has advanced', () => {
     expect(matchesView(lookAt(view), { fromNs: 3.4 * SECOND, toNs: 3.6 * SECOND }, PLOT, RUN)).toBe(false);
     const atEdge = { fromNs: 7.5 * SECOND, toNs: 8.1 * SECOND };
     expect(needsReload(lookAt(atEdge), atEdge, PLOT, RUN)).toBe(false);
     expect(needsReload(lookAt(atEdge), atEdge, PLOT, RUN + 2e8)).toBe(true);
   });
 
-  it('shows what was looked at before at once, and the nearest thing where nothing fits', () => {
+  it('is reused for a view that was shown before, with the closest match as a fallback', () => {
     const wide = { loaded: lookAt({ fromNs: 0, toNs: RUN }) };
     const close = { loaded: lookAt(view) };
     const elsewhere = { loaded: lookAt({ fromNs: 0, toNs: SECOND / 2 }) };

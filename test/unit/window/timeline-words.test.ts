@@ -21,8 +21,8 @@ function requestVote(given: Partial<MessageDetail> = {}): MessageDetail {
   };
 }
 
-describe('a message in words', () => {
-  it('gives the reason of a granted vote and the sections it rests on', () => {
+describe('the explanation of a message', () => {
+  it('gives the reason for a granted vote, and cites the relevant sections', () => {
     const vote = detail({
       ...head,
       kind: 'vote',
@@ -36,7 +36,7 @@ describe('a message in words', () => {
     expect(why.sections).toEqual(['5.2', '5.4.1']);
   });
 
-  it('gives the reason of a refusal, and ignores what other nodes did', () => {
+  it('gives the reason for a denied vote, and ignores events of other nodes', () => {
     const elsewhere = detail({ ...head, source: 'n4', kind: 'vote', term: 5, candidate: 'n3', reason: 'x' });
     const refusal = detail({
       ...head,
@@ -46,24 +46,24 @@ describe('a message in words', () => {
       reason: 'already voted for n5 in term 5',
     });
     const why = explainMessage(requestVote(), [elsewhere, refusal]);
-    expect(why.title).toBe('Why it was refused');
+    expect(why.title).toBe('Why it was denied');
     expect(why.text).toContain('already voted for n5 in term 5');
   });
 
-  it('says of a lost message where it was lost', () => {
+  it('gives the reason why a message was lost', () => {
     const why = explainMessage(requestVote({ fate: 'lost', reason: 'n2 was killed' }), []);
     expect(why.title).toBe('Why it was lost');
     expect(why.text).toContain('n2 was killed');
   });
 
   it('shows positions as index and term', () => {
-    expect(messageBodyFacts(requestVote())).toEqual([{ name: 'last log', value: '1353 @ term 3' }]);
+    expect(messageBodyFacts(requestVote())).toEqual([{ name: 'last log entry', value: '1353 @ term 3' }]);
     expect(messageBodyFacts(requestVote({ body: { lastLogIndex: 0, lastLogTerm: 0 } }))[0]?.value).toBe(
       'empty',
     );
   });
 
-  it('lists the entries it carries by runs of one term, as the recording keeps them', () => {
+  it('lists the carried entries in ranges of one term, as the trace stores them', () => {
     const terms = [
       { first: 5, last: 5, term: 1 },
       { first: 6, last: 7, term: 2 },
@@ -83,8 +83,8 @@ describe('a message in words', () => {
   });
 });
 
-describe('an event in words', () => {
-  it('names its fields with their units', () => {
+describe('the details of an event', () => {
+  it('name its fields, with their units', () => {
     const facts = eventFacts({
       ...head,
       kind: 'persist-completed',
@@ -99,7 +99,7 @@ describe('an event in words', () => {
     expect(facts).toContainEqual({ name: 'voted for', value: 'none' });
   });
 
-  it('leads from sending and delivery to the message', () => {
+  it('link a send or a delivery to its message', () => {
     const send = detail({
       ...head,
       kind: 'send',

@@ -7,7 +7,7 @@ import {
 
 const etcd = readTimerValues({ electionTimeoutMs: { min: 1_000, max: 2_000 }, heartbeatMs: 100 });
 
-it('asks only for timers that were changed', () => {
+it('sends timer options only if one was changed', () => {
   expect(changedTimers(etcd, { ...etcd })).toEqual({});
   expect(changedTimers(etcd, { ...etcd, heartbeat: 50 })).toEqual({
     options: { electionTimeoutMs: { min: 1_000, max: 2_000 }, heartbeatMs: 50 },
@@ -16,12 +16,20 @@ it('asks only for timers that were changed', () => {
 
 it.each([
   [{}, true, null],
-  [{ min: 3_000 }, true, /^An election timeout is from 10 to 600000 ms, the shorter one first\.$/],
-  [{ max: Number.NaN }, true, /^An election timeout/],
-  [{ heartbeat: 1_000 }, true, /^A heartbeat comes more often than followers time out\.$/],
+  [
+    { min: 3_000 },
+    true,
+    /^The election timeout must be between 10 and 600000 ms, with the lower bound first\.$/,
+  ],
+  [{ max: Number.NaN }, true, /^The election timeout/],
+  [
+    { heartbeat: 1_000 },
+    true,
+    /^The heartbeat interval must be at least 1 ms and shorter than the election timeout\.$/,
+  ],
   // Without a leader the election timeout is hidden, so the message must not refer to it.
-  [{ heartbeat: 1_000 }, false, /^Heartbeats come every 1 to 999 ms\.$/],
-])('says what is wrong with %j', (changed, isLed, problem) => {
+  [{ heartbeat: 1_000 }, false, /^The heartbeat interval must be between 1 and 999 ms\.$/],
+])('validates %j', (changed, isLed, problem) => {
   const said = validateTimers({ ...etcd, ...changed }, isLed);
   if (problem === null) expect(said).toBeNull();
   else expect(said).toMatch(problem);
