@@ -233,7 +233,7 @@ function validateAppendEntries(leaderTerm: Term, fields: Fields): string | undef
   for (const entry of entries as readonly (Partial<Entry> | null)[]) {
     index += 1;
     if (typeof entry !== 'object' || entry === null) return `entry ${index} is malformed`;
-    if (entry.index !== index) return `expected entry ${index}, but found entry ${formatValue(entry.index)}`;
+    if (entry.index !== index) return `expected entry ${index}, but its index is ${formatValue(entry.index)}`;
     if (!isNonNegativeInteger(entry.term) || entry.term < term || entry.term > leaderTerm)
       return `entry ${index} has the invalid term ${formatValue(entry.term)} after term ${term}`;
     if (!isEntryKind(entry.kind) || typeof entry.data !== 'string') return `entry ${index} is malformed`;

@@ -107,11 +107,11 @@ describe('an incoming message', () => {
 
   it.each([
     { what: 'null', entries: [null], reason: 'entry 1 is malformed' },
-    { what: 'a gap', entries: [entryOf(2, 1)], reason: 'expected entry 1, but found entry 2' },
+    { what: 'a gap', entries: [entryOf(2, 1)], reason: 'expected entry 1, but its index is 2' },
     {
       what: 'an invalid index',
       entries: [{ index: {} }],
-      reason: 'expected entry 1, but found entry an object',
+      reason: 'expected entry 1, but its index is an object',
     },
     {
       what: 'a malformed configuration',
