@@ -111,7 +111,9 @@ describe('The key-value machine on disk', () => {
   });
 });
 
-/** Entries that a client proposed, numbered by the position of each command. */
+/**
+ * Returns consecutive entries that carry the same command, one for each of the client's operation `numbers`.
+ */
 function fromClient(first: number, client: string, numbers: number[], command: object): Entry[] {
   return numbers.map((number, at) => ({
     index: first + at,
@@ -180,7 +182,7 @@ describe('Client sessions on disk', () => {
   });
 });
 
-/** A folder whose machine has applied five entries and saved a snapshot of them. */
+/** Returns a folder whose state machine has applied five entries and saved a snapshot. */
 function withSnapshot(): { folder: string; file: string; bytes: number } {
   const folder = folderOf();
   const machine = open(folder);
@@ -191,7 +193,7 @@ function withSnapshot(): { folder: string; file: string; bytes: number } {
   return { folder, file: path.join(folder, 'snapshot-5.bin'), bytes };
 }
 
-/** The whole image, read in parts of `bytesMax`. */
+/** Reads a whole snapshot in chunks of at most `bytesMax` bytes. */
 function image(machine: KeyValueMachine, index: number, bytesMax: number): Uint8Array[] {
   const parts: Uint8Array[] = [];
   for (let offset = 0; ;) {

@@ -26,7 +26,7 @@ function open(folder: string): LogStore {
   return new LogStore({ folder, ...storage });
 }
 
-/** What opening says: the rows, or the error. */
+/** Opens the log and returns its rows as JSON, or 'damaged'. */
 function rowsOrError(folder: string): string {
   try {
     const log = open(folder);
@@ -39,7 +39,10 @@ function rowsOrError(folder: string): string {
   }
 }
 
-/** Every byte that says something, with its neighbours, and a sample of the empty space. */
+/**
+ * Returns a sample of offsets: every third byte in or right after non-zero data, and every 101st byte of
+ * empty space.
+ */
 function placesWorthFlipping(bytes: Buffer): number[] {
   const places: number[] = [];
   for (let at = 0; at < bytes.length; at++) {
@@ -49,7 +52,7 @@ function placesWorthFlipping(bytes: Buffer): number[] {
   return places;
 }
 
-/** The write-ahead log up to its last commit, without the room behind it. */
+/** Returns the write-ahead log up to its last commit, without the unused space after it. */
 function walOf(folder: string): Buffer {
   const file = readFileSync(path.join(folder, 'log.db-wal'));
   return file.subarray(0, committedWalBytes(file));
@@ -177,7 +180,7 @@ describe('The log on disk', () => {
     write(log, [metaRow(4, 'n2')]);
     copyAsKilled(folder, late);
     log.close();
-    // All that is missing is one vote.
+    // The older copy lacks only one vote.
     const other = openDatabase(path.join(early, 'log.db'));
     expect(other.prepare('SELECT count(*) FROM log').pluck().get()).toBe(3);
     other.close();
@@ -278,7 +281,7 @@ describe('The log on disk', () => {
     again.close();
     const third = open(folder);
     expect(third.rows.map(({ key }) => key)).toEqual([0, 5, 6, 0]);
-    // A snapshot from the leader replaces whatever was there.
+    // A snapshot from the leader replaces the whole log.
     write(third, [snapshotRow(90, 90)], [{ space: 'log', from: 5, to: 6 }]);
     expect(third.durable().lastIndex).toBe(90);
     third.close();

@@ -18,9 +18,9 @@ import {
   writeSmallLog,
 } from './disk-folder.ts';
 
-/** `npm run campaign` asks for more rounds than fit into a test run. */
+/** `npm run campaign` sets more rounds than a normal test run has time for. */
 const rounds = Number(process.env['QUORUM_LAB_ROUNDS'] ?? 100);
-/** Logs are let go of meanwhile, in some of the clusters. */
+/** Each cluster runs this many rounds. Every second cluster also compacts its logs. */
 const ROUNDS_A_CLUSTER = 50;
 const folderOf = temporaryFolders();
 
@@ -191,7 +191,7 @@ describe('A cluster that loses power node by node', () => {
           const loss = cluster.cutDisk(victim, random());
           expect(loss?.bytes).toBeGreaterThan(loss?.syncedBytes ?? 0);
           inWrite.add(((loss?.cutAt ?? 0) - (loss?.syncedBytes ?? 0)) % (4096 + 24));
-          // The others go on without it for a while, or not.
+          // The other nodes commit at least 0, 1 or 2 more writes while the victim is down.
           const before = cluster.acknowledged.size;
           const more = Math.floor(random() * 3);
           cluster.runUntil(() => {

@@ -1,12 +1,12 @@
-/** Nodes that answer clients as a test says, whatever carries the answers. */
+/** Scripts that define how test nodes reply to clients, independent of the transport. */
 import type { OperationCompletion } from '../../../src-main/node/client/operation.ts';
 import type { SessionOptions } from '../../../src-main/node/client/session.ts';
 import type { ClientReply, Request } from '../../../src-main/node/host/ports.ts';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
 
-/** `afterMs`: the answer takes so long. */
+/** `afterMs` delays the reply. */
 type ScriptedAnswer = Partial<ClientReply> & { readonly afterMs?: number };
-/** `silence`: never an answer; `death`: the node dies with the request in hand. */
+/** `silence` means that the node never replies. `death` means that it crashes after receiving the request. */
 export type Said = ScriptedAnswer | 'silence' | 'death';
 export type Script = (request: Request) => Said;
 

@@ -12,7 +12,10 @@ afterEach(() => {
   for (const one of open.splice(0)) one.end('the test is over');
 });
 
-/** A peer that knows the secret but may say anything once it is let in. */
+/**
+ * Connects as a peer that knows the secret, then sends the arbitrary bytes in `after`. Resolves when the
+ * connection closes.
+ */
 async function impostor(port: number, after: Buffer): Promise<string> {
   const handshake = new ConnectorHandshake({ runId: 'run', secret, id: 'n1', incarnation: 1 }, 'peer', 'n2');
   const socket = connect({ host: '127.0.0.1', port });

@@ -1,4 +1,4 @@
-/** Networks of two nodes in one process, connected over TCP. */
+/** Helpers that connect the TCP networks of two nodes in one process. */
 import type { Envelope, Request } from '../../../src-main/node/host/ports.ts';
 import { TcpNetwork } from '../../../src-main/node/transport/tcp-network.ts';
 import { JournalRecorder, message } from './fake-ports.ts';
@@ -40,7 +40,7 @@ export async function startNode(
   return { network, recorder, arrived, requests, port };
 }
 
-/** Waits for a condition. */
+/** Polls until the condition holds, and throws after 10 s. */
 export async function until(condition: () => boolean): Promise<void> {
   const deadline = performance.now() + 10_000;
   while (!condition()) {

@@ -10,7 +10,7 @@ const folderOf = temporaryFolders();
 const pageBytes = 4096;
 const frameBytes = walFrameHeaderBytes + pageBytes;
 
-/** A write-ahead log as SQLite wrote it, and where its commits end (in frames). */
+/** Returns a write-ahead log written by SQLite, and the numbers of its commit frames. */
 function realWal(): { wal: Buffer; commits: number[]; frames: number } {
   const folder = folderOf();
   const log = new LogStore({ folder, ...storage });
@@ -55,7 +55,7 @@ describe('The scan of a write-ahead log', () => {
       const offset = walHeaderBytes + (frame - 1) * frameBytes;
       for (const place of places) {
         const scan = scanWal(flipped(wal, offset + place, 0x10), pageBytes);
-        // A changed stored sum also unchains the frame behind it.
+        // Changing a stored checksum also invalidates the next frame, because the checksums are chained.
         if (place >= 16 && place < 24 && frame + 1 >= lastCommit) continue;
         expect(scan.damage).toMatchObject({ frame, offset });
       }

@@ -13,7 +13,7 @@ afterEach(() => {
   for (const one of open.splice(0)) one.end('the test is over');
 });
 
-/** Faults at the end of `n2`, told one list after the other. */
+/** Returns a function that replaces the active transport faults on n2's side. */
 function faultsOf(node: TestNode): (...faults: readonly TransportFault[]) => void {
   const nowNs = () => Math.round(performance.now() * 1e6);
   const times = new TaskScheduler(nowNs);
@@ -26,7 +26,7 @@ function faultsOf(node: TestNode): (...faults: readonly TransportFault[]) => voi
   return (...acting) => faults.set(acting.map((fault, at) => ({ id: `f${at + 1}`, fault })));
 }
 
-/** Posts until it is taken, as a replica that tries again would. */
+/** Retries a send until it is accepted, as a replica would. */
 async function insist(node: TestNode, seq: number): Promise<void> {
   await until(() => post(node, seq) === undefined);
 }
@@ -58,7 +58,7 @@ describe('a corrupt frame', () => {
       await insist(n1, seq);
       const broke = () => linkReasons(n2, 'down').length > downs;
       await until(() => n2.arrived[n2.arrived.length - 1]?.seq === seq || broke());
-      // Until the sender has noticed, what it posts goes nowhere.
+      // Wait for the reconnection, because messages sent before then are lost.
       if (broke()) await until(() => linkReasons(n1, 'up').length > ups);
     }
     const down = linkReasons(n2, 'down').length;
@@ -89,7 +89,7 @@ describe('a half-open connection', () => {
     const before = linkReasons(n1, 'down');
     set({ type: 'half-open', links });
     for (let seq = 1; seq <= 20; seq++) expect(post(n1, seq)).toBeUndefined();
-    // The other direction carries on, so time has passed on both sides.
+    // The other direction still works. Using it also lets time pass on both sides.
     for (let seq = 1; seq <= 20; seq++) {
       expect(post(n2, seq, 'n1', 'n2')).toBeUndefined();
       await until(() => n1.arrived.length === seq);

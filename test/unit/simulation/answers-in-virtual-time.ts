@@ -16,10 +16,10 @@ import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { answerTo, type Ended, type Script, type SessionChanges } from '../node/scripted-answers.ts';
 
 const MS = 1e6;
-/** A message takes a millisecond, whichever way. */
+/** Every message takes 1 ms, in both directions. */
 const steady: LinkQuality = { delayNs: { min: MS, max: MS }, loss: 0, duplicate: 0, straggle: 0 };
 
-/** A simulated node of which there is nothing but what it says to clients. */
+/** A simulated node that does nothing but send scripted replies to clients. */
 export class ScriptedNode implements ConnectionTarget {
   readonly id: string;
   alive = true;
@@ -57,7 +57,7 @@ export class ScriptedNode implements ConnectionTarget {
   }
 }
 
-/** Nodes that answer clients by script in virtual time, and a session connected to them. */
+/** Creates nodes that send scripted replies in virtual time, and connects a client session to them. */
 export function nodesInVirtualTime(
   scripts: Record<string, Script>,
   changes: SessionChanges = {},
@@ -71,7 +71,7 @@ export function nodesInVirtualTime(
   );
   const streams = new RandomStreams(1);
   const links = new SimulatedLinks(timeline, streams, quality, quality);
-  /** Every request that a node heard, and when. */
+  /** Every request that a node received, with its time. */
   const asked: { readonly what: string; readonly atMs: number }[] = [];
   const nodes = new Map<string, ScriptedNode>();
   for (const [id, script] of Object.entries(scripts)) {
@@ -101,7 +101,7 @@ export function nodesInVirtualTime(
   const run = (untilMs: number): void => {
     while (timeline.next(untilMs * MS));
   };
-  /** Makes a call and lets time go on until it has ended. */
+  /** Makes a call and advances time until it completes. */
   const call = (id: string, what: ClientCall, node?: string): Ended => {
     const begun = begin(id, what, node);
     while (begun.ended === undefined) {

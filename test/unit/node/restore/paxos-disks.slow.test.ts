@@ -14,7 +14,7 @@ const MOMENTS = 20;
 
 interface Moment {
   readonly disks: PaxosDisks;
-  /** Nodes that run, each with what its virtual disk holds. */
+  /** The running nodes, each with its reconstructed disk and the rows on its virtual disk. */
   readonly nodes: readonly { readonly restored: ReconstructedNode; readonly real: readonly Row[] }[];
 }
 
@@ -24,7 +24,7 @@ function disksOf(protocol: Kind, written = new Map<string, RestoredNode>()): Pax
   return new PaxosDisks(written, protocol === 'basic-paxos');
 }
 
-/** Moments of random runs with all their faults. */
+/** Yields the state at evenly spaced times in random simulated runs with faults. */
 function* moments(protocol: Kind): Generator<Moment> {
   for (const seed of SEEDS) {
     const disks = disksOf(protocol);
