@@ -38,8 +38,8 @@ function request(operation: string, changes: Partial<Request> = {}): Request {
   return { operation, data: `do ${operation}`, read: 'log', client, ...changes };
 }
 
-describe('The turn loop', () => {
-  it('lets nothing leave before the record of it is written', () => {
+describe('The host’s event loop', () => {
+  it('sends no message before its event is recorded', () => {
     const { host, journal, network, recorder } = hostOf((input) =>
       input.kind === 'receive'
         ? { send: [message('AtOnce')], sendAfterPersist: [message('Later')], persist: persist(1) }
@@ -59,7 +59,7 @@ describe('The turn loop', () => {
     expect(recordedWhenSent).toBeGreaterThan(0);
   });
 
-  it('records, sends at once, writes, records, and only then sends what waits for the write', () => {
+  it('records, sends immediate messages, writes, records again, and only then sends the messages that wait for the write', () => {
     const { host, journal } = hostOf((input) =>
       input.kind === 'receive'
         ? { send: [message('AtOnce')], sendAfterPersist: [message('Later')], persist: persist(1) }
@@ -84,7 +84,7 @@ describe('The turn loop', () => {
     ]);
   });
 
-  it('makes every write of a turn durable in one transaction and reports each', () => {
+  it('commits all writes of a turn in one transaction and reports each of them', () => {
     let id = 0;
     const { host, disk, replica, recorder } = hostOf((input) =>
       input.kind === 'receive' ? { persist: persist(++id, 2), sendAfterPersist: [message('Done')] } : {},
@@ -97,7 +97,7 @@ describe('The turn loop', () => {
     expect(recorder.of('persist-completed')).toMatchObject([{ ids: [1, 2, 3], term: 1 }]);
   });
 
-  it('feeds all proposals that gathered as one input, in order of arrival', () => {
+  it('passes all queued proposals as one input, in arrival order', () => {
     const { host, replica, recorder } = hostOf(() => ({}));
     host.request(request('c1/1'));
     host.request(request('c2/1'));
@@ -108,7 +108,7 @@ describe('The turn loop', () => {
     expect(recorder.of('request').map((event) => event.step)).toEqual([1, 1, 1]);
   });
 
-  it('gives every input its own step, whose first event is the cause of the rest', () => {
+  it('gives each input its own step, whose first event is the cause of the others', () => {
     const { host, recorder } = hostOf((input) => {
       if (input.kind === 'receive') return { send: [message(`Re${input.message.type}`)] };
       if (input.kind === 'operator') return { transitions: [{ kind: 'leader', term: 1, leader: null }] };
@@ -130,7 +130,7 @@ describe('The turn loop', () => {
     expect(recorder.of('leader')).toMatchObject([{ step: 3, cause: `n1/1/${operator?.seq}` }]);
   });
 
-  it('applies what is committed once earlier writes are durable, and answers after recording the answer', () => {
+  it('applies committed entries once earlier writes are durable, and records a reply before sending it', () => {
     const { host, journal, network, recorder } = hostOf((input) => {
       if (input.kind === 'propose') return { persist: persist(1) };
       if (input.kind === 'persisted') return { apply: [entry(1, 'c1/1'), entry(2)] };
@@ -153,7 +153,7 @@ describe('The turn loop', () => {
     expect(recorder.of('answer')).toMatchObject([{ operation: 'c1/1', outcome: 'ok', index: 1 }]);
   });
 
-  it('answers what was committed before it begins a write that the answer does not wait for', () => {
+  it('replies to committed operations before it starts an unrelated write', () => {
     const { host, journal } = hostOf((input) => {
       if (input.kind === 'receive') return { apply: [entry(1, 'c1/1')] };
       if (input.kind === 'propose' && input.proposals[0]?.id === 'c2/1')
@@ -173,7 +173,7 @@ describe('The turn loop', () => {
     expect(order).not.toContain(-1);
   });
 
-  it('has everything on record when a turn ends that let nothing leave', () => {
+  it('flushes its events at the end of a turn that sent nothing', () => {
     const { host, recorder } = hostOf((input) => (input.kind === 'receive' ? { persist: persist(1) } : {}));
     host.arrive(envelope('Ask'));
     host.turn();
@@ -181,12 +181,12 @@ describe('The turn loop', () => {
     expect(recorder.flushed).toBe(recorder.events.length);
   });
 
-  it('passes refusals on to the client with the leader they name, and uncertainty as such', () => {
+  it('forwards redirects, with the leader, and uncertain outcomes to the client', () => {
     const { host, network } = hostOf((input) =>
       input.kind === 'propose'
         ? {
             replies: [
-              { kind: 'redirect', id: 'c1/1', leader: 'n3', reason: 'n3 leads term 4' },
+              { kind: 'redirect', id: 'c1/1', leader: 'n3', reason: 'n3 is the leader of term 4' },
               { kind: 'uncertain', id: 'c2/1', reason: 'leadership was lost' },
             ],
           }
@@ -196,12 +196,12 @@ describe('The turn loop', () => {
     host.request(request('c2/1'));
     host.turn();
     expect(network.answers).toMatchObject([
-      { operation: 'c1/1', outcome: 'refused', leader: 'n3', reason: 'n3 leads term 4' },
+      { operation: 'c1/1', outcome: 'refused', leader: 'n3', reason: 'n3 is the leader of term 4' },
       { operation: 'c2/1', outcome: 'uncertain', leader: null, reason: 'leadership was lost' },
     ]);
   });
 
-  it('does not say failed of what a session has forgotten, and records which entries changed nothing', () => {
+  it('reports an operation that its session has forgotten as uncertain, and records skipped entries', () => {
     const { host, machine, network, recorder } = hostOf((input) =>
       input.kind === 'propose' ? { apply: [entry(1, 'c1/1'), entry(2, 'c2/1')] } : {},
     );
@@ -216,7 +216,7 @@ describe('The turn loop', () => {
     expect(recorder.of('apply')).toMatchObject([{ from: 1, to: 2, skipped: [1, 2] }]);
   });
 
-  it('answers a stale read from its own state at once, and says that it is stale', () => {
+  it('serves a stale read from local state immediately and marks it as stale', () => {
     const { host, network, recorder, replica } = hostOf(() => ({}));
     host.request(request('c1/1', { read: 'stale' }));
     host.turn();
@@ -225,7 +225,7 @@ describe('The turn loop', () => {
     expect(recorder.of('answer')[0]?.reason).toBe('stale read at applied index 0');
   });
 
-  it('neither records nor sends an answer for a client that has gone', () => {
+  it('neither records nor sends a reply to a disconnected client', () => {
     const { host, network, recorder } = hostOf((input) =>
       input.kind === 'propose' ? { apply: [entry(1, 'c1/1')] } : {},
     );
@@ -235,7 +235,7 @@ describe('The turn loop', () => {
     expect(recorder.of('answer')).toEqual([]);
   });
 
-  it('records the loss of a message that cannot leave, with the reason', () => {
+  it('records a drop with the reason if a message cannot be sent', () => {
     const { host, network, recorder } = hostOf((input) =>
       input.kind === 'receive' ? { send: [message('Re', 'n3')] } : {},
     );
@@ -248,7 +248,7 @@ describe('The turn loop', () => {
     ]);
   });
 
-  it('feeds a timeout when the deadline has passed, says how late, and asks to be woken at the next', () => {
+  it('fires a timeout after the deadline, records how late it was, and sets the alarm for the next one', () => {
     const { host, clock, recorder, replica } = hostOf((input, now) => {
       if (input.kind !== 'timeout') return {};
       replica.deadline = now + 50;
@@ -268,7 +268,7 @@ describe('The turn loop', () => {
     expect(clock.alarmAt).toBe(153);
   });
 
-  it('delivers what arrived before it looks at the timer, so a heartbeat that came in time counts', () => {
+  it('delivers messages before it checks the timer, so that a timely heartbeat counts', () => {
     const { host, clock, replica } = hostOf((input) => {
       if (input.kind === 'receive') replica.deadline = 500;
       return {};
@@ -280,7 +280,7 @@ describe('The turn loop', () => {
     expect(replica.inputs.map(({ kind }) => kind)).toEqual(['receive']);
   });
 
-  it('never shows the replica a clock that goes backwards', () => {
+  it('never passes the replica a time that goes backwards', () => {
     const times: number[] = [];
     const { host, clock } = hostOf((_input, now) => {
       times.push(now);
@@ -294,7 +294,7 @@ describe('The turn loop', () => {
     expect(times).toEqual([10, 10, 12]);
   });
 
-  it('delivers only what the door lets through, when it lets it through', () => {
+  it('delivers a message only when the inbound filter releases it', () => {
     const held: (() => void)[] = [];
     const door: InboundFilter = { admit: (arrived, deliver) => void held.push(() => deliver(arrived)) };
     const { host, recorder, replica } = hostOf(() => ({}), door);
@@ -307,7 +307,7 @@ describe('The turn loop', () => {
     expect(replica.inputs).toHaveLength(1);
   });
 
-  it('keeps a log message small in the trace but not on the wire', () => {
+  it('summarises the entries of a message in the trace but sends them in full', () => {
     const entries = [entry(4), entry(5), { ...entry(6), term: 2 }];
     const append = { ...message('Append'), body: { prevLogIndex: 3, entries } };
     const { host, network, recorder } = hostOf((input) =>
@@ -327,8 +327,8 @@ describe('The turn loop', () => {
   });
 });
 
-describe('The turn loop over a disk that takes its time', () => {
-  it('goes on with turns meanwhile, but holds back what waits for the write', () => {
+describe('The host with a slow disk', () => {
+  it('keeps running turns, but holds back messages that wait for the write', () => {
     let id = 0;
     const { host, disk, network } = hostOf((input) =>
       input.kind === 'receive'
@@ -354,7 +354,7 @@ describe('The turn loop over a disk that takes its time', () => {
     expect(sent()).toEqual(['AtOnce1', 'AtOnce2', 'Later1', 'Later2']);
   });
 
-  it('holds back even a message whose own step wrote nothing', () => {
+  it('holds back a message until earlier writes complete, even if its own step wrote nothing', () => {
     const { host, disk, network } = hostOf((input) => {
       if (input.kind !== 'receive') return {};
       return input.message.type === 'A' ? { persist: persist(1) } : { sendAfterPersist: [message('Vote')] };
@@ -369,7 +369,7 @@ describe('The turn loop over a disk that takes its time', () => {
     expect(network.sent).toHaveLength(1);
   });
 
-  it('applies nothing while an earlier write is under way', () => {
+  it('applies nothing while an earlier write is in flight', () => {
     const { host, disk, journal } = hostOf((input) => {
       if (input.kind !== 'receive') return {};
       return input.message.type === 'A' ? { persist: persist(1) } : { apply: [entry(1)] };
@@ -384,7 +384,7 @@ describe('The turn loop over a disk that takes its time', () => {
     expect(journal).toContain('apply 1');
   });
 
-  it('lets a failed write end the node instead of trying again', () => {
+  it('fails the node after a failed write instead of retrying', () => {
     const { host, disk } = hostOf((input) => (input.kind === 'receive' ? { persist: persist(1) } : {}));
     disk.write = () => {
       throw new Error('the sync failed');
@@ -394,10 +394,10 @@ describe('The turn loop over a disk that takes its time', () => {
   });
 });
 
-describe('The turn loop and reads that want no entry', () => {
+describe('The host and reads that bypass the log', () => {
   const confirmed = (atIndex: number) => ({ reads: [{ id: 'c1/1', atIndex }] });
 
-  it('asks the replica, and answers from the state once it is recent enough', () => {
+  it('gets a read index from the replica and replies once that index is applied', () => {
     const { host, network, recorder, replica } = hostOf((input) => {
       if (input.kind === 'read') return confirmed(2);
       if (input.kind === 'receive') return { apply: [entry(1), entry(2)] };
@@ -416,14 +416,14 @@ describe('The turn loop and reads that want no entry', () => {
     expect(recorder.of('answer')).toMatchObject([{ index: 2, read: 'read-index' }]);
   });
 
-  it('answers at once when the state is recent enough already', () => {
+  it('replies immediately if the read index is already applied', () => {
     const { host, network } = hostOf((input) => (input.kind === 'read' ? confirmed(0) : {}));
     host.request(request('c1/1', { read: 'lease' }));
     host.turn();
     expect(network.answers).toMatchObject([{ outcome: 'ok', read: 'lease' }]);
   });
 
-  it('passes a refusal on with the leader that it names', () => {
+  it('forwards a redirect with the leader', () => {
     const { host, network } = hostOf((input) =>
       input.kind === 'read'
         ? { replies: [{ kind: 'redirect', id: 'c1/1', leader: 'n2', reason: 'n2 leads' }] }
@@ -435,8 +435,8 @@ describe('The turn loop and reads that want no entry', () => {
   });
 });
 
-describe('The turn loop and snapshots', () => {
-  it('makes an image as soon as it is asked for, and tells the replica', () => {
+describe('The host and snapshots', () => {
+  it('saves a snapshot as soon as it is requested and notifies the replica', () => {
     const { host, journal, replica } = hostOf((input) => {
       if (input.kind === 'receive') return { apply: [entry(1)] };
       if (input.kind === 'applied') return { machine: [{ kind: 'save-snapshot', index: 1 }] };
@@ -451,7 +451,7 @@ describe('The turn loop and snapshots', () => {
     });
   });
 
-  it('restores one after the write that speaks of it and before any later entry', () => {
+  it('restores a snapshot after writing its metadata and before applying later entries', () => {
     const { host, journal, recorder } = hostOf((input) => {
       if (input.kind === 'receive')
         return { persist: persist(1), machine: [{ kind: 'restore-snapshot', index: 7 }] };
@@ -465,7 +465,7 @@ describe('The turn loop and snapshots', () => {
     expect(recorder.of('restore')).toMatchObject([{ index: 7, bytes: 100 }]);
   });
 
-  it('serves reads that waited for what a snapshot brought', () => {
+  it('serves the waiting reads that a restored snapshot covers', () => {
     const { host, network } = hostOf((input) => {
       if (input.kind === 'read') return { reads: [{ id: 'c1/1', atIndex: 5 }] };
       if (input.kind === 'receive') return { machine: [{ kind: 'restore-snapshot', index: 7 }] };
@@ -479,7 +479,7 @@ describe('The turn loop and snapshots', () => {
     expect(network.answers).toMatchObject([{ operation: 'c1/1', outcome: 'ok', index: 7 }]);
   });
 
-  it('reads parts for a follower, and keeps what came from a leader', () => {
+  it('reads chunks for a follower and stores a snapshot from the leader', () => {
     const { host, replica } = hostOf((input) => {
       if (input.kind !== 'receive') return {};
       return {
@@ -500,7 +500,7 @@ describe('The turn loop and snapshots', () => {
     ]);
   });
 
-  it('records of a part on its way how many bytes it has, not the bytes', () => {
+  it('records the size of a sent chunk instead of its contents', () => {
     const part = { ...message('InstallSnapshot'), body: { offset: 0, data: new Uint8Array(64) } };
     const { host, network, recorder } = hostOf((input) => (input.kind === 'receive' ? { send: [part] } : {}));
     host.arrive(envelope('A'));
@@ -510,8 +510,8 @@ describe('The turn loop and snapshots', () => {
   });
 });
 
-describe('The turn loop over a state machine that takes its time', () => {
-  it('holds what is committed back, and applies it in the turn after', () => {
+describe('The host with a slow state machine', () => {
+  it('holds back committed entries while the state machine is busy, and applies them in a later turn', () => {
     const { host, journal, machine } = hostOf((input) =>
       input.kind === 'receive' ? { apply: [entry(1)] } : {},
     );

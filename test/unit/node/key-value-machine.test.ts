@@ -26,8 +26,8 @@ function entries(first: number, ...commands: object[]): Entry[] {
 const put = (key: string, value: string): object => ({ op: 'put', key, value });
 const get = (key: string): string => JSON.stringify({ op: 'get', key });
 
-describe('The key-value machine on disk', () => {
-  it('finds state and applied index agreeing when it is opened again', () => {
+describe('The on-disk key-value state machine', () => {
+  it('has a consistent state and applied index after it is reopened', () => {
     const folder = folderOf();
     const machine = open(folder);
     const results = machine.apply([
@@ -43,7 +43,7 @@ describe('The key-value machine on disk', () => {
     again.close();
   });
 
-  it('stores what several calls applied in one transaction, together with the applied index', () => {
+  it('stores several batches and the applied index in one transaction', () => {
     const folder = folderOf();
     const machine = open(folder);
     machine.apply(entries(1, put('a', '1')));
@@ -60,7 +60,7 @@ describe('The key-value machine on disk', () => {
     machine.close();
   });
 
-  it('with the planted bug forgets what it says to have applied when it dies between two transactions', () => {
+  it('with the planted bug, loses applied writes if it crashes between its two transactions', () => {
     const dying = {
       armed: true,
       pass: ({ at }: FailpointSite) => {
@@ -86,7 +86,7 @@ describe('The key-value machine on disk', () => {
     }
   });
 
-  it('reads without agreement, but writes nothing so', () => {
+  it('serves a get outside the log, but not a put', () => {
     const machine = open(folderOf());
     expect(machine.read(JSON.stringify(put('a', '1')))).toMatchObject({ ok: false });
     expect(machine.read(get('a'))).toMatchObject({ value: null });
@@ -99,7 +99,7 @@ describe('The key-value machine on disk', () => {
     machine.close();
   });
 
-  it('names file, key and remedy when a value does not match its checksum', () => {
+  it('reports the file, the key and the remedy if a value does not match its checksum', () => {
     const folder = folderOf();
     const machine = open(folder);
     machine.apply(entries(1, put('lamp', 'on')));
@@ -127,7 +127,7 @@ function fromClient(first: number, client: string, numbers: number[], command: o
 const swap = { op: 'cas', key: 'turn', value: '1' };
 
 describe('Client sessions on disk', () => {
-  it('are remembered through a restart, so that a retry changes nothing and gives what it gave before', () => {
+  it('survive a restart, so that a retry changes nothing and returns the original result', () => {
     const folder = folderOf();
     const machine = open(folder);
     expect(machine.apply(fromClient(1, 'c1', [1, 2], swap))).toMatchObject([{ ok: true }, { ok: false }]);
@@ -141,7 +141,7 @@ describe('Client sessions on disk', () => {
     again.close();
   });
 
-  it('that have forgotten an operation do not say that it failed', () => {
+  it('report a forgotten operation as uncertain', () => {
     const machine = open(folderOf());
     const numbers = Array.from({ length: 70 }, (_none, at) => at + 1);
     machine.apply(fromClient(1, 'c1', numbers, put('a', '1')));
@@ -151,7 +151,7 @@ describe('Client sessions on disk', () => {
     machine.close();
   });
 
-  it('are stored in the transaction that stores what they did', () => {
+  it('are stored in the same transaction as the effects of their operations', () => {
     const folder = folderOf();
     const machine = open(folder);
     machine.apply(fromClient(1, 'c1', [1], swap));
@@ -164,13 +164,13 @@ describe('Client sessions on disk', () => {
     again.close();
   });
 
-  it('are not heeded when they are switched off', () => {
+  it('are ignored if they are disabled', () => {
     const machine = new KeyValueMachine({ folder: folderOf(), sessions: false, reliedOn: () => 0 });
     expect(machine.apply(fromClient(1, 'c1', [1, 1], swap))).toMatchObject([{ ok: true }, { ok: false }]);
     machine.close();
   });
 
-  it('that do not match their checksum are named with the remedy', () => {
+  it('are reported with the remedy if they do not match their checksum', () => {
     const folder = folderOf();
     const machine = open(folder);
     machine.apply(fromClient(1, 'c1', [1], swap));
@@ -198,7 +198,7 @@ function image(machine: KeyValueMachine, index: number, bytesMax: number): Uint8
   const parts: Uint8Array[] = [];
   for (let offset = 0; ;) {
     const chunk = machine.readChunk(index, offset, bytesMax);
-    if (chunk === undefined) throw new Error('the image is gone');
+    if (chunk === undefined) throw new Error('the snapshot no longer exists');
     parts.push(chunk.data);
     offset += chunk.data.length;
     if (offset >= chunk.total) return parts;
@@ -206,7 +206,7 @@ function image(machine: KeyValueMachine, index: number, bytesMax: number): Uint8
 }
 
 describe('Snapshots on disk', () => {
-  it('carry pairs, sessions and applied index to another node, in parts of any size', () => {
+  it('transfer keys, sessions and the applied index to another node, in chunks of any size', () => {
     for (const bytesMax of [1, 7, 64, 100_000]) {
       const { folder, bytes } = withSnapshot();
       const from = open(folder, 5);
@@ -229,7 +229,7 @@ describe('Snapshots on disk', () => {
     }
   });
 
-  it('are the same bytes on every node that has applied as much', () => {
+  it('are byte-identical on nodes with the same applied index', () => {
     const one = readFileSync(withSnapshot().file);
     const { folder } = withSnapshot();
     rmSync(path.join(folder, 'state.db'));
@@ -239,7 +239,7 @@ describe('Snapshots on disk', () => {
     expect(readFileSync(path.join(folder, 'snapshot-5.bin'))).toEqual(one);
   });
 
-  it('put back a state that a crash left behind the beginning of the log', () => {
+  it('restore a state that a crash left behind the start of the log', () => {
     const { folder } = withSnapshot();
     for (const suffix of ['', '-wal', '-shm'])
       rmSync(path.join(folder, `state.db${suffix}`), { force: true });
@@ -249,7 +249,7 @@ describe('Snapshots on disk', () => {
     machine.close();
   });
 
-  it('are left alone when the state is ahead of them', () => {
+  it('are not restored if the state is ahead of them', () => {
     const { folder } = withSnapshot();
     const machine = open(folder, 5);
     machine.apply(entries(6, put('a', 'newer')));
@@ -260,7 +260,7 @@ describe('Snapshots on disk', () => {
     again.close();
   });
 
-  it('that are damaged anywhere stop the node with file, place and remedy', () => {
+  it('stop the node with the file, the location and the remedy if any byte is damaged', () => {
     const { folder, file } = withSnapshot();
     const bytes = readFileSync(file);
     const said = new Set<string>();
@@ -274,10 +274,10 @@ describe('Snapshots on disk', () => {
         said.add(/ is damaged at ([^:]*):/.exec(String(error))?.[1] ?? '');
       }
     }
-    expect([...said]).toEqual(['its header (byte 0)', `byte 40 to ${bytes.length}`]);
+    expect([...said]).toEqual(['its header (byte 0)', `bytes 40 to ${bytes.length}`]);
   });
 
-  it('that are cut or grown at any byte stop the node, and so do missing ones', () => {
+  it('stop the node if they are truncated, extended or missing', () => {
     const { folder, file } = withSnapshot();
     const bytes = readFileSync(file);
     for (let length = 0; length < bytes.length; length++) {
@@ -290,13 +290,13 @@ describe('Snapshots on disk', () => {
     expect(() => open(folder, 5)).toThrow(/snapshot-5\.bin is damaged at byte 0: the file is missing/);
   });
 
-  it('of another entry than their name says are refused', () => {
+  it('are rejected if their index does not match their file name', () => {
     const { folder, file } = withSnapshot();
     writeFileSync(path.join(folder, 'snapshot-4.bin'), readFileSync(file));
-    expect(() => open(folder, 4)).toThrow(/it is the snapshot of entry 5, not of 4/);
+    expect(() => open(folder, 4)).toThrow(/it is the snapshot at entry 5, but entry 4 was expected/);
   });
 
-  it('damaged while the node runs are never sent to a follower', () => {
+  it('are never sent to a follower if they were damaged while the node was running', () => {
     const { folder, file } = withSnapshot();
     const machine = open(folder);
     writeFileSync(file, flipped(readFileSync(file), statSync(file).size - 3, 4));
@@ -304,23 +304,23 @@ describe('Snapshots on disk', () => {
     machine.close();
   });
 
-  it('from elsewhere are refused, and not kept, when they are none or of another entry', () => {
+  it('from another node are rejected and not stored if they are invalid or have the wrong index', () => {
     const { folder } = withSnapshot();
     const from = open(folder);
     const parts = image(from, 5, 50);
     from.close();
     const elsewhere = folderOf();
     const to = open(elsewhere);
-    expect(to.keepSnapshot(6, parts)).toBe('the image is that of entry 5, not of 6');
-    expect(to.keepSnapshot(5, parts.slice(1))).toMatch(/the image does not begin with/);
-    expect(to.keepSnapshot(5, parts.slice(0, -1))).toMatch(/the checksum of the image does not match/);
-    expect(to.keepSnapshot(5, [])).toMatch(/the image does not begin with/);
+    expect(to.keepSnapshot(6, parts)).toBe('the snapshot is at entry 5, but entry 6 was expected');
+    expect(to.keepSnapshot(5, parts.slice(1))).toMatch(/the snapshot does not start with/);
+    expect(to.keepSnapshot(5, parts.slice(0, -1))).toMatch(/the snapshot's checksum does not match/);
+    expect(to.keepSnapshot(5, [])).toMatch(/the snapshot does not start with/);
     expect(readdirSync(elsewhere).filter((name) => name.startsWith('snapshot'))).toEqual([]);
     expect(to.readChunk(5, 0, 10)).toBeUndefined();
     to.close();
   });
 
-  it('are kept two at a time, and besides them whichever the log relies on', () => {
+  it('are pruned to the latest two and the one that the log depends on', () => {
     const folder = folderOf();
     let reliedOn = 0;
     const machine = new KeyValueMachine({ folder, sessions: true, reliedOn: () => reliedOn });
@@ -343,7 +343,7 @@ describe('Snapshots on disk', () => {
     machine.close();
   });
 
-  it('from a leader stay until they are restored, however many come before that', () => {
+  it('from a leader are kept until they are restored, however many arrive first', () => {
     const leader = open(folderOf());
     const folder = folderOf();
     const follower = open(folder);
@@ -373,19 +373,19 @@ describe('Snapshots on disk', () => {
     machine.close();
   });
 
-  it('that cannot be written end the node with the file and what to do', () => {
+  it('stop the node with the file and the remedy if they cannot be written', () => {
     const folder = folderOf();
     const machine = open(folder);
     machine.apply(entries(1, put('a', '1')));
     mkdirSync(path.join(folder, 'snapshot-1.bin.unfinished'));
-    expect(() => machine.saveSnapshot(1)).toThrow(/snapshot-1\.bin: a write failed .* start the node again/);
+    expect(() => machine.saveSnapshot(1)).toThrow(/snapshot-1\.bin: a write failed .* restart the node/);
     machine.close();
   });
 
-  it('are of the state as it stands, or not at all', () => {
+  it('can be taken only at the applied index', () => {
     const machine = open(folderOf());
     machine.apply(entries(1, put('a', '1')));
-    expect(() => machine.saveSnapshot(3)).toThrow(/entry 3 .* that of 1/);
+    expect(() => machine.saveSnapshot(3)).toThrow(/entry 3 .* the state machine is at entry 1/);
     machine.close();
   });
 });

@@ -59,7 +59,7 @@ function walOf(folder: string): Buffer {
 }
 
 describe('The log on disk', () => {
-  it('gives back, after a kill, every row that was reported durable', () => {
+  it('recovers every durable row after a kill', () => {
     const folder = folderOf();
     const killed = folderOf();
     const log = open(folder);
@@ -73,7 +73,7 @@ describe('The log on disk', () => {
     again.close();
   });
 
-  it('gives back every row after an orderly stop', () => {
+  it('recovers every row after a graceful shutdown', () => {
     const folder = folderOf();
     const log = open(folder);
     writeSmallLog(log);
@@ -97,7 +97,7 @@ describe('The log on disk', () => {
     expect(found).toEqual([[4, 'c1/4']]);
   });
 
-  it('goes on through checkpoints, and a kill after one loses nothing', () => {
+  it('keeps working across checkpoints and loses nothing if it is killed after one', () => {
     const folder = folderOf();
     const killed = folderOf();
     const log = open(folder);
@@ -111,7 +111,7 @@ describe('The log on disk', () => {
     again.close();
   });
 
-  it('opens as a shorter log without complaint when an unsynced tail is cut at any frame', () => {
+  it('opens as a shorter log if its unsynced tail is truncated at any frame', () => {
     const folder = folderOf();
     const killed = folderOf();
     const log = open(folder);
@@ -133,7 +133,7 @@ describe('The log on disk', () => {
     log.close();
   });
 
-  it('refuses a log that lost synced commits, even when only the last one is gone', () => {
+  it('rejects a log that has lost synced commits, even only the last one', () => {
     const folder = folderOf();
     const killed = folderOf();
     const log = open(folder);
@@ -143,13 +143,13 @@ describe('The log on disk', () => {
     log.close();
     writeFileSync(path.join(killed, 'log.db-wal'), wal.subarray(0, wal.length - 4120));
     expect(() => open(killed)).toThrow(
-      /log\.db-wal is damaged at frame \d+: only \d+ frames can be read, though \d+ frames were synced/,
+      /log\.db-wal is damaged at frame \d+: only \d+ frames can be read, although \d+ frames were synced/,
     );
     rmSync(path.join(killed, 'log.db-wal'));
-    expect(() => open(killed)).toThrow(/is missing or empty, though \d+ frames were synced/);
+    expect(() => open(killed)).toThrow(/is missing or empty, although \d+ frames were synced/);
   });
 
-  it('opens where another program has moved the write-ahead log into the main file', () => {
+  it('opens after another program has checkpointed the write-ahead log', () => {
     const folder = folderOf();
     const killed = folderOf();
     const log = open(folder);
@@ -170,7 +170,7 @@ describe('The log on disk', () => {
     third.close();
   });
 
-  it('refuses a main file of before, even when another program has tidied up behind it', () => {
+  it('rejects an older database file, even after another program has checkpointed it', () => {
     const folder = folderOf();
     const early = folderOf();
     const late = folderOf();
@@ -188,11 +188,11 @@ describe('The log on disk', () => {
     const files = readFolder(early).set('log.synced', readFileSync(path.join(late, 'log.synced')));
     writeFolder(early, files);
     expect(() => open(early)).toThrow(
-      /log\.db-wal is damaged at byte 0: the file is missing or empty, though/,
+      /log\.db-wal is damaged at byte 0: the file is missing or empty, although/,
     );
   });
 
-  it('refuses a log whose main file has vanished', () => {
+  it('rejects a log whose database file is missing', () => {
     const folder = folderOf();
     const killed = folderOf();
     const log = open(folder);
@@ -203,7 +203,7 @@ describe('The log on disk', () => {
     expect(() => open(killed)).toThrow(DamagedDiskError);
   });
 
-  it('never shows other rows than were written, whatever byte of the write-ahead log is flipped', () => {
+  it('detects a flipped bit anywhere in the write-ahead log', () => {
     const folder = folderOf();
     const log = open(folder);
     writeSmallLog(log);
@@ -220,7 +220,7 @@ describe('The log on disk', () => {
     expect(undetected).toEqual([]);
   });
 
-  it('either refuses the main file with a flipped byte or shows exactly what was written', () => {
+  it('either rejects a database file with a flipped bit or returns exactly what was written', () => {
     const folder = folderOf();
     const log = open(folder);
     writeSmallLog(log);
@@ -239,7 +239,7 @@ describe('The log on disk', () => {
     expect(refused).toBeGreaterThan(100);
   });
 
-  it('names file, row and remedy when a row does not match its checksum', () => {
+  it('reports the file, the row and the remedy if a row does not match its checksum', () => {
     const folder = folderOf();
     const log = open(folder);
     writeSmallLog(log);
@@ -252,7 +252,7 @@ describe('The log on disk', () => {
     );
   });
 
-  it('names the row that is missing in the middle of the log', () => {
+  it('reports a missing row in the middle of the log', () => {
     const folder = folderOf();
     const log = open(folder);
     writeSmallLog(log);
@@ -260,10 +260,10 @@ describe('The log on disk', () => {
     const database = openDatabase(path.join(folder, 'log.db'));
     database.exec('DELETE FROM log WHERE key = 3');
     database.close();
-    expect(() => open(folder)).toThrow(/row log\/3: it is missing: the next row found is log\/4/);
+    expect(() => open(folder)).toThrow(/row log\/3: it is missing: the next row is log\/4/);
   });
 
-  it('knows where a log ends that begins behind a snapshot, with entries and without', () => {
+  it('tracks the last index of a compacted log, with and without remaining entries', () => {
     const folder = folderOf();
     const log = open(folder);
     writeSmallLog(log);
@@ -287,28 +287,28 @@ describe('The log on disk', () => {
     third.close();
   });
 
-  it('names the first row that is missing behind the snapshot', () => {
+  it('reports a missing first row in a compacted log', () => {
     const folder = folderOf();
     const log = open(folder);
     writeSmallLog(log);
     write(log, [snapshotRow(3, 2)], [{ space: 'log', from: 1, to: 3 }]);
     log.close();
-    expect(() => open(folder)).toThrow(/row log\/3: it is missing: the next row found is log\/4/);
+    expect(() => open(folder)).toThrow(/row log\/3: it is missing: the next row is log\/4/);
   });
 
-  it('refuses an empty disk where something was written before, and says how the node may come back', () => {
+  it('rejects an empty disk if the node has run before, and explains how it can rejoin', () => {
     const folder = folderOf();
     const lost = (): LogStore => new LogStore({ folder, ...storage, mayBeEmpty: false });
     expect(lost).toThrow(WrongDiskError);
     expect(lost).toThrow(
-      /^n1 was not started: .* new storage id n1 comes back as a learner.*log\.db is missing or empty, though n1 has run before on the disk disk-1/,
+      /^n1 was not started: .* n1 rejoins as a learner with a new storage id.*log\.db is missing or empty, although n1 has run before with disk disk-1/,
     );
     expect(readdirSync(folder)).toEqual([]);
     open(folder).close();
     lost().close();
   });
 
-  it('with the planted bug takes any disk, and an empty one has an id that nobody knows', () => {
+  it('with the planted bug, accepts any disk and gives an empty one a new storage id', () => {
     const folder = folderOf();
     const any = (): LogStore => new LogStore({ folder, ...storage, mayBeEmpty: false, anyDisk: true });
     const wiped = any();
@@ -318,27 +318,27 @@ describe('The log on disk', () => {
     const again = any();
     expect(again.storageId).toBe(storageId);
     again.close();
-    expect(() => open(folder)).toThrow(/carries storage id/);
+    expect(() => open(folder)).toThrow(/has storage id/);
   });
 
-  it('refuses the disk of another node and says whose it is', () => {
+  it('rejects another node’s disk and reports its storage id', () => {
     const folder = folderOf();
     open(folder).close();
     const foreign = (): LogStore => new LogStore({ folder, ...storage, storageId: 'disk-2' });
     expect(foreign).toThrow(WrongDiskError);
-    expect(foreign).toThrow(/carries storage id disk-1, but the configuration knows disk-2/);
+    expect(foreign).toThrow(/has storage id disk-1, but the configuration expects disk-2/);
   });
 
-  it('says that a file which is no database is damaged, instead of crashing', () => {
+  it('reports a file that is not a database as damaged instead of crashing', () => {
     const folder = folderOf();
     writeFileSync(path.join(folder, 'log.db'), 'This is a letter to my aunt, not a database. '.repeat(200));
     expect(() => open(folder)).toThrow(/log\.db is damaged at its header/);
   });
 
-  it('throws when a write fails, with the file and what to do', () => {
+  it('throws an error with the file and the remedy if a write fails', () => {
     const folder = folderOf();
     const log = open(folder);
     log.close();
-    expect(() => write(log, [logRow(1)])).toThrow(/log\.db: a write failed .* start the node again/);
+    expect(() => write(log, [logRow(1)])).toThrow(/log\.db: a write failed .* restart the node/);
   });
 });

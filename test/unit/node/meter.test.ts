@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { LatencyMeter } from '../../../src-main/node/client/meter.ts';
 
-describe('a meter of operations', () => {
-  it('tells percentiles of the acknowledged ones to a thousandth, and counts the others', () => {
+describe('a latency meter', () => {
+  it('reports percentiles of acknowledged operations to within 0.1%, and counts the failed ones', () => {
     const meter = new LatencyMeter();
     for (let ms = 1; ms <= 1_000; ms++) meter.note('ok', ms);
     meter.note('fail', 5_000);
@@ -14,7 +14,7 @@ describe('a meter of operations', () => {
     expect(ms).toBeGreaterThanOrEqual(0);
   });
 
-  it('takes operations shorter than it can tell, and has nothing to tell without any', () => {
+  it('has no percentiles when empty, and clamps latencies below its resolution', () => {
     const meter = new LatencyMeter();
     expect(meter.read()).toMatchObject({ acknowledged: 0, p50Ms: null, p99Ms: null });
     meter.note('ok', 0);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { HighChurnMap } from '../../../src-main/node/high-churn-map.ts';
 
-it('Entries that stay keep their order while thousands come and go', () => {
+it('HighChurnMap keeps long-lived entries in order while thousands are added and deleted', () => {
   const passing = new HighChurnMap<number, string>();
   for (let key = 0; key < 5_000; key++) {
     passing.set(key, `v${key}`);

@@ -53,8 +53,8 @@ function rowsOf(folder: string): unknown[] {
 
 const powerLoss: Fault = { type: 'power-loss', node: 'n1' };
 
-describe('A disk that loses its power', () => {
-  it('keeps, wherever it is cut behind the last sync, what was synced, and of the write under way all or nothing', () => {
+describe('A disk that loses power', () => {
+  it('keeps all synced writes and all or none of the in-flight write, wherever its unsynced tail is cut', () => {
     const folder = folderOf();
     const { log, faults } = openWith(folder);
     writeSmallLog(log);
@@ -81,7 +81,7 @@ describe('A disk that loses its power', () => {
     log.abandon();
   });
 
-  it('loses nothing when it dies otherwise', () => {
+  it('loses nothing if the node is killed without a power loss', () => {
     const folder = folderOf();
     const { log } = openWith(folder, { ...powerLoss, nth: 100 } as Fault);
     writeSmallLog(log);
@@ -92,7 +92,7 @@ describe('A disk that loses its power', () => {
     log.close();
   });
 
-  it('loses everything since it began to lie, though the node had heard that it was synced, and nothing says so', () => {
+  it('silently loses every write since it began to lie about fsync', () => {
     const folder = folderOf();
     const { log, faults } = openWith(folder);
     write(log, [metaRow(1, 'n1'), logRow(1)]);
@@ -112,7 +112,7 @@ describe('A disk that loses its power', () => {
   });
 
   it.each([0, 0.3, 0.6, 1])(
-    'starts again after it has lied, however much stays (a share of %d): a witness no more synced than it accuses nobody',
+    'restarts after lying, with a fraction of %d of the unsynced data kept, because the witness was not synced either',
     (kept) => {
       const folder = folderOf();
       const witness = path.join(folderOf(), 'witness');
@@ -134,7 +134,7 @@ describe('A disk that loses its power', () => {
     },
   );
 
-  it('has lost nothing of what it lied about once it has synced again', () => {
+  it('keeps the writes that it lied about once a real fsync has followed', () => {
     const folder = folderOf();
     const { log, faults } = openWith(folder, { type: 'lying-disk', node: 'n1' });
     for (let index = 1; index <= 4; index++) write(log, [logRow(index)]);
@@ -149,7 +149,7 @@ describe('A disk that loses its power', () => {
     log.abandon();
   });
 
-  it('of which a bit is flipped in what stayed is refused', () => {
+  it('is rejected if a bit is flipped in its synced data', () => {
     const folder = folderOf();
     const { log, faults } = openWith(folder);
     writeSmallLog(log);
@@ -170,7 +170,7 @@ describe('A disk that loses its power', () => {
 
 describe('A cluster that loses power node by node', () => {
   it(
-    `loses no acknowledged write, cut at ${rounds} arbitrary bytes, leaders and followers`,
+    `loses no acknowledged write in ${rounds} power losses at random offsets, on leaders and followers`,
     () => {
       const random = randomStream(2014);
       const victims = { leader: 0, follower: 0 };
@@ -213,7 +213,7 @@ describe('A cluster that loses power node by node', () => {
     20_000 + rounds * 1_000,
   );
 
-  it('loses acknowledged writes when the disks have lied, and nobody notices', () => {
+  it('silently loses acknowledged writes if the disks lie about fsync', () => {
     const cluster = new DiskCluster(folderOf(), 7);
     cluster.runUntil(() => cluster.leader !== undefined);
     const write = (count: number): void => {

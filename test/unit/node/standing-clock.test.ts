@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { FreezableClock } from '../../../src-main/node/client/freezable-clock.ts';
 
 describe('the clients’ clock', () => {
-  it('shows no time that passed while it stood still', () => {
+  it('does not count the time during which it was frozen', () => {
     let nowMs = 1_000;
     const clock = new FreezableClock({ now: () => nowMs, after: () => undefined, soon: () => undefined });
     nowMs = 1_100;

@@ -35,8 +35,8 @@ async function impostor(port: number, after: Buffer): Promise<string> {
   return new Promise((resolve) => socket.on('close', () => resolve('closed')));
 }
 
-describe('The network over TCP', () => {
-  it('carries messages in order, with the ids of their send events', async () => {
+describe('The TCP network', () => {
+  it('delivers messages in order, with the ids of their send events', async () => {
     const { n1, n2 } = await pair();
     for (let seq = 1; seq <= 50; seq++) expect(post(n1, seq)).toBeUndefined();
     await until(() => n2.arrived.length === 50);
@@ -48,17 +48,17 @@ describe('The network over TCP', () => {
     });
   });
 
-  it('says why a message cannot leave while there is no connection', async () => {
+  it('reports why a message cannot be sent if there is no connection', async () => {
     const members = [
       { id: 'n1', port: await freePort() },
       { id: 'n2', port: await freePort() },
     ];
     const n1 = await startNode({ id: 'n1', port: members[0]?.port ?? 0 }, members);
     expect(post(n1, 1)).toBe('no connection to n2');
-    expect(post(n1, 2, 'n7')).toBe('no node n7 is known here');
+    expect(post(n1, 2, 'n7')).toBe('unknown node n7');
   });
 
-  it('connects again at once when a node comes back', async () => {
+  it('reconnects when a node restarts', async () => {
     const { n1, n2, members } = await pair();
     n2.network.end('killed');
     await until(() => linkReasons(n1, 'down').length > 0);
@@ -66,7 +66,7 @@ describe('The network over TCP', () => {
     await until(() => post(n1, 9) === undefined && again.arrived.length > 0);
   });
 
-  it('drops what a node that does not read leaves queued beyond the bound, and says so', async () => {
+  it('drops messages with a reason when the send queue is full', async () => {
     const { n1 } = await pair();
     const body = { text: 'x'.repeat(1 << 20) };
     const refusals = Array.from({ length: 12 }, (_none, at) => {
@@ -80,13 +80,13 @@ describe('The network over TCP', () => {
       });
     });
     expect(refusals[0]).toBeUndefined();
-    expect(refusals.at(-1)).toMatch(/bytes are queued to n2 already/);
+    expect(refusals.at(-1)).toMatch(/the send queue to n2 is full/);
   });
 
   it.each([
-    ['another run', { runId: 'elsewhere' }, /run elsewhere, not run/],
+    ['another run id', { runId: 'elsewhere' }, /wrong run elsewhere \(expected run\)/],
     ['another secret', { key: new Uint8Array(32) }, /does not know the secret of this run/],
-  ])('does not let in a node of %s, which hears why', async (_name, changes, reason) => {
+  ])('rejects a node with %s and sends it the reason', async (_name, changes, reason) => {
     const members = [
       { id: 'n1', port: await freePort() },
       { id: 'n2', port: await freePort() },
@@ -98,7 +98,7 @@ describe('The network over TCP', () => {
     expect(linkReasons(n1, 'up')).toEqual([]);
   });
 
-  it('does not let in an id that is no member', async () => {
+  it('rejects a node that is not a member', async () => {
     const { n2 } = await pair();
     const reasons: string[] = [];
     const link = new OutgoingLink(
@@ -114,24 +114,22 @@ describe('The network over TCP', () => {
     open.push(link);
     link.start();
     await until(() => reasons.length > 0);
-    expect(reasons).toEqual(['no peer n9 is known here']);
+    expect(reasons).toEqual(['unknown peer n9']);
   });
 
-  it('connects to nodes that are added to the address book, and ends the links to those that are gone', async () => {
+  it('connects to added nodes and disconnects from removed ones', async () => {
     const { n1, n2, members } = await pair();
     const third = { id: 'n3', port: await freePort() };
     const n3 = await startNode(third, [...members, third]);
-    await until(() => linkReasons(n3, 'down').some((said) => said === 'no peer n3 is known here'));
-    expect(post(n1, 1, 'n3')).toBe('no node n3 is known here');
+    await until(() => linkReasons(n3, 'down').some((said) => said === 'unknown peer n3'));
+    expect(post(n1, 1, 'n3')).toBe('unknown node n3');
     for (const { network } of [n1, n2]) network.readdress([...members, third]);
     await until(() => post(n1, 2, 'n3') === undefined && n3.arrived.length > 0);
     await until(() => post(n3, 1, 'n2', 'n3') === undefined && n2.arrived.length > 0);
     n1.network.readdress(members);
-    expect(post(n1, 3, 'n3')).toBe('no node n3 is known here');
-    expect(linkReasons(n1, 'down')).toContain('n3 is not in the address book any more');
-    await until(
-      () => linkReasons(n3, 'down').filter((said) => said === 'no peer n3 is known here').length > 1,
-    );
+    expect(post(n1, 3, 'n3')).toBe('unknown node n3');
+    expect(linkReasons(n1, 'down')).toContain('n3 is no longer a known node');
+    await until(() => linkReasons(n3, 'down').filter((said) => said === 'unknown peer n3').length > 1);
     expect(post(n1, 4, 'n2')).toBeUndefined();
   });
 
@@ -151,10 +149,10 @@ describe('The network over TCP', () => {
   const tooLong = Buffer.alloc(8);
   tooLong.writeUInt32LE(0x7fffffff, 0);
   it.each([
-    ['a bad checksum', spoiled, /inbound: a frame of 7 bytes with a bad checksum/],
-    ['an absurd length', tooLong, /inbound: a frame of 2147483647 bytes, where 1 to \d+ are allowed/],
+    ['a bad checksum', spoiled, /inbound: a frame of 7 bytes has a bad checksum/],
+    ['an absurd length', tooLong, /inbound: invalid frame length 2147483647 \(must be 1 to \d+ bytes\)/],
     [
-      'rubbish in a good frame',
+      'garbage in a valid frame',
       encodeFrame(Buffer.from('rubbish with more than twelve bytes')),
       /inbound: a message/,
     ],
@@ -170,7 +168,7 @@ describe('The network over TCP', () => {
     expect(n2.arrived).toEqual([]);
   });
 
-  it('closes a connection that is no client of ours without a word', async () => {
+  it('silently closes a connection that speaks another protocol', async () => {
     const port = await freePort();
     await startNode({ id: 'n2', port }, [{ id: 'n2', port }]);
     const socket = connect({ host: '127.0.0.1', port });
@@ -182,10 +180,10 @@ describe('The network over TCP', () => {
     expect(heard).toEqual([]);
   });
 
-  it('refuses a port in use with a sentence that names it', async () => {
+  it('fails with an error that names the port if it is in use', async () => {
     const { n1, members } = await pair();
     await expect(startNode({ id: 'n1', port: n1.port }, members)).rejects.toThrow(
-      `n1 cannot listen on port ${n1.port} of 127.0.0.1: another process uses it. End that process or give the node another port`,
+      `n1 cannot listen on port ${n1.port} of 127.0.0.1: another process is using it. Stop that process or give the node another port`,
     );
   });
 });

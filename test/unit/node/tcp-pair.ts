@@ -44,7 +44,7 @@ export async function startNode(
 export async function until(condition: () => boolean): Promise<void> {
   const deadline = performance.now() + 10_000;
   while (!condition()) {
-    if (performance.now() > deadline) throw new Error('waited 10 s in vain');
+    if (performance.now() > deadline) throw new Error('timed out after 10 s');
     await new Promise((resolve) => setTimeout(resolve, 5));
   }
 }

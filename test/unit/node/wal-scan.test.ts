@@ -26,14 +26,14 @@ function realWal(): { wal: Buffer; commits: number[]; frames: number } {
   return { wal, commits, frames };
 }
 
-describe('The scan of a write-ahead log', () => {
-  it('accepts what SQLite wrote, to the last frame', () => {
+describe('The write-ahead log scanner', () => {
+  it('accepts every frame that SQLite wrote', () => {
     const { wal, frames } = realWal();
     expect(scanWal(wal, pageBytes)).toMatchObject({ committedFrames: frames, tail: 'clean' });
     expect(scanWal(wal, pageBytes).damage).toBeUndefined();
   });
 
-  it('takes a log cut at any frame, or in the middle of one, for a torn tail and keeps the commits before the cut', () => {
+  it('treats truncation at or within any frame as a torn tail and keeps the earlier commits', () => {
     const { wal, commits, frames } = realWal();
     for (let frame = 0; frame <= frames; frame++) {
       for (const extra of [0, 1, walFrameHeaderBytes, 2000, frameBytes - 1]) {
@@ -47,7 +47,7 @@ describe('The scan of a write-ahead log', () => {
     }
   });
 
-  it('names the frame and byte of damage in every frame that has a sound commit behind it', () => {
+  it('reports the frame and offset of damage that is followed by a valid commit', () => {
     const { wal, commits, frames } = realWal();
     const lastCommit = commits.at(-1) ?? 0;
     const places = [0, 5, 8, 13, 16, 23, walFrameHeaderBytes, walFrameHeaderBytes + 2048, frameBytes - 1];
@@ -62,7 +62,7 @@ describe('The scan of a write-ahead log', () => {
     }
   });
 
-  it('takes a bad last commit for a torn tail, because it looks like one', () => {
+  it('treats a damaged last commit as a torn tail, because the two are indistinguishable', () => {
     const { wal, commits, frames } = realWal();
     const scan = scanWal(flipped(wal, wal.length - 10, 1), pageBytes);
     expect(scan.damage).toBeUndefined();
@@ -72,14 +72,14 @@ describe('The scan of a write-ahead log', () => {
     });
   });
 
-  it('finds damage to every byte of the header by the frames behind it', () => {
+  it('detects damage to any byte of the header from the frames that follow it', () => {
     const { wal } = realWal();
     for (let at = 0; at < walHeaderBytes; at++) {
       expect(scanWal(flipped(wal, at, 0x40), pageBytes).damage?.frame).toBe(0);
     }
   });
 
-  it('is not misled by frames of an earlier log that lie behind the current one', () => {
+  it('ignores leftover frames from an earlier log after the current one', () => {
     const { wal, commits } = realWal();
     const { wal: earlier } = realWal();
     const end = walHeaderBytes + (commits[2] ?? 0) * frameBytes;
@@ -89,7 +89,7 @@ describe('The scan of a write-ahead log', () => {
     expect(scan).toMatchObject({ committedFrames: commits[2], tail: 'clean' });
   });
 
-  it('finds nothing in an empty log', () => {
+  it('accepts an empty log', () => {
     expect(scanWal(new Uint8Array(0), pageBytes)).toMatchObject({ committedFrames: 0, tail: 'clean' });
   });
 });

@@ -32,14 +32,14 @@ async function insist(node: TestNode, seq: number): Promise<void> {
 }
 
 describe('a corrupt frame', () => {
-  it('is refused, ends the connection in the name of the fault, and a new one carries on', async () => {
+  it('is rejected and closes the connection with the fault as the reason, and a new connection works', async () => {
     const { n1, n2 } = await pair();
     const set = faultsOf(n2);
     set({ type: 'corrupt', links, share: 1 });
     await insist(n1, 1);
     await until(() => linkReasons(n2, 'down').length > 0);
     expect(linkReasons(n2, 'down')[0]).toMatch(
-      /^inbound: a frame of \d+ bytes with a bad checksum: corrupt \(f1\)$/,
+      /^inbound: a frame of \d+ bytes has a bad checksum: corrupt \(f1\)$/,
     );
     expect(n2.arrived).toEqual([]);
     set();
@@ -49,7 +49,7 @@ describe('a corrupt frame', () => {
     expect(n2.arrived.map(({ seq }) => seq)).toEqual([2]);
   });
 
-  it('comes as often as was asked for, and everything else arrives intact', async () => {
+  it('occurs at the requested rate, and all other frames arrive intact', async () => {
     const { n1, n2 } = await pair();
     faultsOf(n2)({ type: 'corrupt', links, share: 0.3 });
     for (let seq = 1; seq <= 60; seq++) {
@@ -69,7 +69,7 @@ describe('a corrupt frame', () => {
 });
 
 describe('a reset', () => {
-  it('ends the connection again and again, and both ends say so', async () => {
+  it('closes the connection repeatedly, and both sides record it', async () => {
     const { n1, n2 } = await pair();
     const set = faultsOf(n2);
     set({ type: 'reset', links, everyMs: 100 });
@@ -83,7 +83,7 @@ describe('a reset', () => {
 });
 
 describe('a half-open connection', () => {
-  it('takes everything and delivers nothing, the sender learns of it only when it ends', async () => {
+  it('accepts every message and delivers none, and the sender notices only when the fault ends', async () => {
     const { n1, n2 } = await pair();
     const set = faultsOf(n2);
     const before = linkReasons(n1, 'down');
@@ -98,7 +98,7 @@ describe('a half-open connection', () => {
     expect(linkReasons(n1, 'down')).toEqual(before);
     set();
     await until(() => linkReasons(n1, 'down').length > before.length);
-    expect(linkReasons(n2, 'down')).toContain('inbound: forgotten here: half-open (f1)');
+    expect(linkReasons(n2, 'down')).toContain('inbound: half-open connection reset: half-open (f1)');
     await insist(n1, 21);
     await until(() => n2.arrived.length > 0);
     expect(n2.arrived.map(({ seq }) => seq)).toEqual([21]);
@@ -106,7 +106,7 @@ describe('a half-open connection', () => {
 });
 
 describe('slices', () => {
-  it('come so many bytes at a time, in order, and nothing is lost', async () => {
+  it('deliver a few bytes at a time, in order and without loss', async () => {
     const { n1, n2 } = await pair();
     const set = faultsOf(n2);
     set({ type: 'slice', links, bytes: 10, gapMs: 2 });
@@ -124,7 +124,7 @@ describe('slices', () => {
 });
 
 describe('a slow close', () => {
-  it('is noticed that much later', async () => {
+  it('is noticed only after the configured delay', async () => {
     const { n1, n2 } = await pair();
     faultsOf(n2)({ type: 'slow-close', links, ms: 150 });
     const began = performance.now();

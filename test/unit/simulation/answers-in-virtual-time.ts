@@ -105,7 +105,7 @@ export function nodesInVirtualTime(
   const call = (id: string, what: ClientCall, node?: string): Ended => {
     const begun = begin(id, what, node);
     while (begun.ended === undefined) {
-      if (!timeline.next(Infinity)) throw new Error(`${id} never ends`);
+      if (!timeline.next(Infinity)) throw new Error(`${id} never completed`);
     }
     return begun.ended;
   };

@@ -64,8 +64,8 @@ function hasHole({ facts }: ReconstructedNode): boolean {
   return runs.some(({ first }, at) => at > 0 && first > (runs[at - 1]?.last ?? 0) + 1);
 }
 
-describe.each(['paxos', 'basic-paxos'] as const)('the disks of nodes of %s from a trace', (protocol) => {
-  it('hold row by row what the disks of simulated nodes held at the moment', () => {
+describe.each(['paxos', 'basic-paxos'] as const)('%s disks reconstructed from a trace', (protocol) => {
+  it('match the disks of the simulated nodes row by row', () => {
     const seen = { compacted: 0, unchosen: 0, ...(protocol === 'paxos' ? { holes: 0 } : { promises: 0 }) };
     for (const { nodes } of moments(protocol)) {
       for (const { restored, real } of nodes) {
@@ -79,7 +79,7 @@ describe.each(['paxos', 'basic-paxos'] as const)('the disks of nodes of %s from 
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(0);
   });
 
-  it('are told by a forked run in such a way that it can be forked itself', () => {
+  it('are recorded by a forked run so that it can be forked again', () => {
     for (const { disks, nodes } of moments(protocol)) {
       const all = nodes.map(({ restored }) => restored);
       const committed = Math.max(0, ...all.map(({ log }) => log.length));
