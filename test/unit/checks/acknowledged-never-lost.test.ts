@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { History } from './history.ts';
 
-/** c1/1 is committed as entry 2 and its client told so. */
+/** Returns a run in which c1/1 is committed as entry 2 and acknowledged. */
 function acknowledged(): History {
   const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').invoke('c1/1', 'put');
   run.write('n1', ['n2'], 'no-op', 'c1/1 put x a').answer('n1', 'c1/1', 2);
@@ -48,7 +48,7 @@ describe('Acknowledged never lost', () => {
     expect(finding.text).toBe(
       'operation c1/2 was acknowledged as entry 9, but no entry after 2 was ever committed (Raft §8).',
     );
-    // The last commit.
+    // The evidence includes the last commit.
     expect(finding.events).toHaveLength(2);
   });
 
@@ -95,7 +95,7 @@ describe('Acknowledged never lost', () => {
     run.answer('n1', 'c1/1', 1).restart('n1').restart('n2');
     const finding = run.judge().finding('acknowledged-never-lost');
     expect(finding.text).toContain('which no node holds at the end');
-    // The commit, the answer, and what each disk held afterwards.
+    // The evidence is the commit, the reply and the contents of each disk afterwards.
     expect(finding.events).toHaveLength(4);
   });
 

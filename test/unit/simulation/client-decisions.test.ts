@@ -1,11 +1,14 @@
-/** Decisions of the clients' session, to the millisecond, and the line that carries its requests in the simulation. */
+/**
+ * Tests the timing of the client session's decisions, to the millisecond, and its connections in the
+ * simulation.
+ */
 import { describe, expect, it } from 'vitest';
 import { RandomChoices } from '../../../src-main/simulation/schedule/random-choices.ts';
 import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { ok, put, redirect, type Said, type SessionChanges } from '../node/scripted-answers.ts';
 import { nodesInVirtualTime } from './answers-in-virtual-time.ts';
 
-/** Between two nodes asked while nobody is known to lead. */
+/** The interval between probes while no leader is known. */
 const PROBE_MS = 10;
 const SWEEP_MS = 20;
 
@@ -25,7 +28,7 @@ describe('a session in virtual time', () => {
       { what: 'c1/1 n2', atMs: 3 },
       { what: 'c1/1 n1', atMs: 5 },
       { what: 'c1/1 n2', atMs: 7 },
-      // Refused at 8 ms.
+      // The rejection arrives at 8 ms.
       { what: 'c1/1 n2', atMs: 9 + PROBE_MS },
     ]);
   });
@@ -65,7 +68,7 @@ describe('a session in virtual time', () => {
     expect(begun.endedMs).toBeGreaterThanOrEqual(1000);
     expect(begun.endedMs).toBeLessThanOrEqual(1000 + SWEEP_MS);
     expect(asked.at(-1)?.atMs).toBeLessThanOrEqual((begun.endedMs ?? 0) + 1);
-    // Nothing is left to do: a session without operations takes no time.
+    // An idle session schedules no tasks.
     expect(timeline.next(Infinity)).toBe(false);
   });
 });
@@ -104,10 +107,13 @@ describe('a line to a simulated node', () => {
   });
 });
 
-/** Nodes that take or refuse what they hear by chance, die and come back, on links that lose, double and delay. */
+/**
+ * Creates nodes that randomly accept or reject requests, crash and restart, on links that drop, duplicate and
+ * delay messages.
+ */
 function atRandom(seed: number, retries: boolean) {
   const dice = new RandomChoices(new RandomStreams(seed).of('nodes'));
-  /** Some node has put it into its log. */
+  /** The operations that a node has appended to its log. */
   const taken = new Set<string>();
   const nodes = ['n1', 'n2', 'n3'];
   const taking = dice.pick([0.02, 0.1, 0.4]);

@@ -8,10 +8,10 @@ import { linksBetween } from '../../../src-main/trace/model/faults/links.ts';
 import { MS, plainSchedule, quiet, writer } from './plain-schedule.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
-/** Something of everything happens within so many rounds of the storm. */
+/** The number of rounds of `storm` within which every crash point is reached. */
 const ROUNDS_MAX = 60;
 
-/** A simulated cluster with a client, which lets go of its logs often. */
+/** Starts a simulated cluster that has two clients and compacts its logs often. */
 function started(): { simulation: Simulation; events: TraceEvent[]; advance: (ms: number) => void } {
   const events: TraceEvent[] = [];
   const simulation = new Simulation(
@@ -35,7 +35,10 @@ function started(): { simulation: Simulation; events: TraceEvent[]; advance: (ms
   return { simulation, events, advance };
 }
 
-/** Leaders are cut off and come back, followers fall behind and catch up, voters become learners and voters again. */
+/**
+ * Repeatedly isolates the leader, makes a follower fall behind and catch up, and demotes and promotes a
+ * voter.
+ */
 function* storm(simulation: Simulation, advance: (ms: number) => void): Generator<void> {
   const { book, nodes } = simulation;
   const operate = (node: NodeId | undefined, command: OperatorInput): void =>

@@ -46,7 +46,7 @@ class Stage {
     while (timeline.next(untilNs));
   }
 
-  /** What was recorded while `act` happened. */
+  /** Returns the events that were recorded while `act` ran. */
   during(act: () => void): TraceEvent[] {
     const from = this.events.length;
     act();
@@ -58,7 +58,7 @@ function of<K extends TraceEvent['kind']>(events: readonly TraceEvent[], kind: K
   return events.filter((event): event is Extract<TraceEvent, { kind: K }> => event.kind === kind);
 }
 
-/** How long each message took from sending to delivery, in milliseconds. */
+/** Returns the time from send to delivery of each message, in milliseconds. */
 function transits(events: readonly TraceEvent[]): number[] {
   const sent = new Map(
     of(events, 'send').map((event) => [`${event.source}/${event.incarnation}/${event.seq}`, event.atNs]),

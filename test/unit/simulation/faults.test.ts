@@ -21,7 +21,7 @@ function during(span: { fromNs: number; toNs: number }, { atNs }: { atNs: number
   return atNs > span.fromNs && atNs < span.toNs;
 }
 
-/** For `toBeCloseTo`: the timestamps of one virtual instant differ by a few nanoseconds. */
+/** The precision for `toBeCloseTo`: timestamps at the same virtual instant differ by a few nanoseconds. */
 const SAME_INSTANT = -2;
 
 describe('a cluster in virtual time', () => {
@@ -140,7 +140,7 @@ describe('faults of processes', () => {
     expect(death?.atNs).toBeGreaterThan(fromNs);
     const said = run.trace.filter(({ source, incarnation }) => source === target && incarnation === 1);
     expect(said.slice(-4).map(({ kind }) => kind)).toContain(last);
-    // How long it stays down counts from its death.
+    // The duration of the fault counts from the crash.
     expect(toNs).toBeCloseTo((death?.atNs ?? NaN) + FOR, SAME_INSTANT);
     expect(eventsOf(run, 'node-started').filter(({ source }) => source === target)).toHaveLength(2);
     expect(run.finding).toBeUndefined();

@@ -18,7 +18,7 @@ const from = (atNs: number) => ({ runId: 'r', title: 'the first run', atNs });
 const upTo = ({ trace }: Watched, atNs: number) => trace.filter((event) => event.atNs <= atNs);
 const after = ({ trace }: Watched, atNs: number) => trace.filter((event) => event.atNs > atNs);
 
-/** Ways to go on that change something each. */
+/** Returns continuations that each change the run in a different way. */
 function continuations(schedule: Schedule, atNs: number): ForkContinuation[] {
   const { electionTimeoutMs } = schedule.options;
   const kill = createFaultAction(atNs + 5 * MS, { type: 'power-loss', node: '@0' }, 300 * MS);

@@ -25,7 +25,7 @@ describe('random schedules', () => {
   });
 });
 
-/** The first seed from `first` on that shows the bug, and what broke. */
+/** Returns the first schedule with a seed from `first` to `last` that triggers the bug, and its finding. */
 function find(bug: SimulatedBug, first: number, last: number) {
   for (let seed = first; seed <= last; seed++) {
     const schedule = generateSchedule(seed, { bug });
@@ -49,7 +49,7 @@ describe('a planted bug', () => {
     const shrunk = shrinkSchedule(schedule, finding);
     expect(shrunk.finding.rule).toBe(rule);
     expect(countScheduledEvents(shrunk.schedule)).toBeLessThan(countScheduledEvents(schedule));
-    // What is left is a schedule of its own, and without the bug it breaks nothing.
+    // The shrunk schedule is self-contained, and violates nothing without the bug.
     const read = readSchedule(JSON.stringify(shrunk.schedule));
     expect(runSchedule(read).finding).toEqual(shrunk.finding);
     expect(runSchedule({ ...read, bug: null }).finding).toBeUndefined();

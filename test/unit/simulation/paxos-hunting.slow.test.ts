@@ -56,12 +56,13 @@ const SHOWN_BY: Readonly<Partial<Record<SimulatedBug, string>>> = {
 };
 
 function shownBy(protocol: ProtocolId, bug: SimulatedBug): string {
-  // Where promises are for single slots, that of its own is missed before the ballot is used again.
+  // Basic Paxos has per-slot promises, so the checks notice the proposer's lost promise to itself before the
+  // ballot is reused.
   if (protocol === 'basic-paxos' && bug === 'ballot-reused') return 'promises-kept';
   return SHOWN_BY[bug] ?? 'named above';
 }
 
-/** The first schedule in which the bug breaks the rule. */
+/** Returns the first schedule in which the bug violates the rule. */
 function find(protocol: ProtocolId, bug: SimulatedBug, rule: string): Schedule {
   for (let seed = 1; seed <= 400; seed++) {
     const schedule = generateSchedule(seed, { protocol, bug });

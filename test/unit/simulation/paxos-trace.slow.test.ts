@@ -10,7 +10,7 @@ import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, at) => at + 1);
 
-/** Without the end in which liveness is asked for. */
+/** Runs a random schedule without the final liveness phase. */
 function run(seed: number): { readonly simulation: Simulation; readonly events: readonly TraceEvent[] } {
   const events: TraceEvent[] = [];
   const schedule = generateSchedule(seed, { protocol: 'paxos' });
@@ -70,7 +70,7 @@ it('tells of changes of leader as for Raft, a ballot in place of a term', () => 
       if (event.kind === 'role' && event.to === 'leader') leaders.push([event.term, event.source]);
     }
     const told = detector.elections();
-    // Whoever began a lower ballot may win it later.
+    // Sort by ballot, because a lower ballot can be won after a higher one.
     const byBallot = leaders.sort(([one], [other]) => one - other);
     expect(told.map(({ term, leader }) => [term, leader])).toEqual(byBallot);
     for (const { term, candidates, voters } of told) {

@@ -1,4 +1,4 @@
-/** A schedule in which nothing happens, to which tests add what they are about. */
+/** A baseline schedule without faults, which tests extend, and helpers to inspect its run. */
 import { resolveRaftOptions, type RaftOptionsInput } from '../../../src-main/consensus/raft/options.ts';
 import { runSchedule, type RunResult } from '../../../src-main/simulation/run.ts';
 import type {
@@ -20,7 +20,7 @@ export const quiet: LinkQuality = {
   straggle: 0,
 };
 
-/** Writes one key after another. */
+/** Returns a client that sends a sequence of puts to one key. */
 export function writer(id: string, calls: number, pauseMs = 20): ClientPlan {
   return {
     id,
@@ -75,7 +75,7 @@ export interface Watched extends RunResult {
   readonly trace: readonly TraceEvent[];
 }
 
-/** Runs it and keeps every event. */
+/** Runs a schedule and keeps every event. */
 export function watch(schedule: Schedule): Watched {
   const trace: TraceEvent[] = [];
   const result = runSchedule(schedule, (event) => trace.push(event));
@@ -89,7 +89,7 @@ export function eventsOf<K extends TraceEvent['kind']>(
   return trace.filter((event): event is Extract<TraceEvent, { kind: K }> => event.kind === kind);
 }
 
-/** The time of a fault's start and end. */
+/** Returns the start time, end time and target of the first fault of this type. */
 export function faultSpan(watched: Watched, type: string): { fromNs: number; toNs: number; target: string } {
   const begun = eventsOf(watched, 'fault-started').find((event) => event.type === type);
   if (begun === undefined) throw new Error(`no fault of type ${type} began`);

@@ -1,4 +1,7 @@
-/** One session decides for real clients and for simulated ones; what carries its requests must not show in how they end. */
+/**
+ * Real and simulated clients share one session implementation, so the transport must not affect the outcome
+ * of an operation.
+ */
 import { expect, it } from 'vitest';
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
 import { nodesOverTcp } from '../node/answers-over-tcp.ts';
@@ -7,11 +10,11 @@ import { nodesInVirtualTime } from './answers-in-virtual-time.ts';
 
 interface Case {
   readonly what: string;
-  /** Anew for each port: scripts remember. */
+  /** A factory, because scripts have state and each transport needs fresh ones. */
   readonly scripts: () => Record<string, Script>;
   readonly session: SessionChanges;
   readonly ends: Partial<Ended>;
-  /** Over sockets an attempt may be under way when the time is over, and then nobody knows. */
+  /** The alternative outcome over sockets, where an attempt may be in flight at the timeout. */
   readonly orUnderWay?: Partial<Ended>;
   readonly call?: ClientCall;
 }
@@ -24,7 +27,7 @@ const again: SessionChanges = {
   patience: { min: 100, max: 100, first: 100 },
 };
 
-/** The first request hears one thing, later ones another. */
+/** Responds to the first request with `one` and to later requests with `then`. */
 function first(one: ReturnType<Script>, then: ReturnType<Script>): Script {
   let heard = 0;
   return () => (++heard === 1 ? one : then);
@@ -115,7 +118,7 @@ it.each(cases)(
     expect(ended).toMatchObject(ended.outcome === orUnderWay.outcome ? orUnderWay : ends);
     const simulated = nodesInVirtualTime(scripts(), session);
     expect(simulated.call('c1/1', what, 'n1')).toMatchObject(ends);
-    // The records agree as well.
+    // The recorded events also agree.
     const recorded = simulated.events.filter(({ kind }) => kind === 'complete');
     expect(recorded).toHaveLength(1);
     expect(recorded[0]).toMatchObject({ operation: 'c1/1', outcome: ends.outcome });

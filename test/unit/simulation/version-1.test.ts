@@ -8,7 +8,7 @@ const folder = path.resolve(import.meta.dirname, '../../golden/schedules');
 const textOf = (name: string): string => readFileSync(path.join(folder, name), 'utf8');
 const answers = JSON.parse(textOf('v1.answers.json')) as Record<string, { rule: string; text: string }>;
 
-/** Files as version 1 of the format wrote them, with what it found in each. */
+/** Stored schedules in version 1 of the format, with the finding that each must produce. */
 describe('a schedule saved by version 1', () => {
   it.each(Object.entries(answers))('%s still shows what it was saved for', (name, answer) => {
     const schedule = readSchedule(textOf(`${name}.schedule.json`));
