@@ -9,7 +9,7 @@ function acknowledged(): History {
 }
 
 describe('Acknowledged never lost', () => {
-  it('holds when the write stands where the client was told, compacted or not', () => {
+  it('holds if the write is at its acknowledged index, whether or not it is compacted', () => {
     const run = acknowledged()
       .compact('n1', 2)
       .sync('n1')
@@ -21,7 +21,7 @@ describe('Acknowledged never lost', () => {
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('holds when the write is acknowledged as its retry, which was skipped', () => {
+  it('holds if the write is acknowledged at the index of a skipped retry', () => {
     const run = acknowledged()
       .create('n1', 'c1/1 put x a')
       .sync('n1')
@@ -32,7 +32,7 @@ describe('Acknowledged never lost', () => {
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('asks nothing of reads, failures and operations without an answer', () => {
+  it('ignores reads, failed operations and operations with an unknown outcome', () => {
     const run = acknowledged()
       .invoke('c2/1', 'get')
       .answer('n2', 'c2/1', 1)
@@ -42,7 +42,7 @@ describe('Acknowledged never lost', () => {
     expect(run.judge().of('acknowledged-never-lost')).toMatchObject({ verdict: 'holds', checked: 1 });
   });
 
-  it('is broken by a write that nobody ever committed', () => {
+  it('is violated by a write that was never committed', () => {
     const run = acknowledged().answer('n1', 'c1/2', 9);
     const finding = run.judge().finding('acknowledged-never-lost');
     expect(finding.text).toBe(
@@ -52,14 +52,14 @@ describe('Acknowledged never lost', () => {
     expect(finding.events).toHaveLength(2);
   });
 
-  it('is broken when another operation stands there', () => {
+  it('is violated if a different operation is committed at that index', () => {
     const run = acknowledged().write('n1', ['n2'], 'c1/2 put x b').complete('c1/3', 3);
     expect(run.judge().finding('acknowledged-never-lost').text).toBe(
       'operation c1/3 was acknowledged as entry 3, where operation c1/2 of term 1 is committed (Raft §8).',
     );
   });
 
-  it('is broken when another entry is committed in its place later', () => {
+  it('is violated if a different entry is committed at that index later', () => {
     const run = acknowledged().elect('n3', 2).write('n3', ['n2'], 'no-op', 'c2/1 put x b');
     const finding = run.judge().finding('acknowledged-never-lost');
     expect(finding.text).toBe(
@@ -68,7 +68,7 @@ describe('Acknowledged never lost', () => {
     expect(finding.event.startsWith('n3/')).toBe(true);
   });
 
-  it('is broken when two operations are acknowledged as one entry', () => {
+  it('is violated if two operations are acknowledged at the same index', () => {
     expect(acknowledged().complete('c1/2', 2).judge().verdict('acknowledged-never-lost')).toBe('violated');
   });
 
@@ -86,7 +86,7 @@ describe('Acknowledged never lost', () => {
     expect(run.judge().of('acknowledged-never-lost')).toMatchObject({ violations: 2, lostWrites: 1 });
   });
 
-  it('is broken when no node holds the entry in the end', () => {
+  it('is violated if no node has the entry at the end', () => {
     const run = new History('n1', 'n2')
       .elect('n1', 1, 'n2')
       .create('n1', 'c1/1 put x a')
@@ -94,18 +94,18 @@ describe('Acknowledged never lost', () => {
       .decide(1, 'n1');
     run.answer('n1', 'c1/1', 1).restart('n1').restart('n2');
     const finding = run.judge().finding('acknowledged-never-lost');
-    expect(finding.text).toContain('which no node holds at the end');
+    expect(finding.text).toContain('no node has it at the end of the run');
     // The evidence is the commit, the reply and the contents of each disk afterwards.
     expect(finding.events).toHaveLength(4);
   });
 
-  it('is unknown where nobody saw the nodes start, and so what they committed', () => {
+  it('is unknown if the trace does not record the start of the nodes', () => {
     const run = new History();
     run.record('n1', { kind: 'commit', from: 0, to: 1, hash: 5 });
     expect(run.complete('c1/1', 1).judge().verdict('acknowledged-never-lost')).toBe('unknown');
   });
 
-  it('is unknown when the events that would show it are missing', () => {
+  it('is unknown if the relevant events are missing', () => {
     const run = acknowledged().lose('n1', 4).answer('n1', 'c1/2', 9);
     expect(run.judge().verdict('acknowledged-never-lost')).toBe('unknown');
     expect(acknowledged().lose('load').judge().unknown).toEqual([

@@ -10,7 +10,7 @@ import { wordsOfRaft } from '../trace/words-of-raft.ts';
 const facts = { clientSessions: true };
 
 describe('the checks', () => {
-  it('find nothing wrong with a sound run, and have looked at everything that it shows', () => {
+  it('find no violations in a correct run and check every rule that it exercises', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').invoke('c1/1', 'put');
     run.write('n1', ['n2', 'n3'], 'no-op', 'c1/1 put x a').answer('n1', 'c1/1', 2).complete('c1/1', 2);
     run.decide(2, 'n2', 'n3').stepDown('n1').elect('n2', 2, 'n3').write('n2', ['n1'], 'no-op');
@@ -21,7 +21,7 @@ describe('the checks', () => {
     expect(idle).toEqual(['configuration', 'stale-reads']);
   });
 
-  it('say the same of events in the order in which they happened as in the order of the trace', () => {
+  it('reach the same verdicts for events in causal order as in trace order', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .create('n1', 'no-op')
@@ -34,7 +34,7 @@ describe('the checks', () => {
     expect(checks.reports.map(({ verdict }) => verdict)).toEqual(run.judge().rules.map(() => 'holds'));
   });
 
-  it('look at the rules asked for alone, and want only the events that those look at', () => {
+  it('check only the requested rules and ask only for the events that those need', () => {
     const checks = createChecks({ facts, rules: ['election-safety'] });
     for (const event of new History('n1', 'n2').lead('n1', 1).lead('n2', 1).truncate('n2', 1).events)
       checks.feed(event);
@@ -47,7 +47,7 @@ describe('the checks', () => {
     ).toBe(false);
   });
 
-  it('do not want what makes up most of a trace', () => {
+  it('do not ask for the most frequent kinds of event', () => {
     const { kinds } = createChecks({ facts });
     const frequent = [
       'arrive',
@@ -63,9 +63,9 @@ describe('the checks', () => {
     expect(frequent.filter((kind) => kinds.has(kind))).toEqual([]);
   });
 
-  it('refuse to judge what the run does not promise', () => {
+  it('reject a rule that the run’s options do not guarantee', () => {
     expect(() => createChecks({ facts: { clientSessions: false }, rules: ['exactly-once'] })).toThrow(
-      'The rule exactly-once needs client sessions, and they are off',
+      'The exactly-once rule requires client sessions, which are disabled',
     );
   });
 
@@ -77,13 +77,13 @@ describe('the checks', () => {
     expect(judged.findings('leader-append-only')).toHaveLength(16);
   });
 
-  it('turn every verdict that depends on a node into unknown when some of its events are missing', () => {
+  it('report unknown for every rule that depends on a node with missing events', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').lose('n1').restart('n1');
     expect(run.judge().unknown).toEqual(run.judge().rules);
     expect(new History('n1').lose('lab').judge().unknown).toEqual([]);
   });
 
-  it('trust a node again once a restart has told what it holds', () => {
+  it('trust a node again once a restart has recorded its state', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .create('n1', 'no-op')
@@ -95,13 +95,13 @@ describe('the checks', () => {
 });
 
 describe('the rule book', () => {
-  it.each(['raft', 'paxos'] as const)('names the rules that runs of %s are held to', (protocol) => {
+  it.each(['raft', 'paxos'] as const)('lists the rules that apply to %s', (protocol) => {
     const checks = createChecks({ facts: { protocol, clientSessions: true }, rules: RULE_IDS });
     const judged = new Set<string>(checks.reports.map(({ rule }) => rule));
     expect(rulesForProtocol(protocol)).toEqual(RULE_IDS.filter((id) => judged.has(id)));
   });
 
-  it('has no word of Raft for a run of Paxos', () => {
+  it('uses no Raft terms for Paxos', () => {
     const texts = rulesForProtocol('paxos').flatMap(
       (id) => Object.values(describeRule(id, 'paxos')) as string[],
     );
@@ -109,11 +109,11 @@ describe('the rule book', () => {
   });
 });
 
-describe('the page on checks', () => {
+describe('the manual page on checks', () => {
   const page = readFileSync(resolve(import.meta.dirname, '../../../resources/docs/checks.md'), 'utf8');
 
   it.each(['raft', 'paxos', 'basic-paxos'] as const)(
-    'has each rule that %s keeps, in its words, with its source',
+    'lists each rule of %s with its description and source',
     (protocol) => {
       for (const id of rulesForProtocol(protocol)) {
         const { name, says, source } = describeRule(id, protocol);

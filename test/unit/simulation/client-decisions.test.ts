@@ -19,7 +19,7 @@ const retrying: SessionChanges = {
 };
 
 describe('a session in virtual time', () => {
-  it('follows three redirections at once, then waits before it asks on', () => {
+  it('follows three redirects immediately, then waits before the next attempt', () => {
     const { begin, run, asked } = nodesInVirtualTime({ n1: () => redirect('n2'), n2: () => redirect('n1') });
     begin('c1/1', put, 'n1');
     run(30);
@@ -33,7 +33,7 @@ describe('a session in virtual time', () => {
     ]);
   });
 
-  it('has one operation ask at a time while nobody leads, and sends all once somebody does', () => {
+  it('probes with one operation at a time while there is no leader, and sends all once there is one', () => {
     let leads = false;
     const { begin, run, asked } = nodesInVirtualTime({
       n1: () => (leads ? ok() : redirect(null)),
@@ -49,7 +49,7 @@ describe('a session in virtual time', () => {
     expect(begun.map(({ ended }) => ended?.outcome)).toEqual(['ok', 'ok', 'ok', 'ok']);
   });
 
-  it('asks another node when an answer is late, and no sooner', () => {
+  it('retries on another node only after the retry timeout', () => {
     const { begin, run, asked } = nodesInVirtualTime({ n1: () => 'silence', n2: () => ok(3) }, retrying);
     const begun = begin('c1/1', put, 'n1');
     run(1000);
@@ -59,7 +59,7 @@ describe('a session in virtual time', () => {
     expect(begun.ended).toMatchObject({ outcome: 'ok', node: 'n2', attempts: 2 });
   });
 
-  it('lets go of an operation when its time is over, and asks nobody after that', () => {
+  it('abandons an operation at its timeout and sends no further requests', () => {
     const silence = (): Said => 'silence';
     const { begin, run, asked, timeline } = nodesInVirtualTime({ n1: silence, n2: silence }, retrying);
     const begun = begin('c1/1', put);
@@ -73,8 +73,8 @@ describe('a session in virtual time', () => {
   });
 });
 
-describe('a line to a simulated node', () => {
-  it('brings what the node said before it died', () => {
+describe('a connection to a simulated node', () => {
+  it('delivers a reply that the node sent before it crashed', () => {
     const { begin, run, nodes } = nodesInVirtualTime({ n1: () => ok(2) });
     const begun = begin('c1/1', put, 'n1');
     run(1);
@@ -83,7 +83,7 @@ describe('a line to a simulated node', () => {
     expect(begun.ended).toMatchObject({ outcome: 'ok', index: 2 });
   });
 
-  it('brings nothing to the next process that was meant for the one before', () => {
+  it('does not deliver a request to the next incarnation of the node', () => {
     const { begin, run, nodes, asked } = nodesInVirtualTime({ n1: () => ok() });
     const begun = begin('c1/1', put, 'n1');
     run(0.5);
@@ -97,7 +97,7 @@ describe('a line to a simulated node', () => {
     expect(next.ended?.outcome).toBe('ok');
   });
 
-  it('brings a request once, and its answer once, on links that double everything', () => {
+  it('delivers a request and its reply once, even if the links duplicate every message', () => {
     const links = { delayNs: { min: 1e6, max: 1e6 }, loss: 0, duplicate: 1, straggle: 0 };
     const { begin, run, asked } = nodesInVirtualTime({ n1: () => ok() }, {}, links);
     const begun = begin('c1/1', put, 'n1');
@@ -139,7 +139,7 @@ function atRandom(seed: number, retries: boolean) {
 }
 
 it.each([false, true])(
-  'never says failed of what a node took, nor ok of what none took (retries: %s)',
+  'never reports fail for an accepted operation, or ok for one that no node accepted (retries: %s)',
   (retries) => {
     const outcomes = { ok: 0, fail: 0, unknown: 0 };
     for (let seed = 1; seed <= 600; seed++) {
@@ -148,7 +148,7 @@ it.each([false, true])(
         const id = `c1/${number}`;
         const { outcome } = call(id, put);
         outcomes[outcome]++;
-        if (outcome !== 'unknown') expect(taken.has(id), `${id} of seed ${seed}`).toBe(outcome === 'ok');
+        if (outcome !== 'unknown') expect(taken.has(id), `${id} with seed ${seed}`).toBe(outcome === 'ok');
       }
     }
     expect(Math.min(...Object.values(outcomes))).toBeGreaterThan(100);

@@ -19,8 +19,8 @@ function simulate(...args: string[]): Promise<{ code: number; stdout: string; st
   });
 }
 
-describe('lab simulate', () => {
-  it('prints one JSON object, and progress elsewhere', async () => {
+describe('quorum-lab simulate', () => {
+  it('prints one JSON object to stdout and progress to stderr', async () => {
     const { code, stdout, stderr } = await simulate('--schedules', '20', '--nodes', '3', '--json');
     expect(code).toBe(0);
     const report = JSON.parse(stdout) as Record<string, unknown>;
@@ -28,10 +28,10 @@ describe('lab simulate', () => {
       ['violations', 'schedules', 'schedulesPerSecond', 'messages', 'wallSeconds', 'traceHash'].sort(),
     );
     expect(report).toMatchObject({ violations: [], schedules: 20 });
-    expect(stderr).toMatch(/20 of 20 schedules, \d+ a second/);
+    expect(stderr).toMatch(/20 of 20 schedules, \d+ per second/);
   });
 
-  it('says in words what it found, leaves trace and schedule, and shows the same from the schedule', async () => {
+  it('reports a violation, saves its trace and schedule, and reproduces it from the schedule', async () => {
     const out = path.join(folder, 'out');
     const found = await simulate('--bug', 'ack-before-durable', '--schedules', '50', '--out', out);
     expect(found.code).toBe(1);
@@ -50,25 +50,28 @@ describe('lab simulate', () => {
   it.each([
     [['--bug', 'bad-luck'], 'no planted bug "bad-luck" of raft; there are commit-old-term'],
     [['--protocol', 'paxos', '--bug', 'commit-old-term'], 'of paxos; there are accept-below-promise'],
-    [['--protocol', 'paxos', '--option', 'preVote=true'], 'preVote is no option of Paxos'],
+    [['--protocol', 'paxos', '--option', 'preVote=true'], 'preVote is not an option of Paxos'],
     [['--protocol', 'paxos', '--option', 'quorums.accept=1'], 'quorums is unsafe'],
-    [['--option', 'reads=lease', '--option', 'checkQuorum=false'], 'reads is lease, but checkQuorum is off'],
-    [['--protocol', 'zab'], 'There is no protocol "zab" to simulate; there is raft, paxos, basic-paxos.'],
-    [['--schedules', 'many'], '--schedules must be a whole number'],
-    [['--nodes', '0'], '--nodes must be a whole number from 1 to 9'],
-    [['--replay', 'nowhere.json'], 'nowhere.json: there is no such file'],
-  ])('%s ends with exit 2 and the reason', async (args, reason) => {
+    [
+      ['--option', 'reads=lease', '--option', 'checkQuorum=false'],
+      'reads is set to lease, but checkQuorum is off',
+    ],
+    [['--protocol', 'zab'], 'Unknown protocol "zab". Available protocols: raft, paxos, basic-paxos.'],
+    [['--schedules', 'many'], '--schedules must be an integer'],
+    [['--nodes', '0'], '--nodes must be an integer from 1 to 9'],
+    [['--replay', 'nowhere.json'], 'nowhere.json: file not found'],
+  ])('%s exits with code 2 and prints the reason', async (args, reason) => {
     const { code, stdout, stderr } = await simulate(...args);
     expect(code).toBe(2);
     expect(stdout).toBe('');
     expect(stderr).toContain(reason);
   });
 
-  it('refuses a file that is no schedule, and says where it is wrong', async () => {
+  it('rejects an invalid schedule file and names the invalid field', async () => {
     const file = path.join(folder, 'wrong.json');
     writeFileSync(file, '{"format":"quorum-lab-schedule","version":1,"seed":-1}');
     const { code, stderr } = await simulate('--replay', file);
     expect(code).toBe(2);
-    expect(stderr).toContain('wrong.json holds no schedule that can be run: seed');
+    expect(stderr).toContain('wrong.json is not a valid schedule: seed');
   });
 });

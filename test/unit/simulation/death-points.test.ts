@@ -70,8 +70,8 @@ function* storm(simulation: Simulation, advance: (ms: number) => void): Generato
   }
 }
 
-describe('A simulated node that dies at a point of its work', () => {
-  it.each(FAILPOINT_NAMES)('dies at %s and comes back, and the cluster agrees', (point) => {
+describe('A simulated node with a crash point', () => {
+  it.each(FAILPOINT_NAMES)('crashes at %s, restarts and catches up', (point) => {
     const { simulation, events, advance } = started();
     for (const node of NODES) simulation.book.inject({ type: 'kill', node, point });
     const dead = (): NodeId[] => NODES.filter((node) => simulation.nodes.get(node)?.alive === false);
@@ -89,7 +89,7 @@ describe('A simulated node that dies at a point of its work', () => {
       );
   });
 
-  it('does not die before the time that was asked for', () => {
+  it('crashes only when it reaches the point for the nth time', () => {
     const { simulation, events, advance } = started();
     const [node = 'n1'] = NODES.filter((id) => id !== simulation.leader?.id);
     simulation.book.inject({ type: 'kill', node, point: 'append-after-reply', nth: 5 });
@@ -111,7 +111,7 @@ describe('A simulated node that dies at a point of its work', () => {
 });
 
 describe('A simulated disk', () => {
-  it('loses, when the power goes at a commit, that write or, if all of it was there, nothing', () => {
+  it('loses the in-flight write on power loss, unless all of it was kept', () => {
     for (const kept of [0, 0.5, 1]) {
       const { simulation, events, advance } = started();
       const [node = 'n1'] = NODES.filter((id) => id !== simulation.leader?.id);
@@ -130,7 +130,7 @@ describe('A simulated disk', () => {
     }
   });
 
-  it('loses everything since it began to lie', () => {
+  it('loses every write since it began to lie about fsync', () => {
     const { simulation, events, advance } = started();
     const [node = 'n1'] = NODES.filter((id) => id !== simulation.leader?.id);
     const before = simulation.nodes.get(node)?.status?.durableIndex ?? 0;

@@ -6,7 +6,7 @@ import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { createFaultAction, MS, plainSchedule, watch } from './plain-schedule.ts';
 
 describe('a schedule', () => {
-  it('gives the same trace each time, event by event', () => {
+  it('produces the same trace every time, event by event', () => {
     for (const seed of [7, 8, 9]) {
       const [first, second] = [watch(generateSchedule(seed)), watch(generateSchedule(seed))];
       expect(second.trace).toEqual(first.trace);
@@ -14,7 +14,7 @@ describe('a schedule', () => {
     }
   });
 
-  it('gives another hash when anything in it differs', () => {
+  it('produces a different hash if its environment or seed differs', () => {
     const schedule = generateSchedule(7);
     const { hash } = runSchedule(schedule);
     const { environment } = schedule;
@@ -23,11 +23,11 @@ describe('a schedule', () => {
     expect(runSchedule({ ...schedule, seed: 8 }).hash).not.toBe(hash);
   });
 
-  it('has the same hash whether its trace is kept or not', () => {
+  it('has the same hash whether or not its trace is kept', () => {
     expect(watch(generateSchedule(11)).hash).toBe(runSchedule(generateSchedule(11)).hash);
   });
 
-  it('goes as it did up to what is left out of it', () => {
+  it('runs identically up to the time of a removed action', () => {
     const early = createFaultAction(700 * MS, { type: 'pause', node: 'n2' }, 100 * MS);
     const late = createFaultAction(1_200 * MS, { type: 'kill', node: 'n1' }, 100 * MS);
     const both = watch(plainSchedule({ actions: [early, late] }));
@@ -39,7 +39,7 @@ describe('a schedule', () => {
 });
 
 describe('random streams', () => {
-  it('depend on seed, purpose and number, and on nothing else', () => {
+  it('depend only on the seed, the purpose and the number', () => {
     const first = (seed: number, purpose: string, number = 0): number =>
       new RandomStreams(seed).of(purpose, number)();
     expect(first(1, 'link n1 n2')).toBe(first(1, 'link n1 n2'));
@@ -49,7 +49,7 @@ describe('random streams', () => {
 });
 
 describe('a campaign', () => {
-  it('comes to the same with one worker and with two', async () => {
+  it('has the same result with one worker and with two', async () => {
     const plan = { firstSeed: 7, schedules: 50, request: {}, violationsMax: 10 };
     const [one, two] = [
       await runCampaign({ ...plan, workers: 1 }),
@@ -60,7 +60,7 @@ describe('a campaign', () => {
     expect(one).toMatchObject({ schedules: 50, violations: [] });
   });
 
-  it('stops at the same violation with one worker and with two, and counts no schedule after it', async () => {
+  it('stops at the same violation with one worker and with two, and counts no later schedules', async () => {
     const plan = {
       firstSeed: 1,
       schedules: 500,

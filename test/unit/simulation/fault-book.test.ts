@@ -32,7 +32,7 @@ class Stage {
 
   get leader(): string {
     const { leader } = this.simulation;
-    if (leader === undefined) throw new Error('nobody leads');
+    if (leader === undefined) throw new Error('there is no leader');
     return leader.id;
   }
 
@@ -69,8 +69,8 @@ function transits(events: readonly TraceEvent[]): number[] {
   });
 }
 
-describe('a simulated cluster under the faults of commands', () => {
-  it('delays by the distribution asked for', () => {
+describe('a simulated cluster with injected faults', () => {
+  it('delays messages by the requested distribution', () => {
     const stage = new Stage({ clients: [writer('c1', 2_000, 5)] });
     const delay = { kind: 'normal', meanMs: 20, deviationMs: 5 } as const;
     stage.book.inject({ type: 'delay', links: allLinks(NODES), delay });
@@ -79,7 +79,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(Math.abs(deviation - 5)).toBeLessThan(0.5);
   });
 
-  it('loses a tenth of the messages, each dropped in the name of the fault', () => {
+  it('drops 10% of the messages, with the fault as the reason', () => {
     const stage = new Stage({ clients: [writer('c1', 4_000, 1)] });
     const fault = stage.book.inject({ type: 'loss', links: allLinks(NODES), share: 0.1 });
     const events = stage.during(() => stage.advance(20_000));
@@ -90,7 +90,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(new Set(of(events, 'drop').map(({ reason }) => reason))).toEqual(new Set([`loss (${fault})`]));
   });
 
-  it('stops one direction under a one-way partition', () => {
+  it('blocks only one direction in a one-way partition', () => {
     const stage = new Stage();
     const { leader, follower } = stage;
     const fault = stage.book.inject({ type: 'partition', links: [`${follower}>${leader}`] });
@@ -103,7 +103,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(of(stage.events, 'fault-ended').map((event) => event.fault)).toEqual([fault]);
   });
 
-  it('holds messages, and a node whose clock is frozen moves only when one is released', () => {
+  it('holds messages, and nodes with frozen clocks act only when one is released', () => {
     const stage = new Stage({ clients: [] });
     stage.book.inject({ type: 'hold', links: allLinks(NODES) });
     for (const node of NODES) stage.book.inject({ type: 'clock-freeze', node });
@@ -127,7 +127,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(of(moved, 'deliver')).toHaveLength(1);
   });
 
-  it('lets everything pass that is held when the hold ends, and the cluster goes on', () => {
+  it('delivers all held messages when the hold ends, and resumes committing', () => {
     const stage = new Stage();
     const hold = stage.book.inject({ type: 'hold', links: allLinks(NODES) });
     stage.advance(40);
@@ -139,7 +139,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(of(after, 'commit').length).toBeGreaterThan(0);
   });
 
-  it('keeps a node with a frozen clock from standing for election, and lets it stand soon after the fault is over', () => {
+  it('keeps a node with a frozen clock from starting an election until the fault ends', () => {
     const stage = new Stage({ clients: [] });
     const { follower } = stage;
     const fault = stage.book.inject({ type: 'clock-freeze', node: follower });
@@ -154,7 +154,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(stands(stage.during(() => stage.advance(400)))).toBeGreaterThan(0);
   });
 
-  it('makes a node that drifts fast stand for election that much earlier', () => {
+  it('makes a node with a fast clock time out early', () => {
     const stage = new Stage({ clients: [] });
     const { follower } = stage;
     stage.book.inject({ type: 'clock-drift', node: follower, rate: 10 });
@@ -162,14 +162,14 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(of(events, 'timer-fired').filter(({ source }) => source === follower).length).toBeGreaterThan(5);
   });
 
-  it('does not let a node see time go back when its clock is stepped back', () => {
+  it('never shows a node that time goes backwards when its clock is stepped back', () => {
     const stage = new Stage();
     stage.book.inject({ type: 'clock-step', node: stage.leader, byMs: -5_000 });
     stage.book.inject({ type: 'clock-strobe', node: stage.follower, byMs: 100, everyMs: 30 });
     expect(() => stage.advance(5_000)).not.toThrow();
   });
 
-  it('stalls a processor, and slows applying', () => {
+  it('stalls the CPU and delays applying', () => {
     const stage = new Stage();
     const { follower } = stage;
     stage.book.inject({ type: 'cpu-stall', node: follower, busyMs: 90, everyMs: 100 });
@@ -181,7 +181,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(of(after, 'apply').filter(({ source }) => source === stage.leader).length).toBeGreaterThan(0);
   });
 
-  it('resets connections: what is under way is lost', () => {
+  it('drops in-flight messages when connections are reset', () => {
     const links = { ...quiet, delayNs: { min: 5 * MS, max: 5 * MS } };
     const stage = new Stage({ environment: { links }, clients: [writer('c1', 500, 1)] });
     const fault = stage.book.inject({ type: 'reset', links: allLinks(NODES), everyMs: 20 });
@@ -191,7 +191,7 @@ describe('a simulated cluster under the faults of commands', () => {
     );
   });
 
-  it('is mended by one call: everything is over, and who was down is up', () => {
+  it('ends all faults and restarts killed nodes in one call', () => {
     const stage = new Stage();
     stage.book.inject({ type: 'kill', node: 'n1' });
     stage.book.inject({ type: 'pause', node: 'n2' });
@@ -204,7 +204,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(of(after, 'commit').length).toBeGreaterThan(0);
   });
 
-  it('ends a fault by itself after the time that was given', () => {
+  it('ends a fault automatically after its duration', () => {
     const stage = new Stage();
     stage.book.inject({ type: 'clog', links: ['n1>n2'] }, undefined, 300 * MS);
     stage.advance(299);
@@ -213,7 +213,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(stage.book.acting).toEqual([]);
   });
 
-  it('has no pause left over on a node whose disk was replaced meanwhile', () => {
+  it('ends the pause of a node that restarts with a replaced disk', () => {
     const stage = new Stage();
     const { follower: node } = stage;
     const pause = stage.book.inject({ type: 'pause', node }, undefined, 300 * MS);
@@ -226,7 +226,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(() => stage.advance(1_000)).not.toThrow();
   });
 
-  it('can be parted while messages are held: what came before waits on, and what comes is lost', () => {
+  it('keeps held messages and drops new ones if a partition starts during a hold', () => {
     const stage = new Stage();
     const links = allLinks(NODES);
     stage.book.inject({ type: 'hold', links });
@@ -243,7 +243,7 @@ describe('a simulated cluster under the faults of commands', () => {
     expect(of(healed, 'drop')).toEqual([]);
   });
 
-  it('gives the same trace for the same faults', () => {
+  it('produces the same trace for the same faults', () => {
     const run = () => {
       const stage = new Stage();
       stage.book.inject({ type: 'loss', links: allLinks(NODES), share: 0.2 });
@@ -255,30 +255,30 @@ describe('a simulated cluster under the faults of commands', () => {
   });
 
   const refusals: [string, Fault[], Fault, string][] = [
-    ['a node that is not there', [], { type: 'pause', node: 'n9' }, 'There is no node n9'],
-    ['a link to a node that is not there', [], { type: 'clog', links: ['n1>n7'] }, 'There is no node n7'],
+    ['an unknown node', [], { type: 'pause', node: 'n9' }, 'There is no node n9'],
+    ['a link to an unknown node', [], { type: 'clog', links: ['n1>n7'] }, 'There is no node n7'],
     [
-      'a fault on a dead node',
+      'a fault on a killed node',
       [{ type: 'kill', node: 'n2' }],
       { type: 'clock-freeze', node: 'n2' },
       'n2 is down',
     ],
     ['a second kill', [{ type: 'kill', node: 'n2' }], { type: 'kill', node: 'n2' }, 'n2 is already down'],
     [
-      'what contradicts a link',
+      'a conflicting link fault',
       [{ type: 'clog', links: ['n1>n2'] }],
       { type: 'hold', links: ['n1>n2'] },
       'contradicts the fault f1',
     ],
     [
-      'what contradicts a clock',
+      'a conflicting clock fault',
       [{ type: 'clock-freeze', node: 'n1' }],
       { type: 'clock-drift', node: 'n1', rate: 2 },
       'contradicts the fault f1',
     ],
-    ['what it cannot do', [], { type: 'bit-rot', node: 'n1' }, 'needs real disks'],
+    ['an unsupported fault', [], { type: 'bit-rot', node: 'n1' }, 'needs real disks'],
   ];
-  it.each(refusals)('refuses %s, in a sentence, and goes on', (_what, before, fault, sentence) => {
+  it.each(refusals)('rejects %s with a reason and keeps running', (_what, before, fault, sentence) => {
     const stage = new Stage();
     for (const one of before) stage.book.inject(one);
     const { acting } = stage.book;

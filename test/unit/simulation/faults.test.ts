@@ -25,7 +25,7 @@ function during(span: { fromNs: number; toNs: number }, { atNs }: { atNs: number
 const SAME_INSTANT = -2;
 
 describe('a cluster in virtual time', () => {
-  it('elects a leader and completes what its clients call, without faults', () => {
+  it('elects a leader and completes all client operations if there are no faults', () => {
     const run = watch(plainSchedule());
     expect(run.finding).toBeUndefined();
     const completed = eventsOf(run, 'complete');
@@ -46,8 +46,8 @@ describe('a cluster in virtual time', () => {
   });
 });
 
-describe('faults of the network', () => {
-  it('a partition lets nothing through between its sides, until it ends', () => {
+describe('network faults', () => {
+  it('a partition blocks all messages between its sides until it ends', () => {
     const links = [...linksBetween(['@0'], ['@1', '@2']), ...linksBetween(['@1', '@2'], ['@0'])];
     const run = watch(plainSchedule({ actions: [createFaultAction(AT, { type: 'partition', links }, FOR)] }));
     const span = faultSpan(run, 'partition');
@@ -62,7 +62,7 @@ describe('faults of the network', () => {
     expect(after.some(({ source, from }) => source === leader || from === leader)).toBe(true);
   });
 
-  it('a one-way cut stops one direction alone', () => {
+  it('a one-way partition blocks only one direction', () => {
     const cut = createFaultAction(AT, { type: 'partition', links: ['@1>@0'] });
     const run = watch(plainSchedule({ actions: [cut] }));
     const span = faultSpan(run, 'partition');
@@ -73,7 +73,7 @@ describe('faults of the network', () => {
     expect(links).toContain(`${to}>${from}`);
   });
 
-  it('messages keep their order on a link, unless they straggle', () => {
+  it('messages on a link stay in order unless straggling is enabled', () => {
     const overtaken = (straggle: number): number => {
       const run = watch(plainSchedule({ environment: { links: { ...quiet, straggle } } }));
       let count = 0;
@@ -91,8 +91,8 @@ describe('faults of the network', () => {
   });
 });
 
-describe('faults of processes', () => {
-  it('a killed node is gone until it is started again on its disk', () => {
+describe('process faults', () => {
+  it('a killed node does nothing until it restarts from its disk', () => {
     const run = watch(plainSchedule({ actions: [createFaultAction(AT, { type: 'kill', node: '@0' }, FOR)] }));
     const span = faultSpan(run, 'kill');
     const [first, second] = eventsOf(run, 'node-started').filter(({ source }) => source === span.target);
@@ -111,7 +111,7 @@ describe('faults of processes', () => {
     ).toBe(2);
   });
 
-  it('a paused node does nothing, and takes in afterwards what came meanwhile', () => {
+  it('a paused node does nothing, and receives the queued messages when it resumes', () => {
     const run = watch(
       plainSchedule({ actions: [createFaultAction(AT, { type: 'pause', node: '@1' }, FOR)] }),
     );
@@ -131,7 +131,7 @@ describe('faults of processes', () => {
     ['replicate-before-send', 'send'],
     ['commit-before-apply', 'commit'],
     ['answer-before-send', 'answer'],
-  ] as const)('a node can die at a point of its work: %s', (point, last) => {
+  ] as const)('a node can crash at the crash point %s', (point, last) => {
     const kill = createFaultAction(AT, { type: 'kill', node: '@0', point, nth: 2 }, FOR);
     const run = watch(plainSchedule({ actions: [kill] }));
     const { fromNs, toNs, target } = faultSpan(run, 'kill');
@@ -146,7 +146,7 @@ describe('faults of processes', () => {
     expect(run.finding).toBeUndefined();
   });
 
-  it('a power loss takes what was not synced: what the node answered before is there, what it was writing is not', () => {
+  it('a power loss keeps synced writes and loses the in-flight write', () => {
     const loss = createFaultAction(AT, { type: 'power-loss', node: '@1', kept: 0 }, FOR);
     const run = watch(plainSchedule({ actions: [loss] }));
     const { target } = faultSpan(run, 'power-loss');
@@ -161,7 +161,7 @@ describe('faults of processes', () => {
     expect(appended.at(-1)?.last).toBeGreaterThan(again?.lastIndex ?? Infinity);
   });
 
-  it('a wiped node comes back on an empty disk with another id, votes for nobody, and is let in again as a learner', () => {
+  it('a wiped node restarts with an empty disk and a new storage id, never votes, and rejoins as a learner', () => {
     const ask = (atMs: number, kind: 'add-learner' | 'remove'): ScheduleAction => ({
       atNs: atMs * MS,
       kind: 'operator',
@@ -181,19 +181,22 @@ describe('faults of processes', () => {
     expect(known).toMatchObject({ learners: ['n2'], storage: { n2: second?.storageId } });
   });
 
-  it('no disk is wiped that a majority needs', () => {
+  it('a disk that is needed for a quorum is not wiped', () => {
     const wipe = (node: string, atMs: number): ScheduleAction =>
       createFaultAction(atMs * MS, { type: 'wiped-disk', node }, 50 * MS);
     const run = watch(plainSchedule({ actions: [wipe('n1', 500), wipe('n2', 600), wipe('n3', 700)] }));
     const wiped = eventsOf(run, 'fault-started').filter(({ type }) => type === 'wiped-disk');
     expect(wiped.map(({ targets }) => targets)).toEqual([['n1']]);
     const refused = eventsOf(run, 'operator').flatMap(({ refused: why }) => why ?? []);
-    expect(refused).toEqual(['A majority needs the disk of n2.', 'A majority needs the disk of n3.']);
+    expect(refused).toEqual([
+      'The disk of n2 is needed for a quorum.',
+      'The disk of n3 is needed for a quorum.',
+    ]);
   });
 });
 
-describe('faults of machines', () => {
-  it('apply that is held back lets commits go on and catches up afterwards', () => {
+describe('machine faults', () => {
+  it('slow-apply lets commits continue, and the node catches up afterwards', () => {
     const run = watch(
       plainSchedule({ actions: [createFaultAction(AT, { type: 'slow-apply', node: '@1' }, FOR)] }),
     );
@@ -205,7 +208,7 @@ describe('faults of machines', () => {
     expect(of('apply').at(-1)?.to).toBe(of('commit').at(-1)?.to);
   });
 
-  it('a slow disk takes its time', () => {
+  it('a slow disk delays writes', () => {
     const write = { kind: 'uniform', minMs: 40, maxMs: 60 } as const;
     const run = watch(
       plainSchedule({ actions: [createFaultAction(AT, { type: 'slow-disk', node: '@1', write }, FOR)] }),
@@ -222,7 +225,7 @@ describe('faults of machines', () => {
     for (const { tookNs } of took) expect(tookNs).toBeGreaterThanOrEqual(40 * MS);
   });
 
-  it('a fast clock fires its timers early, a frozen one not at all', () => {
+  it('a fast clock fires timers early, and a frozen clock fires none', () => {
     const beats = (fault: Fault): number => {
       const run = watch(plainSchedule({ actions: [createFaultAction(AT, fault, FOR)], clients: [] }));
       const span = faultSpan(run, fault.type);
@@ -235,7 +238,7 @@ describe('faults of machines', () => {
     expect(beats({ type: 'clock-freeze', node: '@0' })).toBe(0);
   });
 
-  it('the rate of a clock is meant against real time, however wrong its machine is by itself', () => {
+  it('a drift rate is relative to real time, regardless of the machine’s own drift', () => {
     const run = (drift: number): Simulation => {
       const schedule = plainSchedule({ environment: { drift }, clients: [] });
       const simulation = new Simulation(
@@ -255,8 +258,8 @@ describe('faults of machines', () => {
   });
 });
 
-describe('what operators do', () => {
-  it('a node joins, learns, is promoted, and another one is removed', () => {
+describe('operator commands', () => {
+  it('a node joins as a learner and is promoted, and another node is removed', () => {
     const ask = (
       atMs: number,
       kind: 'add-learner' | 'add-voter' | 'remove',
@@ -281,7 +284,7 @@ describe('what operators do', () => {
     expect(run.finding).toBeUndefined();
   });
 
-  it('leadership is handed over, and a snapshot is saved when asked for', () => {
+  it('leadership is transferred and a snapshot is saved on request', () => {
     const actions: ScheduleAction[] = [
       { atNs: 700 * MS, kind: 'operator', command: { kind: 'snapshot', node: '@0' } },
       { atNs: 900 * MS, kind: 'operator', command: { kind: 'transfer-leadership', to: '@1' } },
@@ -295,7 +298,7 @@ describe('what operators do', () => {
 });
 
 describe('clients', () => {
-  it('retry under the same id when an answer is lost, and the operation is applied once', () => {
+  it('retry with the same id if a reply is lost, and the operation is applied once', () => {
     const run = watch(
       plainSchedule({
         environment: { clientLinks: { ...quiet, loss: 0.4 } },
@@ -308,7 +311,7 @@ describe('clients', () => {
     expect(run.finding).toBeUndefined();
   });
 
-  it('read in every way, and are told which', () => {
+  it('can use every read mode, and the mode is recorded', () => {
     const reads = ['log', 'read-index', 'lease', 'stale'] as const;
     const calls = reads.map((read, at) => ({
       number: at + 1,

@@ -28,7 +28,7 @@ function continuations(schedule: Schedule, atNs: number): ForkContinuation[] {
 }
 
 describe('a forked simulation', () => {
-  it('is the run that it was forked from up to the moment, event for event, and another one after it', () => {
+  it('matches the original run event by event up to the fork point, and differs afterwards', () => {
     for (const seed of [3, 21, 22, 40, 57, 58]) {
       const schedule = generateSchedule(seed);
       const whole = watch(schedule);
@@ -44,7 +44,7 @@ describe('a forked simulation', () => {
     }
   });
 
-  it('goes on as the first run did when nothing is changed', () => {
+  it('continues like the original run if nothing is changed', () => {
     const schedule = generateSchedule(12);
     const whole = watch(schedule);
     const atNs = Math.round(whole.endedNs / 2);
@@ -55,7 +55,7 @@ describe('a forked simulation', () => {
     expect(forked).toMatchObject({ atNs: atNs + 1, command: { kind: 'fork', from: { runId: 'r', atNs } } });
   });
 
-  it('can be forked again, before and after the moment of the first fork', () => {
+  it('can be forked again, before or after the first fork point', () => {
     const first = forkSchedule(generateSchedule(5), from(400 * MS), { seed: 9 });
     const whole = watch(first);
     for (const atNs of [200 * MS, 900 * MS]) {
@@ -64,7 +64,7 @@ describe('a forked simulation', () => {
     }
   });
 
-  it('gives every replica the new timers at the moment, and one that was down when it is up again', () => {
+  it('applies new timeouts to running replicas at the fork point, and to a stopped one when it restarts', () => {
     const kill = createFaultAction(900 * MS, { type: 'kill', node: 'n3' }, 500 * MS);
     const schedule = plainSchedule({ actions: [kill], untilMs: 4_000 });
     const options = { electionTimeoutMs: { min: 1_000, max: 1_200 }, heartbeatMs: 200 };
@@ -78,7 +78,7 @@ describe('a forked simulation', () => {
     for (const { timeoutMs } of armed) expect(timeoutMs).toBeGreaterThanOrEqual(1_000);
   });
 
-  it('lets faults begin again in a stable phase that was forked, and asks for no liveness there', () => {
+  it('allows new faults if it is forked in the stable phase, and then does not check liveness', () => {
     const schedule = generateSchedule(12);
     const stableNs = schedule.stable?.atNs ?? NaN;
     const atNs = stableNs + 1 * MS;
@@ -94,27 +94,27 @@ describe('a forked simulation', () => {
     expect(fork.finding).toBeUndefined();
   });
 
-  it('refuses what cannot change in flight, and actions of the past', () => {
+  it('rejects options that cannot be changed at run time, and actions before the fork point', () => {
     const schedule = plainSchedule();
     const fork = (continuation: ForkContinuation) => () =>
       forkSchedule(schedule, from(500 * MS), continuation);
     expect(fork({ options: { clientSessions: false } })).toThrow(
-      'The option clientSessions cannot change in flight',
+      'The option clientSessions cannot be changed while the cluster is running',
     );
     expect(fork({ options: { electionTimeoutMs: { max: 10 } } })).toThrow(
       'electionTimeoutMs.max must be at least',
     );
     expect(fork({ actions: [createFaultAction(400 * MS, { type: 'pause', node: 'n1' }, MS)] })).toThrow(
-      'The action "pause" at 0.400 s does not come after the moment of the fork, 0.500 s.',
+      'The action "pause" at 0.400 s must come after the fork point at 0.500 s.',
     );
     const leased = plainSchedule({ options: { reads: 'lease', checkQuorum: true } });
     expect(() =>
       forkSchedule(leased, from(500 * MS), { options: { electionTimeoutMs: { min: 100 } } }),
-    ).toThrow('while reads go by the lease');
+    ).toThrow('while the cluster is running with lease reads');
   });
 });
 
-describe('a trace of a simulation', () => {
+describe('the trace of a simulation', () => {
   let folder: string;
   beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-fork-'))));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -127,7 +127,7 @@ describe('a trace of a simulation', () => {
     return scenario;
   };
 
-  it('holds its schedule, from which a fork is made whose trace begins with the same events', async () => {
+  it('stores its schedule, so that a fork of it starts with the same events', async () => {
     const schedule = generateSchedule(7);
     const traceFile = path.join(folder, 'first.qlab');
     const { endedNs, events } = await writeSimulatedTrace(schedule, traceFile, header(schedule));
@@ -150,7 +150,7 @@ describe('a trace of a simulation', () => {
     expect(result.events).toBe(runSchedule(forked).events);
   });
 
-  it('that was changed, or of another seed, is refused with the event at which the replay differs', async () => {
+  it('cannot be forked if it does not match its schedule, and the error names the first differing event', async () => {
     const schedule = generateSchedule(7);
     const traceFile = path.join(folder, 'other.qlab');
     const { endedNs } = await writeSimulatedTrace(generateSchedule(8), traceFile, header(schedule));

@@ -17,7 +17,7 @@ import { plainSchedule, watch } from './plain-schedule.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage.ts';
 
 describe('random schedules', () => {
-  it('break no rule of a sound Raft', async () => {
+  it('find no violations in Raft without a planted bug', async () => {
     const plan = { firstSeed: 1_000, schedules: 200, workers: 2, request: {}, violationsMax: 1 };
     const { violations, messages } = await runCampaign(plan);
     expect(violations).toEqual([]);
@@ -32,7 +32,7 @@ function find(bug: SimulatedBug, first: number, last: number) {
     const { finding } = runSchedule(schedule);
     if (finding !== undefined) return { schedule, finding };
   }
-  throw new Error(`${bug} does not show in the schedules of ${first} to ${last}`);
+  throw new Error(`no schedule with a seed from ${first} to ${last} triggers ${bug}`);
 }
 
 describe('a planted bug', () => {
@@ -43,7 +43,7 @@ describe('a planted bug', () => {
     ['stale-read', 'lease-and-read-index'],
     ['change-without-own-commit', 'configuration'],
     ['vote-not-durable', 'vote-durability'],
-  ] as const)('%s is found, and shrunk to what shows %s', (bug, rule) => {
+  ] as const)('%s is found and shrunk to a smaller schedule that violates %s', (bug, rule) => {
     const { schedule, finding } = find(bug, 1, 200);
     expect(finding.rule).toBe(rule);
     const shrunk = shrinkSchedule(schedule, finding);
@@ -55,7 +55,7 @@ describe('a planted bug', () => {
     expect(runSchedule({ ...read, bug: null }).finding).toBeUndefined();
   });
 
-  it('that keeps anybody from leading is found by what must happen in the end', () => {
+  it('that prevents every election is found by the liveness check', () => {
     expect(find('prevote-deadlock', 1, 200).finding).toMatchObject({ rule: 'liveness' });
   });
 });
@@ -80,7 +80,7 @@ describe('the trace of a simulated run', () => {
     coverage: FULL_COVERAGE,
   });
 
-  it('opens like any other, holds every event, and says what was broken', async () => {
+  it('opens like any other trace and contains every event and the finding', async () => {
     const { schedule, finding } = find('retry-applies-twice', 1, 20);
     const file = path.join(folder, 'run.qlab');
     await writeSimulatedTrace(schedule, file, header(schedule.voters));
@@ -98,7 +98,7 @@ describe('the trace of a simulated run', () => {
     }
   });
 
-  it('of a run that breaks nothing holds no finding, and tells deliveries and elections', async () => {
+  it('has deliveries and elections but no findings if no rule was violated', async () => {
     const schedule = plainSchedule();
     const file = path.join(folder, 'run.qlab');
     const { messages } = await writeSimulatedTrace(schedule, file, header(schedule.voters));

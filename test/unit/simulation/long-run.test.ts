@@ -17,7 +17,7 @@ function run(seed: number): { kinds: Map<EventKind, number>; last: TraceEvent | 
 }
 
 describe('a long run', () => {
-  it('is as long as was asked for, busy, and full of faults and elections', () => {
+  it('has the requested number of events, including operations, faults and elections', () => {
     const { kinds, last, events } = run(8);
     expect(events).toBeGreaterThanOrEqual(EVENTS);
     expect(events).toBeLessThan(EVENTS + 1_000);

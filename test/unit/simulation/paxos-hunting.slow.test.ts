@@ -15,7 +15,7 @@ const ASKED = {
 const PROTOCOLS = ['paxos', 'basic-paxos'] as const;
 
 describe.each(PROTOCOLS)('random schedules of %s', (protocol) => {
-  it('break no rule', async () => {
+  it('find no violations', async () => {
     const plan = {
       firstSeed: 1_000,
       schedules: sized(60, 300),
@@ -28,7 +28,7 @@ describe.each(PROTOCOLS)('random schedules of %s', (protocol) => {
     expect(messages / plan.schedules).toBeGreaterThan(300);
   });
 
-  it('ask nobody for what the protocol does not have', () => {
+  it('use only commands that the protocol supports', () => {
     const asked = new Set<string>();
     for (let seed = 1; seed <= 200; seed++)
       for (const action of generateSchedule(seed, { protocol }).actions)
@@ -59,7 +59,7 @@ function shownBy(protocol: ProtocolId, bug: SimulatedBug): string {
   // Basic Paxos has per-slot promises, so the checks notice the proposer's lost promise to itself before the
   // ballot is reused.
   if (protocol === 'basic-paxos' && bug === 'ballot-reused') return 'promises-kept';
-  return SHOWN_BY[bug] ?? 'named above';
+  return SHOWN_BY[bug] ?? 'a rule that is missing from SHOWN_BY';
 }
 
 /** Returns the first schedule in which the bug violates the rule. */
@@ -68,11 +68,11 @@ function find(protocol: ProtocolId, bug: SimulatedBug, rule: string): Schedule {
     const schedule = generateSchedule(seed, { protocol, bug });
     if (runSchedule(schedule).finding?.rule === rule) return schedule;
   }
-  throw new Error(`${bug} does not break ${rule} in 400 schedules`);
+  throw new Error(`${bug} does not violate ${rule} in 400 schedules`);
 }
 
 describe.each(PROTOCOLS)('a bug planted in %s', (protocol) => {
-  it.each(simulatedBugsOf(protocol))('%s is found, and is why the schedule breaks a rule', (bug) => {
+  it.each(simulatedBugsOf(protocol))('%s is found, and the same schedule passes without it', (bug) => {
     const schedule = readSchedule(JSON.stringify(find(protocol, bug, shownBy(protocol, bug))));
     expect(runSchedule({ ...schedule, bug: null }).finding).toBeUndefined();
   });

@@ -26,7 +26,7 @@ function run(seed: number): { readonly simulation: Simulation; readonly events: 
   return { simulation, events };
 }
 
-it('the events of a run of Paxos fold into what its replicas hold, holes and ballots too', () => {
+it('replaying the events of a Paxos run reproduces the state of its replicas, including gaps and ballots', () => {
   let compared = 0;
   for (const seed of SEEDS) {
     const { simulation, events } = run(seed);
@@ -44,7 +44,7 @@ it('the events of a run of Paxos fold into what its replicas hold, holes and bal
   expect(compared).toBeGreaterThan(SEEDS.length);
 });
 
-it('the rules judge a recorded run in the order of its trace as they do while it goes on', () => {
+it('all rules also hold if the events of a run are checked in trace order', () => {
   for (const seed of SEEDS) {
     const { simulation, events } = run(seed);
     const checks = createChecks({ facts: { protocol: 'paxos', ...simulation.options } });
@@ -61,7 +61,7 @@ it('the rules judge a recorded run in the order of its trace as they do while it
   }
 });
 
-it('tells of changes of leader as for Raft, a ballot in place of a term', () => {
+it('leader changes are detected as in Raft, with ballots instead of terms', () => {
   for (const seed of SEEDS) {
     const detector = new ElectionDetector();
     const leaders: [number, string][] = [];

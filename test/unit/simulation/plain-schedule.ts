@@ -92,7 +92,7 @@ export function eventsOf<K extends TraceEvent['kind']>(
 /** Returns the start time, end time and target of the first fault of this type. */
 export function faultSpan(watched: Watched, type: string): { fromNs: number; toNs: number; target: string } {
   const begun = eventsOf(watched, 'fault-started').find((event) => event.type === type);
-  if (begun === undefined) throw new Error(`no fault of type ${type} began`);
+  if (begun === undefined) throw new Error(`no fault of type ${type} started`);
   const ended = eventsOf(watched, 'fault-ended').find((event) => event.fault === begun.fault);
   return { fromNs: begun.atNs, toNs: ended?.atNs ?? Infinity, target: begun.targets[0] ?? '' };
 }

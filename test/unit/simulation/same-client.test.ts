@@ -35,74 +35,74 @@ function first(one: ReturnType<Script>, then: ReturnType<Script>): Script {
 
 const cases: readonly Case[] = [
   {
-    what: 'refused with a hint',
+    what: 'that is redirected',
     scripts: () => ({ n1: () => redirect('n2'), n2: () => ok(7) }),
     session: once,
     ends: { outcome: 'ok', node: 'n2', index: 7, attempts: 2 },
   },
   {
-    what: 'refused by everybody until the time is over',
+    what: 'that is rejected until it times out',
     scripts: () => ({ n1: () => redirect(null) }),
     session: once,
     ends: { outcome: 'fail', node: null, error: 'no leader within 400 ms (n1: null leads)' },
     orUnderWay: { outcome: 'unknown', node: 'n1' },
   },
   {
-    what: 'uncertain, and not to be repeated',
+    what: 'with an uncertain reply and no retries',
     scripts: () => ({ n1: () => uncertain, n2: () => ok() }),
     session: once,
     ends: { outcome: 'unknown', node: 'n1', error: 'leadership was lost', attempts: 1 },
   },
   {
-    what: 'uncertain, and repeated',
+    what: 'with an uncertain reply and retries',
     scripts: () => ({ n1: first(uncertain, ok(5)) }),
     session: again,
     ends: { outcome: 'ok', node: 'n1', index: 5, attempts: 2 },
   },
   {
-    what: 'met with silence, and not to be repeated',
+    what: 'with no reply and no retries',
     scripts: () => ({ n1: () => 'silence', n2: () => ok() }),
     session: once,
-    ends: { outcome: 'unknown', node: 'n1', error: 'no answer from n1 within 400 ms', attempts: 1 },
+    ends: { outcome: 'unknown', node: 'n1', error: 'no reply from n1 within 400 ms', attempts: 1 },
   },
   {
-    what: 'met with silence, and repeated elsewhere',
+    what: 'with no reply that is retried on another node',
     scripts: () => ({ n1: () => 'silence', n2: () => ok(3) }),
     session: again,
     ends: { outcome: 'ok', node: 'n2', index: 3, attempts: 2 },
   },
   {
-    what: 'met with silence once, and refused ever after',
+    what: 'with no reply at first and rejections afterwards',
     scripts: () => ({ n1: first('silence', redirect(null)) }),
     session: { ...again, timeoutMs: 600 },
     ends: { outcome: 'unknown', node: 'n1' },
   },
   {
-    what: 'sent to a node that dies with it, and not to be repeated',
+    what: 'to a node that crashes, with no retries,',
     scripts: () => ({ n1: () => 'death', n2: () => ok() }),
     session: once,
     ends: { outcome: 'unknown', node: 'n1', attempts: 1 },
   },
   {
-    what: 'sent to a node that dies with it, and repeated elsewhere',
+    what: 'to a node that crashes, with retries,',
     scripts: () => ({ n1: () => 'death', n2: () => ok(4) }),
     session: again,
     ends: { outcome: 'ok', node: 'n2', index: 4, attempts: 2 },
   },
   {
-    what: 'answered late, and not to be repeated',
+    what: 'with a late reply and no retries',
     scripts: () => ({ n1: () => ({ ...ok(6), afterMs: 200 }), n2: () => ok() }),
     session: once,
     ends: { outcome: 'ok', node: 'n1', index: 6, attempts: 1 },
   },
   {
-    what: 'answered late, when others have been asked as well',
+    what: 'with a late reply after retries on other nodes',
     scripts: () => ({ n1: first({ ...ok(6), afterMs: 300 }, 'silence'), n2: () => redirect(null) }),
     session: again,
     ends: { outcome: 'ok', node: 'n1', index: 6 },
   },
   {
-    what: 'a stale read, which only one node may answer',
+    what: 'for a stale read that its node rejects',
     scripts: () => ({ n1: () => ({ outcome: 'refused', reason: 'it is busy' }), n2: () => ok() }),
     session: again,
     call: { call: 'get', key: 'lamp', stale: true },
@@ -111,7 +111,7 @@ const cases: readonly Case[] = [
 ];
 
 it.each(cases)(
-  'a call $what ends alike over sockets and in virtual time',
+  'a call $what has the same outcome over sockets and in virtual time',
   async ({ scripts, session, ends, orUnderWay = ends, call: what = put }) => {
     const real = await nodesOverTcp(scripts(), session);
     const ended = await real.call('c1/1', what, 'n1');

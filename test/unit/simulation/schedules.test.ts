@@ -8,8 +8,8 @@ import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/failpoint-
 
 const drawn = Array.from({ length: 400 }, (_, at) => generateSchedule(at + 1));
 
-describe('drawn schedules', () => {
-  it('use every fault, option and number of voters', () => {
+describe('generated schedules', () => {
+  it('cover the fault types, options and cluster sizes', () => {
     const actions = drawn.flatMap((schedule) => schedule.actions);
     expect(new Set(actions.map(({ kind }) => kind))).toEqual(new Set(['fault', 'join', 'operator']));
     const faults = actions.flatMap((action) => (action.kind === 'fault' ? [action.fault] : []));
@@ -49,7 +49,7 @@ describe('drawn schedules', () => {
     expect(Math.min(...drawn.map(({ options }) => options.maxEntriesPerMessage))).toBe(1);
   });
 
-  it('keep clocks within the bound that leases rest on', () => {
+  it('keep clock drift within the bound that leases depend on', () => {
     const leases = drawn.filter(({ options }) => withLeaderDefaults(options).reads === 'lease');
     for (const { options, actions, environment } of leases) {
       const { clockDriftBound } = withLeaderDefaults(options);
@@ -62,7 +62,7 @@ describe('drawn schedules', () => {
     }
   });
 
-  it('keep to the number of nodes and the options that are laid down', () => {
+  it('respect the requested cluster size and options', () => {
     for (let seed = 1; seed <= 50; seed++) {
       const schedule = generateSchedule(seed, {
         nodes: 4,
@@ -74,23 +74,26 @@ describe('drawn schedules', () => {
     }
   });
 
-  it('read back from JSON as they were, with every planted bug too', () => {
+  it('survive a JSON round trip, with any planted bug', () => {
     const some = [...drawn.slice(0, 50), ...SIMULATED_BUGS.map((bug) => generateSchedule(3, { bug }))];
     for (const schedule of some) expect(readSchedule(JSON.stringify(schedule))).toEqual(schedule);
   });
 });
 
 describe('a schedule file', () => {
-  it('is refused with the place of what is wrong', () => {
+  it('is rejected with the path of the invalid field', () => {
     const schedule = generateSchedule(1);
-    expect(() => readSchedule('{')).toThrow('it is no JSON');
+    expect(() => readSchedule('{')).toThrow('invalid JSON');
     expect(() => readSchedule(JSON.stringify({ ...schedule, voters: [] }))).toThrow('voters');
     const actions = [{ atNs: 1, kind: 'explode' }];
     expect(() => readSchedule(JSON.stringify({ ...schedule, actions }))).toThrow('actions.0.kind');
     const wrong: readonly [object, string][] = [
       [{ type: 'kill', node: '@9' }, 'actions.0.fault.node: a node is n1 to n9'],
       [{ type: 'kill', node: '@0', point: 'write' }, 'actions.0.fault.point'],
-      [{ type: 'loss', links: ['@1>@1'], share: 0.1 }, 'actions.0.fault.links.0: a link leads from one node'],
+      [
+        { type: 'loss', links: ['@1>@1'], share: 0.1 },
+        'actions.0.fault.links.0: a link must connect two different nodes',
+      ],
       [{ type: 'loss', links: ['@0>n2'], share: 2 }, 'actions.0.fault.share'],
     ];
     for (const [fault, why] of wrong) {
@@ -98,7 +101,7 @@ describe('a schedule file', () => {
       expect(() => readSchedule(JSON.stringify({ ...schedule, actions: planned }))).toThrow(why);
     }
     expect(() => readSchedule(JSON.stringify({ ...schedule, version: 3 }))).toThrow(
-      'version: this version reads schedules of version 1 and 2',
+      'version: only schedule versions 1 and 2 are supported',
     );
     const options = { ...schedule.options, reads: 'lease', checkQuorum: false };
     expect(() => readSchedule(JSON.stringify({ ...schedule, options }))).toThrow('checkQuorum is off');

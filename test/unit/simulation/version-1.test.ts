@@ -9,21 +9,21 @@ const textOf = (name: string): string => readFileSync(path.join(folder, name), '
 const answers = JSON.parse(textOf('v1.answers.json')) as Record<string, { rule: string; text: string }>;
 
 /** Stored schedules in version 1 of the format, with the finding that each must produce. */
-describe('a schedule saved by version 1', () => {
-  it.each(Object.entries(answers))('%s still shows what it was saved for', (name, answer) => {
+describe('a version 1 schedule', () => {
+  it.each(Object.entries(answers))('%s still reproduces its finding', (name, answer) => {
     const schedule = readSchedule(textOf(`${name}.schedule.json`));
     expect(runSchedule(schedule).finding).toMatchObject(answer);
     expect(runSchedule({ ...schedule, bug: null }).finding).toBeUndefined();
   });
 
-  it('is saved again as what it is and replays the same', () => {
+  it('is saved as version 1 again and replays identically', () => {
     const schedule = readSchedule(textOf('v1-drawn-whole.schedule.json'));
     const again = JSON.stringify(schedule);
     expect(again).toContain('"version":1');
     expect(runSchedule(readSchedule(again))).toEqual(runSchedule(schedule));
   });
 
-  it('can say each of its faults, also in a list of actions alone', () => {
+  it('can be read as a list of actions, with every kind of fault', () => {
     const files = readdirSync(folder).filter((name) => name.endsWith('.schedule.json'));
     const kinds = files.flatMap((name) => readActions(textOf(name)).map(({ kind }) => kind));
     expect([...new Set(kinds)].sort()).toEqual(

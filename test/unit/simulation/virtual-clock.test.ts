@@ -3,7 +3,7 @@ import { VirtualTimeline } from '../../../src-main/simulation/engine/timeline.ts
 import { VirtualClock } from '../../../src-main/simulation/engine/virtual-clock.ts';
 import { MS } from './plain-schedule.ts';
 
-it('an alarm whose moment was rounded a trifle too early goes off right after it', () => {
+it('an alarm whose time was rounded slightly too early fires right afterwards', () => {
   const timeline = new VirtualTimeline();
   let turns = 0;
   const machine = { now: () => timeline.nowNs / MS - 1e-7, whenShows: (at: number) => at * MS };
