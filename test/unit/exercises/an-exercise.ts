@@ -1,4 +1,4 @@
-/** A small exercise for tests, and what the lab does in it. */
+/** A small exercise for tests, with helpers to build and play it. */
 import { parseExercise, type Exercise } from '../../../src-main/exercises/exercise.ts';
 import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
 import { playSimulated } from '../../../src-main/exercises/play.ts';
@@ -19,23 +19,26 @@ solution:
   - wait: leader elected
 `;
 
-/** One that can be solved. */
+/** A solvable exercise. */
 export const EXERCISE_TEXT = TEXT.replace(
   'OBJECTIVES',
   `objectives: [{ id: only, text: Do it, moments: [{ did: kill }, { when: leader elected }] }]`,
 );
 
-/** Three nodes and two clients. @param objectives the field, and what else stands beside it */
+/**
+ * Builds an exercise with three nodes and two clients.
+ * @param objectives YAML for the `objectives` field and any other top-level fields.
+ */
 export function anExercise(objectives: string): Exercise {
   return parseExercise('a-test.yaml', TEXT.replace('OBJECTIVES', objectives.trimEnd()));
 }
 
-/** What comes of these steps after the hand-over. */
+/** Plays the steps in the simulation after the exercise has started, and returns the grade. */
 export function played(exercise: Exercise, ...steps: object[]): Promise<AttemptGrade> {
   return playSimulated(exercise, { name: 'test', steps }, 1);
 }
 
-/** The moments of the only objective, one a line. */
+/** Returns the YAML for a single objective with the given moments, one per line. */
 export function objective(...moments: string[]): string {
   return `objectives:
   - id: only

@@ -1,4 +1,7 @@
-/** An objective for who is early: the exercise is solved without it, and it is proved all the same. */
+/**
+ * Tests bonus objectives, for students who finish early. An exercise is solved without its bonus, but the
+ * bonus must still be shown to be achievable.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../../src-main/exercises/exercise.ts';
 import { verifyExercise } from '../../../src-main/exercises/verify-exercise.ts';

@@ -9,7 +9,7 @@ title: A test
 cluster: { nodes: 5, profile: raft-paper }
 `;
 
-/** A scenario of five nodes with these steps, one a line. */
+/** Returns a five-node scenario with the given steps, one per line. */
 function withSteps(...steps: string[]): string {
   return `${head}steps:\n${[...steps, 'end: run'].map((step) => `  - { ${step} }\n`).join('')}`;
 }

@@ -1,4 +1,4 @@
-/** Every limit on a number in a user's file is named when a value breaks it. */
+/** Checks that when a number in a user's file is out of range, the error states the limit. */
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { packFileSchema } from '../../../src-main/exercises/course.ts';

@@ -148,7 +148,7 @@ describe('a nemesis', () => {
       event.kind === 'configuration' && event.stage === 'committed' ? [event.configuration] : [],
     );
     expect(committed.at(-1)?.voters).toEqual(nodes);
-    // Once out, once back as a learner, once as a voter again.
+    // Each node is removed, added back as a learner, and promoted to a voter.
     expect(new Set(committed.map((known) => JSON.stringify(known))).size).toBeGreaterThan(2 * lost.length);
   });
 });

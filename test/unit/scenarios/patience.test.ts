@@ -1,4 +1,4 @@
-/** How long the clients of a scenario wait for an answer. */
+/** Tests the client timeout of a scenario (`patience`). */
 import { expect, it } from 'vitest';
 import { resolveOptions, readProfile } from '../../../src-main/scenarios/profile.ts';
 import { initialNodeIds } from '../../../src-main/scenarios/header.ts';

@@ -1,4 +1,4 @@
-/** Scenarios that need SIGSTOP are refused on Windows before anything starts. */
+/** Checks that scenarios that need SIGSTOP are rejected on Windows before anything starts. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   assertTrialsRunHere,

@@ -16,7 +16,7 @@ class Run {
     return `${source}/1/${seq}`;
   }
 
-  /** Somebody in the window asks for something, `at` seconds after there was a leader. */
+  /** Records a command from the window, `at` seconds after the first leader was elected. */
   ask(command: object, at: number, refused?: string): string {
     const said = refused === undefined ? {} : { refused };
     return this.record({ kind: 'operator', command, origin: 'window', ...said }, (2 + at) * SECOND);
@@ -37,7 +37,7 @@ class Run {
     return generateScenarioFromRun({ info, options: { preVote: true }, events: this.events });
   }
 
-  /** Behind the one that has the same node lead first. */
+  /** The generated steps, without the initial transfer that gives the same node the leadership. */
   get steps(): readonly object[] {
     const { steps } = parseScenario('again.yaml', this.text);
     return steps[0]?.transfer === undefined ? steps : steps.slice(1);

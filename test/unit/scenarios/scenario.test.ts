@@ -8,7 +8,7 @@ cluster: { nodes: 3, profile: raft-paper }
 `;
 const firstStep = head.split('\n').length + 1;
 
-/** A scenario of three nodes with these steps, one a line. */
+/** Returns a three-node scenario with the given steps, one per line. */
 function withSteps(...steps: string[]): string {
   return `${head}steps:\n${[...steps, 'end: run'].map((step) => `  - { ${step} }\n`).join('')}`;
 }

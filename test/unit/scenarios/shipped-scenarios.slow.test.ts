@@ -1,6 +1,8 @@
 /**
- * Every shipped scenario once in the simulation, where it applies: as `lab run NAME --engine simulation` does, without a process of its own.
- * The soak, whose round is as long as its nemesis, gets a short round: the whole one runs on real processes, and draws its faults there as well.
+ * Runs every shipped scenario that supports the simulation once, as `quorum-lab run NAME --engine simulation`
+ * does, but in this process.
+ * The nemesis of the soak scenario, which determines the length of a round, is shortened. The full-length
+ * soak runs on real processes, where it also generates random faults.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -36,7 +38,7 @@ describe('shipped scenarios in the simulation', () => {
         seed: 5,
         scenario: text,
       });
-      // Its own, so that one that takes too long does not fail the next.
+      // Each run gets its own folder, so that a run that times out does not fail the next one.
       const own = path.join(folder, `${name}-${protocol}`);
       const traceFile = path.join(own, 'run.qlab');
       const result = await runSimulated({ scenario, header, options, folder: own, traceFile });

@@ -8,7 +8,10 @@ const steps: ScenarioStep[] = [{ nemesis: { for: '40s' } }, { heal: 'all' }].map
   stepSchema.parse(step),
 );
 
-/** Rounds whose other steps take REST_MS. @returns how long the faults of each lasted, and when the last round ended */
+/**
+ * Simulates a soak in which the other steps of each round take `REST_MS`.
+ * @returns The duration of the faults in each round, and the time at which the last round ended.
+ */
 function soak(forMs: number | undefined): { faultsMs: number[]; endedMs: number } {
   const rounds = new SoakRounds(steps, forMs);
   const faultsMs: number[] = [];

@@ -1,4 +1,4 @@
-/** Files of the user's in the encodings that editors and spreadsheets save them in. */
+/** Tests reading user files in the encodings that editors and spreadsheets produce. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,7 @@
-/** Keys and values are stored as they were typed, also where YAML reads a number, a truth or nothing. */
+/**
+ * Checks that keys and values are stored as typed, even if YAML would read them as a number, a boolean or
+ * null.
+ */
 import { describe, expect, it } from 'vitest';
 import { parseExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { parseScenario, readStoredScenario, readScenarioText } from '../../../src-main/scenarios/scenario.ts';
