@@ -4,35 +4,43 @@ import { anExercise, objective } from './an-exercise.ts';
 
 const sound = objective('did: kill', 'when: leader elected');
 
-describe('an exercise that makes no sense', () => {
+describe('an invalid exercise', () => {
   it.each([
     [
-      'a condition',
+      'an invalid condition',
       objective('when: leader erected'),
-      /a-test\.yaml:\d+:\d+: "leader erected" is no condition/,
+      /a-test\.yaml:\d+:\d+: "leader erected" is not a valid condition/,
     ],
-    ['an act', objective('did: explode'), /"explode" is no act and no offer; there are kill, restart/],
     [
-      'a moment',
+      'an unknown action',
+      objective('did: explode'),
+      /"explode" is neither an action nor an offer; valid names: kill, restart/,
+    ],
+    [
+      'a moment with two kinds',
       objective('did: kill, when: leader elected'),
-      /a moment is exactly one of did, when and none/,
+      /a moment must have exactly one of did, when and none/,
     ],
-    ['an offer', objective('when: red is open'), /"red" is no act and no offer/],
+    ['an unknown offer', objective('when: red is open'), /"red" is neither an action nor an offer/],
     [
-      'an objective of a decoy',
+      'an unknown objective in a decoy',
       `${sound}\ndecoys: [{ name: Nothing, unmet: [other], steps: [{ kill: n1 }] }]`,
-      /there is no objective "other"; there are only/,
+      /unknown objective "other"; defined objectives: only/,
     ],
-    ['a node of a decoy', `${sound}\ndecoys: [{ name: Nobody, unmet: [only], steps: [{ kill: n5 }] }]`, /n5/],
-    ['a field', `${sound}\nnonsense: 1`, /unknown field "nonsense"/],
-  ])('says so: %s', (_, text, message) => {
+    [
+      'an unknown node in a decoy',
+      `${sound}\ndecoys: [{ name: Nobody, unmet: [only], steps: [{ kill: n5 }] }]`,
+      /n5/,
+    ],
+    ['an unknown field', `${sound}\nnonsense: 1`, /unknown field "nonsense"/],
+  ])('is rejected for %s', (_, text, message) => {
     expect(() => anExercise(text)).toThrow(message);
   });
 });
 
 describe('the JSON Schema', () => {
   it.each(['exercise', 'pack'] as const)(
-    'of %s files is the one that the reader goes by (npm run schema:rewrite)',
+    'of %s files matches the parser’s schema (regenerate it with "npm run schema:rewrite")',
     async (name) => {
       expect(schemaInFile(name)).toBe(await schemaText(name));
     },

@@ -22,7 +22,7 @@ function withBonus(objectives = `[${KILLED}, ${BACK}]`, ...fields: string[]): Ex
 const solution = [{ kill: 'leader' }, { wait: 'leader elected' }, { after: '1s', say: '.' }];
 
 describe('a bonus', () => {
-  it('is not needed to solve the exercise, and takes none of its time', async () => {
+  it('is not needed to solve the exercise, and does not count towards its time', async () => {
     const exercise = withBonus();
     const solved = await played(exercise, ...solution);
     expect(solved).toMatchObject({ solved: true, objectives: [{ id: 'killed', verdict: 'met' }] });
@@ -38,13 +38,13 @@ describe('a bonus', () => {
     expect([early.solved, early.tookMs]).toEqual([true, solved.tookMs]);
   });
 
-  it('does not undo what is solved, whatever comes about', async () => {
+  it('cannot make a solved exercise unsolved', async () => {
     const careful = withBonus(undefined, FURTHER, 'never: [2 nodes are down]');
     const graded = await played(careful, ...solution, { kill: 'follower' }, { after: '1s', say: '.' });
     expect(graded).toMatchObject({ solved: true, bonus: [{ verdict: 'not-yet' }] });
   });
 
-  it('has buttons of its own, which may serve several objectives', () => {
+  it('can have its own buttons, and a button can serve several objectives', () => {
     const put = (value: string) => `do: { put: { key: colour, value: ${value} } }`;
     const { offers } = withBonus(
       undefined,
@@ -56,7 +56,7 @@ describe('a bonus', () => {
     expect([namesAt('killed'), namesAt('back'), namesAt()]).toEqual([['red'], ['red', 'blue'], []]);
   });
 
-  it('is proved by what follows the solution, each act of which has to be needed', async () => {
+  it('is verified with the steps after the solution, each of which must be necessary', async () => {
     const further = FURTHER.replace('[', '[{ transfer: follower }, ');
     expect(await verifyExercise(withBonus(undefined, further, DECOY), [1])).toMatchObject({
       solution: { runs: 1, solved: 1 },
@@ -65,7 +65,7 @@ describe('a bonus', () => {
     });
   }, 60_000);
 
-  it('is not sound where nothing meets it', async () => {
+  it('fails verification if those steps do not meet it', async () => {
     const idle = withBonus(undefined, 'further: [{ after: 1s, say: Nothing }]', DECOY);
     const { bonus, problems } = await verifyExercise(idle, [1]);
     expect(bonus).toEqual({ runs: 1, met: 0 });
@@ -78,17 +78,17 @@ describe('a bonus', () => {
       'is followed by another objective',
       `[${KILLED}, ${BACK}, ${KILLED.replace('killed', 'again')}]`,
       [FURTHER],
-      /a bonus comes after/,
+      /bonus objectives must come after/,
     ],
-    ['is not proved', undefined, ['never: []'], /a bonus needs "further"/],
+    ['has no steps that meet it', undefined, ['never: []'], /a bonus objective requires "further"/],
     [
-      'explains nothing',
+      'has no explanation',
       `[${KILLED}, ${BACK.replace('explain: It is back, ', '')}]`,
       [FURTHER],
-      /a bonus, and nothing else, has "explain"/,
+      /"explain" is required for a bonus objective/,
     ],
-    ['is missing', `[${KILLED}]`, [FURTHER], /no objective is a bonus/],
-  ])('is refused where it %s', (_, objectives, fields, message) => {
+    ['is missing', `[${KILLED}]`, [FURTHER], /"further" requires a bonus objective/],
+  ])('is rejected if it %s', (_, objectives, fields, message) => {
     expect(() => withBonus(objectives, ...fields)).toThrow(message);
   });
 });

@@ -7,7 +7,7 @@ import { EXERCISE_TEXT } from './an-exercise.ts';
 const HEAD = 'format: quorum-lab/pack\nversion: 1\ntitle: An evening\n';
 
 describe('a pack', () => {
-  it('names exercises of the lab, and holds others whole', () => {
+  it('can list shipped exercises by name and define others inline', () => {
     const own = EXERCISE_TEXT.replace(/^/gm, '    ').trimStart();
     const course = parseCourse(
       'a.yaml',
@@ -19,29 +19,33 @@ describe('a pack', () => {
 
   it.each([
     [
-      'misses one',
+      'names an unknown exercise',
       'exercises: [duel, duell]',
-      /a\.yaml:4:19: there is no exercise "duell"; there are see-an-election/,
+      /a\.yaml:4:19: unknown exercise "duell".* see-an-election/i,
     ],
-    ['has one twice', 'exercises: [duel, duel]', /a\.yaml:4:19: the exercise "duel" is there twice/],
+    [
+      'lists an exercise twice',
+      'exercises: [duel, duel]',
+      /a\.yaml:4:19: the exercise "duel" is listed twice/,
+    ],
     ['is empty', 'exercises: []', /at least one exercise/],
     [
-      'has a bad one',
+      'contains an invalid exercise',
       `exercises:\n  - ${EXERCISE_TEXT.replace('did: kill', 'did: explode').replace(/^/gm, '    ').trimStart()}`,
       /a\.yaml:\d+:\d+: .*explode/,
     ],
-  ])('that %s says so, with line and column', (_, text, message) => {
+  ])('that %s is rejected with line and column', (_, text, message) => {
     expect(() => parseCourse('a.yaml', `${HEAD}${text}\n`)).toThrow(message);
   });
 
-  it('tells exercises apart whose titles are in another script', () => {
+  it('gives distinct ids to exercises with non-Latin titles', () => {
     const titled = (title: string) =>
       EXERCISE_TEXT.replace('title: A test', `title: ${title}`).replace(/^/gm, '    ').trimStart();
     const text = `${HEAD}exercises:\n  - ${titled('Выборы лидера')}\n  - ${titled('Два лидера')}\n`;
     expect(new Set(parseCourse('a.yaml', text).exercises.map(({ id }) => id)).size).toBe(2);
   });
 
-  it('takes a copy that was changed for another exercise, and one that was not for the same', () => {
+  it('gives a modified copy of a shipped exercise a new id, and an unmodified copy the same id', () => {
     const file = path.resolve(import.meta.dirname, '../../../resources/exercises/safe-write.yaml');
     const text = readFileSync(file, 'utf8');
     const idOf = (own: string) => parseCourse('safe-write.yaml', own).exercises[0]?.id;
@@ -49,7 +53,7 @@ describe('a pack', () => {
     expect(idOf(text.replace('minutes: 8', 'minutes: 9'))).toBe('safe-write-own');
   });
 
-  it('may be a single exercise', () => {
+  it('can be a single exercise', () => {
     expect(parseCourse('mine.yaml', EXERCISE_TEXT).exercises.map(({ id }) => id)).toEqual(['mine']);
   });
 });

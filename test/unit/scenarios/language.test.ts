@@ -69,12 +69,12 @@ describe('a fault in a step', () => {
       { kind: 'node', node: 'n1', fault: { type: 'slow-disk', write: { kind: 'fixed', ms: 20 } } },
     ],
     ['fault: { type: bit-rot, node: n2 }', { kind: 'whole', fault: { type: 'bit-rot', node: 'n2' } }],
-  ])('%s means a fault of the model', (step, draft) => {
+  ])('%s is parsed into a fault', (step, draft) => {
     const [field = ''] = step.split(':');
     expect((firstStep(step) as unknown as Record<string, unknown>)[field]).toEqual(draft);
   });
 
-  it('lasts for a time and has a name by which it is healed', () => {
+  it('can have a duration, and a name by which it is healed', () => {
     expect(parse(withSteps('pause: n2, for: 5s, as: nap', 'heal: nap')).steps).toMatchObject([
       { for: 5_000, as: 'nap' },
       { heal: 'nap' },
@@ -84,39 +84,42 @@ describe('a fault in a step', () => {
 
   it.each([
     ['partition: { groups: [[n1], [n9]] }', 'there is no node n9 in a cluster of 5 in steps.0.partition'],
-    ['delay: { on: all, by: -5ms }', '"-5ms" is negative, and a duration is not'],
-    ['reset: { on: all, every: 0ms }', 'resets are 1ms apart at least'],
-    ['cpuStall: { node: n1, busy: 0ms, every: 1s }', 'is more than 0'],
-    ['cpuStall: { node: n1, busy: 2s, every: 1s }', 'a stall is shorter than the time between two'],
-    ['clockStrobe: { node: n1, by: 10ms, every: 0ms }', 'is more than 0'],
-    ['slowClose: { on: all, by: 0s }', 'is more than 0'],
-    ['loss: { on: all, share: 120% }', 'more than 0 and at most 100%'],
-    ['loss: { on: nobody, share: 10% }', '"nobody" names no links; links are all, from leader'],
-    ['loss: { on: n1>n1, share: 10% }', 'a link leads from one node to another'],
-    ['hold: { on: all, messages: Vote }', 'types of messages are a list such as [RequestVote'],
-    ['kill: { node: n1, at: lunch }', 'a point is one of receive'],
-    ['heal: cut', 'no step before this gives a fault the name "cut"'],
-    ['wait: all is well', '"all is well" is no condition; there are sentences such as'],
-    ['campaign: $old', 'no step before this says who $old is; write one such as let: { $old: leader }'],
-    ['campaign: n1, for: 5s', 'only a fault acts for a time'],
-    ['at: 1s, after: 2s, kill: n1', 'either at a time or after one'],
-    ['repeat: { steps: [{ kill: n1 }] }', 'say how often (times: 3) or for how long'],
+    ['delay: { on: all, by: -5ms }', '"-5ms" is negative; a duration must be zero or more'],
+    ['reset: { on: all, every: 0ms }', 'resets must be at least 1ms apart'],
+    ['cpuStall: { node: n1, busy: 0ms, every: 1s }', 'must be greater than 0'],
+    ['cpuStall: { node: n1, busy: 2s, every: 1s }', '"busy" must be shorter than "every"'],
+    ['clockStrobe: { node: n1, by: 10ms, every: 0ms }', 'must be greater than 0'],
+    ['slowClose: { on: all, by: 0s }', 'must be greater than 0'],
+    ['loss: { on: all, share: 120% }', 'greater than 0 and at most 100%'],
+    [
+      'loss: { on: nobody, share: 10% }',
+      '"nobody" is not a valid link selector; expected links such as all, from leader',
+    ],
+    ['loss: { on: n1>n1, share: 10% }', 'a link must connect two different nodes'],
+    ['hold: { on: all, messages: Vote }', 'expected a list of message types such as [RequestVote'],
+    ['kill: { node: n1, at: lunch }', 'the crash point must be one of receive'],
+    ['heal: cut', 'no earlier step names a fault "cut"'],
+    ['wait: all is well', '"all is well" is not a valid condition; examples:'],
+    ['campaign: $old', '$old is not defined; add an earlier step such as let: { $old: leader }'],
+    ['campaign: n1, for: 5s', '"for" applies only to faults'],
+    ['at: 1s, after: 2s, kill: n1', '"at" and "after" cannot be combined'],
+    ['repeat: { steps: [{ kill: n1 }] }', 'specify a count (times: 3), a duration (for: 10s)'],
     ['repeat: { times: 2, steps: [{ kill: n8 }] }', 'there is no node n8'],
-    ['nemesis: { for: 5s, weights: { kill: 0 } }', 'some weight is above 0'],
-    ['expect: [{ writesGoOn: { during: cut } }]', 'no step before this gives a fault the name "cut"'],
-    ['expect: [{ noLeaderChange: { for: 1s, during: cut } }]', 'either for a time or during a fault'],
-  ])('%s is refused with line and column', (step, sentence) => {
+    ['nemesis: { for: 5s, weights: { kill: 0 } }', 'at least one weight must be greater than 0'],
+    ['expect: [{ writesGoOn: { during: cut } }]', 'no earlier step names a fault "cut"'],
+    ['expect: [{ noLeaderChange: { for: 1s, during: cut } }]', 'specify exactly one of "for" and "during"'],
+  ])('%s is rejected with its line and column', (step, sentence) => {
     expect(() => parse(withSteps(step))).toThrow(sentence);
     expect(() => parse(withSteps(step))).toThrow(/^a\.yaml:6:\d+: /);
   });
 });
 
 describe('a condition', () => {
-  it.each(CONDITION_EXAMPLES)('"%s" is understood', (sentence) => {
+  it.each(CONDITION_EXAMPLES)('"%s" is parsed', (sentence) => {
     expect(parseCondition(sentence)).toBeDefined();
   });
 
-  it('names nodes, roles and numbers', () => {
+  it('can refer to nodes, roles and numbers', () => {
     expect(parseCondition('n2 is leader')).toEqual({ kind: 'role', node: 'n2', role: 'leader' });
     expect(parseCondition('entry 100 committed everywhere')).toEqual({
       kind: 'entry',
@@ -134,7 +137,7 @@ describe('a condition', () => {
 });
 
 describe('several conditions', () => {
-  it('are joined by "or", and each must say something', () => {
+  it('can be joined with "or" if each is valid', () => {
     const either = {
       kind: 'either',
       of: [
@@ -146,29 +149,29 @@ describe('several conditions', () => {
     expect(parseCondition('n3 is leader or the sun shines')).toBeUndefined();
   });
 
-  it('name nobody and no fault that is not there', () => {
+  it('cannot refer to an unknown node or fault', () => {
     expect(() => parse(withSteps('wait: n3 is leader or n9 is connected'))).toThrow('there is no node n9');
     expect(() => parse(withSteps('when: no leader or cut is over, kill: n1'))).toThrow(
-      'gives a fault the name "cut"',
+      'no earlier step names a fault "cut"',
     );
   });
 });
 
-describe('a change of membership that nobody waits for', () => {
-  it('leaves open who takes part, and stops nobody', () => {
+describe('a membership change that is not awaited', () => {
+  it('leaves the membership undetermined, so later steps can name the same node', () => {
     const steps = ['remove: n2, awaited: false', 'remove: n2, awaited: false', 'campaign: n2'];
     expect(() => parse(withSteps(...steps))).not.toThrow();
   });
 
-  it.each(['add: { node: n6 }, awaited: false', 'kill: n1, awaited: false'])('%s is refused', (step) => {
+  it.each(['add: { node: n6 }, awaited: false', 'kill: n1, awaited: false'])('%s is rejected', (step) => {
     expect(() => parse(withSteps(step))).toThrow(
-      'only a change of membership that starts no node can go unawaited',
+      '"awaited" applies here only to a membership change that adds no node',
     );
   });
 });
 
 describe('a stable phase', () => {
-  it('says who is healthy and what must come of it', () => {
+  it('lists the healthy nodes and the expected progress', () => {
     const step = 'stable: { healthy: [n1, leader, n3], commitWithin: 2s, noLeaderChange: 3s }';
     const stable = { healthy: ['n1', 'leader', 'n3'], commitWithin: 2_000, noLeaderChange: 3_000 };
     expect(firstStep(step)).toEqual({ stable });
@@ -178,22 +181,22 @@ describe('a stable phase', () => {
   });
 });
 
-describe('an expectation of the whole run', () => {
-  it('cannot be met in the middle of it', () => {
+describe('an expectation about the whole run', () => {
+  it('is rejected inside a step', () => {
     expect(() => parse(withSteps('expect: [{ acknowledgedWritesLost: 0 }]'))).toThrow(
-      'acknowledgedWritesLost judges the run as a whole: write it under "expect" at the end',
+      'acknowledgedWritesLost applies to the whole run; move it to the top-level "expect" list',
     );
   });
 });
 
 describe('the JSON Schema of scenarios', () => {
-  it('is what the reader reads by; "npm run schema:rewrite" writes it anew', async () => {
+  it('matches the parser’s schema (regenerate it with "npm run schema:rewrite")', async () => {
     expect(schemaInFile('scenario')).toBe(await schemaText('scenario'));
   });
 });
 
 describe('shipped scenarios', () => {
-  it('name the schema in their first line, and say what to look for', () => {
+  it('name the schema in their first line, and have a description and a group', () => {
     for (const { text, scenario } of shippedScenarios()) {
       expect(text.split('\n')[0]).toBe('# yaml-language-server: $schema=../schemas/scenario.schema.json');
       expect(scenario.description.length).toBeGreaterThan(40);

@@ -18,7 +18,7 @@ function numbersIn(value: unknown, seen = new Set<unknown>()): z.ZodNumber[] {
   );
 }
 
-it('a number that is out of range is never refused with only a description of its type', () => {
+it('never rejects an out-of-range number with only a description of its type', () => {
   const numbers = numbersIn([
     scenarioSchema,
     faultSchema,

@@ -37,34 +37,34 @@ function draws(seed: number, count: number): (NemesisAction | undefined)[] {
   return Array.from({ length: count }, () => dice.draw(dice.kind(), view));
 }
 
-describe('what a nemesis draws', () => {
+describe('the actions that a nemesis generates', () => {
   const drawn = draws(1, 3_000).filter((one) => one !== undefined);
   const faults = drawn.flatMap((one) => (one.kind === 'fault' ? [one.fault] : []));
 
-  it('are faults of the model', () => {
+  it('are valid faults', () => {
     for (const fault of faults) expect(faultSchema.safeParse(fault).error).toBeUndefined();
   });
 
-  it('is of every kind, sooner or later', () => {
+  it('eventually include every kind', () => {
     const dice = new NemesisActionGenerator(randomStream(2), undefined, 'raft');
     const kinds = new Set(Array.from({ length: 3_000 }, () => dice.kind()));
     expect([...kinds].sort()).toEqual([...NEMESIS_KINDS].sort());
     for (const kind of NEMESIS_KINDS) expect(dice.draw(kind, view)).toBeDefined();
   });
 
-  it('takes down nobody whom a majority needs', () => {
+  it('never take down a node that the majority needs', () => {
     for (const fault of faults)
       if (!isLinkFault(fault) && (takesNodeDown(fault) || ['pause', 'clock-freeze'].includes(fault.type)))
         expect(view.expendable).toContain(fault.node);
   });
 
-  it('keeps clocks within the bound that leases are reckoned with', () => {
+  it('keep clock drift within the bound that leases assume', () => {
     const rates = faults.flatMap((fault) => (fault.type === 'clock-drift' ? [fault.rate] : []));
     expect(rates.length).toBeGreaterThan(10);
     for (const rate of rates) expect(Math.abs(rate - 1)).toBeLessThan(0.05);
   });
 
-  it('leaves clocks to their bound where reads go by a lease', () => {
+  it('include no clock fault other than drift if reads use a lease', () => {
     const dice = new NemesisActionGenerator(randomStream(4), undefined, 'raft');
     const leased: NemesisView = { ...view, options: { ...view.options, reads: 'lease', checkQuorum: true } };
     for (const kind of ['clock-step', 'clock-strobe', 'clock-freeze'] as const)
@@ -72,7 +72,7 @@ describe('what a nemesis draws', () => {
     expect(dice.draw('clock-drift', leased)).toBeDefined();
   });
 
-  it('exchanges voters that may be, for a while or for a new node', () => {
+  it('remove only eligible voters, either temporarily or in exchange for a new node', () => {
     const exchanges = drawn.flatMap((one) => (one.kind === 'membership' ? [one] : []));
     expect(new Set(exchanges.map(({ node }) => node))).toEqual(new Set(view.exchangeable));
     expect(new Set(exchanges.map(({ successor }) => successor))).toEqual(new Set([undefined, ...view.free]));
@@ -80,19 +80,19 @@ describe('what a nemesis draws', () => {
     expect(dice.draw('membership', { ...view, exchangeable: [] })).toBeUndefined();
   });
 
-  it('is the same for the same seed', () => {
+  it('are the same for the same seed', () => {
     expect(draws(7, 200)).toEqual(draws(7, 200));
     expect(draws(7, 200)).not.toEqual(draws(8, 200));
   });
 
-  it('is of the kinds alone that have a weight', () => {
+  it('include only the kinds that have a weight', () => {
     const dice = new NemesisActionGenerator(randomStream(3), { kill: 1, clog: 2 }, 'raft');
     expect(new Set(Array.from({ length: 200 }, () => dice.kind()))).toEqual(new Set(['kill', 'clog']));
   });
 });
 
 describe('a nemesis', () => {
-  it('leaves a node alone that is still starting', async () => {
+  it('does not target a node that is still starting', async () => {
     const struck = new Set<string>();
     const staged = nodes.map((id) => ({ id, storageId: id, alive: true, ready: id !== 'n3', paused: false }));
     const cluster: Partial<ControllableCluster> = {
@@ -131,7 +131,7 @@ describe('a nemesis', () => {
     expect([...struck].sort()).toEqual(nodes.filter((id) => id !== 'n3'));
   });
 
-  it('gives voters that lose their disks new ones, and their votes back', async () => {
+  it('gives a voter that lost its disk a new one, and makes it a voter again', async () => {
     const scenario = parseScenario(
       'disks.yaml',
       `{ format: quorum-lab/scenario, version: 1, title: Disks, cluster: { nodes: 5, profile: raft-paper }, workload: { clients: 1 },

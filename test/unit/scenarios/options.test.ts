@@ -14,25 +14,25 @@ import { listProfiles, readProfile, resolveOptions } from '../../../src-main/sce
 
 const paper = readProfile('raft-paper').options;
 
-describe('options of a profile, a scenario and a command line', () => {
+describe('options from a profile, a scenario and the command line', () => {
   it('cover every option of every protocol', () => {
     const all = Object.values(PROTOCOLS).flatMap(({ options }) => Object.keys(options.defaults));
     expect(Object.keys(optionsSchema.shape).sort()).toEqual([...new Set(all)].sort());
   });
 
-  it('are refused where the protocol that runs has none of the name', () => {
+  it('are rejected if the protocol does not have them', () => {
     expect(findOptionsProblem('raft', withOverrides(paper, { windowSlots: 8 }))?.text).toBe(
-      'windowSlots is no option of Raft',
+      'windowSlots is not an option of Raft',
     );
     expect(() => readRandomScheduleOptions('paxos', ['preVote=true'])).toThrow(
-      '--option: preVote is no option of Paxos.',
+      '--option: preVote is not an option of Paxos.',
     );
     expect(() => readRandomScheduleOptions('paxos', ['quorums.accept=1'], [5])).toThrow(
-      'quorums is unsafe: 3 of 5 voters could promise without any of the 1 that accepted',
+      'quorums is unsafe: 3 of 5 voters could promise without including any of the 1 that accepted',
     );
   });
 
-  it('are laid over each other field by field, the later over the earlier', () => {
+  it('are merged field by field, with later ones taking precedence', () => {
     const options = withOverrides(
       paper,
       { electionTimeoutMs: { max: 400 }, priorities: { n1: 1 }, preVote: true },
@@ -47,24 +47,24 @@ describe('options of a profile, a scenario and a command line', () => {
     });
   });
 
-  it('are refused where together they are unsafe, whichever of them came last', () => {
+  it('are rejected if their combination is unsafe, whichever was set last', () => {
     expect(findOptionsProblem('raft', withOverrides(paper, { reads: 'lease' }))).toMatchObject({
       option: 'reads',
     });
     const etcd = withOverrides(readProfile('etcd').options, { reads: 'lease' });
     expect(findOptionsProblem('raft', etcd)).toBeUndefined();
     expect(() => resolveOptions({ protocol: 'raft', options: etcd }, { checkQuorum: false })).toThrow(
-      /reads is lease, but checkQuorum is off.*Turn checkQuorum on/,
+      /reads is set to lease, but checkQuorum is off.*Turn checkQuorum on/,
     );
     expect(() => resolveOptions({ protocol: 'raft', options: paper }, { heartbeatMs: 200 })).toThrow(
-      /cannot keep a leader/,
+      /is too slow for followers/,
     );
     expect(() =>
       resolveOptions({ protocol: 'raft', options: paper }, { electionTimeoutMs: { min: 500 } }),
     ).toThrow(/electionTimeoutMs\.max must be at least electionTimeoutMs\.min \(500\), but it is 300/);
   });
 
-  it('make sense in every shipped profile', () => {
+  it('are valid in every shipped profile', () => {
     const systems = ['cockroachdb', 'consul', 'etcd', 'influxdb', 'raft-paper', 'tikv'];
     expect(listProfiles().map(({ name }) => name)).toEqual([
       'workshop',
@@ -83,7 +83,7 @@ describe('options of a profile, a scenario and a command line', () => {
 });
 
 describe('--option', () => {
-  it('takes YAML scalars, and fields of records by their names', () => {
+  it('accepts YAML scalars, and dotted names for nested fields', () => {
     const flags = ['preVote=true', 'electionTimeoutMs.min=120', 'electionTimeoutMs.max=240.5', 'reads=log'];
     expect(readOptionFlags([...flags, 'priorities.n3=-2', 'reads=read-index'])).toEqual({
       preVote: true,
@@ -95,26 +95,26 @@ describe('--option', () => {
   });
 
   it.each([
-    ['preVote', /--option preVote: write the option's name and its value/],
-    ['=1', /write the option's name and its value/],
-    ['turbo=1', /there is no option "turbo"; there are electionTimeoutMs\.min, .*backOffMs\.$/],
-    ['electionTimeoutMs.mean=1', /there is no option "electionTimeoutMs\.mean"/],
-    ['__proto__.preVote=1', /there is no option "__proto__\.preVote"/],
+    ['preVote', /--option preVote: expected name=value/],
+    ['=1', /expected name=value/],
+    ['turbo=1', /unknown option "turbo"\. Available options: electionTimeoutMs\.min, .*backOffMs\.$/],
+    ['electionTimeoutMs.mean=1', /unknown option "electionTimeoutMs\.mean"/],
+    ['__proto__.preVote=1', /unknown option "__proto__\.preVote"/],
     ['preVote=maybe', /preVote must be true or false\./],
     ['reads=dirty', /reads must be log, read-index or lease\./],
     ['electionTimeoutMs.min=5', /electionTimeoutMs\.min must be at least 10 ms\./],
-    ['electionTimeoutMs=150', /electionTimeoutMs must be a record such as/],
+    ['electionTimeoutMs=150', /electionTimeoutMs must be a mapping such as/],
     ['snapshotEveryEntries=1.5', /must be a number of entries from 0 to 10000000\./],
     ['heartbeatMs=[1, 2]', /"\[1, 2\]" is no value/],
     ['heartbeatMs=', /"" is no value/],
     ['heartbeatMs={', /"\{" is no value/],
-  ])('%s is refused with the reason', (flag, sentence) => {
+  ])('%s is rejected with an explanation', (flag, sentence) => {
     expect(() => readOptionFlags([flag])).toThrow(sentence);
   });
 
-  it('is refused where the outcome is unsafe', () => {
+  it('is rejected if the resulting options are unsafe', () => {
     expect(() => applyOptionFlags('raft', paper, readOptionFlags(['reads=lease']))).toThrow(
-      /^--option: reads is lease, but checkQuorum is off/,
+      /^--option: reads is set to lease, but checkQuorum is off/,
     );
     expect(
       applyOptionFlags('raft', paper, readOptionFlags(['reads=lease', 'checkQuorum=true'])),
@@ -122,8 +122,8 @@ describe('--option', () => {
   });
 });
 
-describe('--option where the rest is drawn', () => {
-  it('takes what is said, and leaves the rest out', () => {
+describe('--option when the other options are chosen at random', () => {
+  it('returns only the given options', () => {
     const flags = ['preVote=false', 'reads=lease', 'electionTimeoutMs.min=100', 'electionTimeoutMs.max=200'];
     expect(readRandomScheduleOptions('raft', [...flags, 'priorities.n1=2'])).toEqual({
       preVote: false,
@@ -136,26 +136,26 @@ describe('--option where the rest is drawn', () => {
   });
 
   it.each([
-    [['reads=lease', 'checkQuorum=false'], /reads is lease, but checkQuorum is off/],
-    [['electionTimeoutMs.min=100'], /give electionTimeoutMs\.min and electionTimeoutMs\.max both/],
+    [['reads=lease', 'checkQuorum=false'], /reads is set to lease, but checkQuorum is off/],
+    [['electionTimeoutMs.min=100'], /give both electionTimeoutMs\.min and electionTimeoutMs\.max/],
     [
       ['electionTimeoutMs.min=100', 'electionTimeoutMs.max=200', 'heartbeatMs=100'],
-      /cannot keep a leader whose followers time out after 100 ms/,
+      /is too slow for followers that time out after 100 ms/,
     ],
-    [['speed=9'], /there is no option "speed"/],
-  ])('%s is refused with the reason', (flags, sentence) => {
+    [['speed=9'], /unknown option "speed"/],
+  ])('%s is rejected with an explanation', (flags, sentence) => {
     expect(() => readRandomScheduleOptions('raft', flags)).toThrow(sentence);
   });
 });
 
 describe('--bug', () => {
-  it('knows the planted bugs and names them when asked for another', () => {
+  it('accepts the planted bugs, and lists them if the name is unknown', () => {
     expect(readBug('commit-old-term')).toBe('commit-old-term');
     expect(readBug('applied-not-atomic')).toBe('applied-not-atomic');
     expect(readBug('none')).toBe('none');
     expect(readBug(undefined)).toBeUndefined();
     expect(() => readBug('gremlin')).toThrow(
-      `--bug gremlin: there is no such bug; there are ${BUG_CHOICES.join(', ')}.`,
+      `--bug gremlin: unknown bug. Available bugs: ${BUG_CHOICES.join(', ')}.`,
     );
   });
 });

@@ -32,10 +32,10 @@ async function waitedMs(patience: string): Promise<number> {
   return ((ended ?? NaN) - (began ?? NaN)) / 1e6;
 }
 
-it('is what the file says', async () => {
+it('uses the client timeout from the file', async () => {
   expect(await waitedMs('patience: 700ms')).toBeCloseTo(700, 0);
 });
 
-it('is a multiple of the election timeout, and two seconds at least, where it says nothing', async () => {
+it('defaults to a multiple of the election timeout, and at least two seconds', async () => {
   expect(await waitedMs('')).toBeCloseTo(2000, 0);
 });

@@ -10,7 +10,7 @@ import { withBug } from '../../../src-main/scenarios/with-bug.ts';
 import { PLANTED_BUGS } from '../../../src-main/node/planted-bugs.ts';
 
 describe('Every planted bug', () => {
-  it('has a scenario of its name, which plants it and says which rule finds it', () => {
+  it('has a scenario of the same name that plants it and names the rule that detects it', () => {
     const own = BASIC_PAXOS_BUGS.map((bug) => `bugs/basic-paxos-${bug}`);
     expect(bugScenarios().map(({ name }) => name)).toEqual(
       [...PLANTED_BUGS.map((bug) => `bugs/${bug}`), ...own].sort(),
@@ -25,7 +25,7 @@ describe('Every planted bug', () => {
     }
   });
 
-  it('can be brought out by these steps with every protocol that can have it', () => {
+  it('has a scenario that runs with every protocol that can have the bug', () => {
     for (const { scenario } of bugScenarios())
       for (const protocol of applicableProtocols(scenario))
         expect(resolveClusterSetup(scenario, { protocol }).protocol).toBe(protocol);
@@ -35,7 +35,7 @@ describe('Every planted bug', () => {
     expect(applicableProtocols(scenario)).toEqual(['basic-paxos']);
   });
 
-  it('has a chapter that names the rule', () => {
+  it('has a section in the manual that names the rule', () => {
     const page = readFileSync(path.join(resourceFolder(), 'docs/planted-bugs.md'), 'utf8');
     const chapters = new Map(page.split(/^## /m).map((text) => [text.split('\n')[0], text]));
     for (const { scenario } of bugScenarios())
@@ -43,7 +43,7 @@ describe('Every planted bug', () => {
         expect(chapters.get(scenario.bug)).toContain(`\`${rule}\``);
   });
 
-  it('is found by name, and is no scenario for every day', () => {
+  it('is found by name, but is not listed among the regular scenarios', () => {
     expect(shippedScenario('bugs/stale-read').scenario.bug).toBe('stale-read');
     expect(shippedScenarios().filter(({ scenario }) => scenario.bug !== undefined)).toEqual([]);
     expect(() => shippedScenario('bugs/gremlin')).toThrow(/there are bugs\/accept-below-promise, /);
@@ -53,14 +53,14 @@ describe('Every planted bug', () => {
 describe('A scenario with a planted bug', () => {
   const { scenario } = shippedScenario('bugs/stale-read');
 
-  it('takes the same steps without it and expects to break nothing', () => {
+  it('runs the same steps without the bug, and then expects no finding', () => {
     const sound = withBug(scenario, 'none');
     expect(sound.bug).toBeUndefined();
     expect(sound.steps).toBe(scenario.steps);
     expect(sound.expect).toEqual([{ noFinding: true }]);
   });
 
-  it('can be run with another one, and any scenario with one', () => {
+  it('can be run with another bug, as can any other scenario', () => {
     expect(withBug(scenario, 'commit-old-term')).toEqual({ ...scenario, bug: 'commit-old-term' });
     const everyday = shippedScenario('lost-reply').scenario;
     expect(withBug(everyday, 'retry-applies-twice')).toEqual({ ...everyday, bug: 'retry-applies-twice' });

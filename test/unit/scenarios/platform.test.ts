@@ -32,7 +32,7 @@ function pretendWindows(): void {
   onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }));
 }
 
-describe('the check of steps', () => {
+describe('the platform check', () => {
   it.each([
     [['pause: leader'], 'steps.0.pause'],
     [['fault: { type: pause, node: n1 }'], 'steps.0.fault'],
@@ -40,7 +40,7 @@ describe('the check of steps', () => {
     [['parallel: [[{ kill: n1 }], [{ pause: n2 }]]'], 'steps.0.parallel.1.0.pause'],
     [['nemesis: { for: 5s, weights: { pause: 1 } }'], 'steps.0.nemesis.weights.pause'],
     [['stop: n2', 'copyDisk: n3'], 'steps.1.copyDisk'],
-  ])('refuses %j on Windows only', (steps, path) => {
+  ])('rejects %j on Windows only', (steps, path) => {
     expect(pathOfFlaw(steps, 'win32')).toBe(path);
     expect(pathOfFlaw(steps, 'linux')).toBeUndefined();
     expect(pathOfFlaw(steps, 'darwin')).toBeUndefined();
@@ -55,7 +55,7 @@ describe('the check of steps', () => {
     expect(pathOfFlaw(steps, 'win32')).toBeUndefined();
   });
 
-  it('refuses only the shipped scenario that the manual names', () => {
+  it('rejects only the shipped scenario that the manual names', () => {
     const all = [...shippedScenarios(), ...bugScenarios()];
     const refused = all.filter(
       ({ scenario }) => findUnsupportedByPlatform(scenario.steps, 'win32') !== undefined,
@@ -65,7 +65,7 @@ describe('the check of steps', () => {
 });
 
 describe('on Windows', () => {
-  it('the window refuses a scenario with the file, the line and the remedy', () => {
+  it('the window rejects a scenario with the file, the line and a workaround', () => {
     pretendWindows();
     expect(() => planOwnScenario('mine.yaml', textWith(['kill: n1', 'pause: n2']))).toThrow(
       /^mine\.yaml:7:5: "Mine" cannot run .* no SIGSTOP.*--engine simulation/,

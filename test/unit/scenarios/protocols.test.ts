@@ -12,69 +12,78 @@ const paxos = (more: string, cluster = '') =>
   );
 
 describe('the protocol of a scenario', () => {
-  it('is that of its profile unless it says another', () => {
+  it('comes from its profile unless overridden', () => {
     const { scenario } = shippedScenario('leader-crash');
     expect(resolveClusterSetup(scenario).protocol).toBe('raft');
     expect(resolveClusterSetup(scenario, { protocol: 'paxos' }).protocol).toBe('paxos');
     expect(resolveClusterSetup(paxos('')).protocol).toBe('paxos');
   });
 
-  it('takes the timers of the profile, and says which options it leaves out', () => {
+  it('uses the timers of the profile, and reports which options it ignores', () => {
     const etcd = readProfile('etcd', 'paxos');
     expect(etcd.options).toMatchObject({ heartbeatMs: 100, checkQuorum: true, windowSlots: 256 });
     expect(etcd.options).not.toHaveProperty('preVote');
     expect(etcd.leftOut).toContain('preVote');
     expect(readProfile('etcd').leftOut).toEqual([]);
     const random = resolveClusterSetup(shippedScenario('random').scenario, { protocol: 'paxos' });
-    expect(describeIgnoredOptions(random)).toBe('Left out, because Paxos does not have it: preVote');
+    expect(describeIgnoredOptions(random)).toBe('Options ignored because Paxos does not have them: preVote');
     expect(random.options).toMatchObject({ snapshotEveryEntries: 1000, reads: 'read-index' });
   });
 
   it.each([
-    ['{ transfer: n2 }, ', 'nobody hands over'],
-    ['{ repeat: { times: 2, steps: [{ add: { node: n4 } }] } }, ', 'who takes part in Paxos is settled'],
+    ['{ transfer: n2 }, ', 'Paxos has no leadership transfer'],
+    [
+      '{ repeat: { times: 2, steps: [{ add: { node: n4 } }] } }, ',
+      'Paxos membership is fixed when the cluster starts',
+    ],
     ['{ nemesis: { for: 1s, weights: { membership: 1 } } }, ', 'no membership with Paxos'],
-    ['{ options: { preVote: true } }, ', 'preVote is no option of Paxos'],
-    ['{ kill: { node: n1, at: truncate-before-write } }, ', 'never comes to the point truncate-before-write'],
-    ['{ loss: { on: all, share: 10%, messages: RequestVote } }, ', 'Paxos has no messages RequestVote'],
-    ['{ wait: n2 truncates }, ', 'with Paxos "n2 truncates" never comes about in steps.0.wait'],
-    ['{ when: configuration committed, kill: n1 }, ', '"configuration committed" never comes about'],
-    ['{ expect: [{ that: n1 is pre-candidate }] }, ', 'never comes about in steps.0.expect.0.that'],
-    ['{ wait: n2 truncates or configuration is joint }, ', 'never comes about'],
-    ['{ expect: [{ ballotsOutbid: { atLeast: 1 } }] }, ', 'ballotsOutbid judges the run as a whole'],
-  ])('refuses before anything runs what Paxos lacks: %s', (step, why) => {
+    ['{ options: { preVote: true } }, ', 'preVote is not an option of Paxos'],
+    [
+      '{ kill: { node: n1, at: truncate-before-write } }, ',
+      'never reaches the crash point truncate-before-write',
+    ],
+    ['{ loss: { on: all, share: 10%, messages: RequestVote } }, ', 'Paxos has no RequestVote messages'],
+    ['{ wait: n2 truncates }, ', '"n2 truncates" can never be true with Paxos in steps.0.wait'],
+    ['{ when: configuration committed, kill: n1 }, ', '"configuration committed" can never be true'],
+    [
+      '{ expect: [{ that: n1 is pre-candidate }] }, ',
+      'can never be true with Paxos in steps.0.expect.0.that',
+    ],
+    ['{ wait: n2 truncates or configuration is joint }, ', 'can never be true'],
+    ['{ expect: [{ ballotsOutbid: { atLeast: 1 } }] }, ', 'ballotsOutbid applies to the whole run'],
+  ])('rejects a feature that Paxos lacks before anything runs: %s', (step, why) => {
     expect(() => paxos(step)).toThrow(why);
   });
 
   it.each([
-    ['{ preVote: true }', 'preVote is no option of Paxos in cluster.options.preVote'],
+    ['{ preVote: true }', 'preVote is not an option of Paxos in cluster.options.preVote'],
     [
       '{ quorums: { prepare: 1 } }',
-      'two values be chosen; together they must be more than 3 in cluster.options',
+      'two values could be chosen; the two sizes must add up to more than 3 in cluster.options',
     ],
-    ['{ quorums: { accept: 4 } }', 'quorums asks for 4 voters, but there are 3'],
-    ['{ reads: lease }', 'reads is lease, but checkQuorum is off'],
+    ['{ quorums: { accept: 4 } }', 'quorums requires 4 voters, but the cluster has only 3'],
+    ['{ reads: lease }', 'reads is set to lease, but checkQuorum is off'],
     ['{ windowSlots: 0 }', 'a number of slots from 1 to 100000'],
-  ])('refuses options that it does not have, or that are unsafe together: %s', (options, why) => {
+  ])('rejects options that it does not have, or whose combination is unsafe: %s', (options, why) => {
     expect(() => paxos('', `, options: ${options}`)).toThrow(why);
   });
 
-  it('waits for what may come about, and for what only another protocol is expected to show', () => {
+  it('accepts a condition with a possible alternative, and an expectation for another protocol', () => {
     expect(paxos('{ wait: n2 truncates or n2 is down }, ').steps).toHaveLength(2);
     expect(paxos('{ expect: [{ that: n2 truncates, under: raft }] }, ').steps).toHaveLength(2);
   });
 
-  it('lets a scenario ask for what is to be refused', () => {
+  it('accepts an unsupported step that is expected to be rejected', () => {
     expect(paxos('{ transfer: n2, refused: expected }, ').cluster.protocol).toBe('paxos');
   });
 
-  it('is not given a bug that only another protocol can have', () => {
+  it('rejects a bug that only another protocol can have', () => {
     const scenario = withBug(shippedScenario('leader-crash').scenario, 'accept-below-promise');
     expect(() => resolveClusterSetup(scenario)).toThrow('Raft cannot have the bug accept-below-promise');
     expect(resolveClusterSetup(scenario, { protocol: 'paxos' }).protocol).toBe('paxos');
   });
 
-  it('counts a slot behind a hole as accepted, and the hole not', async () => {
+  it('counts a slot after a hole as accepted, but not the hole', async () => {
     const wait = (slot: number) => `{ wait: slot ${slot} accepted on n3, within: 2s }, `;
     const steps = `
       { campaign: n1 }, { wait: n1 is leader }, { wait: ballot 101 reached on n3 },
@@ -90,7 +99,7 @@ describe('the protocol of a scenario', () => {
     expect(performed.failure).toMatch(/^Step 10 .*"slot 1 accepted on n3" did not come about/);
   });
 
-  it('does not run a scenario of Raft with Paxos that changes who takes part', () => {
+  it('does not run a Raft scenario with membership changes under Paxos', () => {
     const { scenario } = shippedScenario('membership');
     expect(() => resolveClusterSetup(scenario, { protocol: 'paxos' })).toThrow(
       /^"[^"]+" cannot be run with Paxos: Paxos has no step "add"/,

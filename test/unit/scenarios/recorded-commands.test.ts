@@ -10,7 +10,7 @@ const SCENARIO = `{ format: quorum-lab/scenario, version: 1, title: Recorded, cl
   { resume: n2, refused: allowed }, { heal: all }, { options: { electionTimeoutMs: { max: 400 }, preVote: true } },
   { parallel: [[{ resume: n2, refused: allowed }], [{ resume: n3, refused: allowed }]] }, { remove: [n4] }, { end: run }] }`;
 
-it('records what a scenario asks in the words of the first release: a fork performs it again and demands the same', async () => {
+it('records the commands of a scenario in the format of the first release, because a fork replays and compares them', async () => {
   const events: TraceEvent[] = [];
   const { options } = readProfile('raft-paper');
   const scenario = parseScenario('recorded.yaml', SCENARIO);

@@ -51,8 +51,8 @@ function begun(): Run {
   return run;
 }
 
-describe('a run written down as a scenario', () => {
-  it('of Basic Paxos counts from when every node proposed', () => {
+describe('a scenario generated from a run', () => {
+  it('counts time from when every node became a proposer in basic Paxos', () => {
     const run = new Run();
     const nodes = ['n1', 'n2', 'n3'];
     run.record({ kind: 'run-started', nodes }, 0);
@@ -66,7 +66,7 @@ describe('a run written down as a scenario', () => {
     expect(steps).toMatchObject([{ at: 1_500, kill: { node: 'n3' } }, { at: 10_000 }]);
   });
 
-  it('of Paxos has the same node campaign, because nobody hands over there', () => {
+  it('uses a campaign step to get the same leader in Paxos, which has no leadership transfer', () => {
     const run = begun();
     run.ask({ kind: 'kill', node: 'n1' }, 1.5);
     const info = {
@@ -87,7 +87,7 @@ describe('a run written down as a scenario', () => {
     expect(steps.slice(0, 2)).toMatchObject([{ campaign: 'n1', refused: 'allowed' }, { at: 1_500 }]);
   });
 
-  it('has its cluster, its options, and what was done at its times', () => {
+  it('has the run’s cluster and options, and its commands at their original times', () => {
     const run = begun();
     const workload = { clients: 4, perSecond: 50, keys: 10, valueBytes: 64, readRatio: 0.5 };
     run.ask({ kind: 'workload', ...workload }, 1);
@@ -106,7 +106,7 @@ describe('a run written down as a scenario', () => {
     });
   });
 
-  it('names the stable phases that promised something, and asks once where nobody waited', () => {
+  it('keeps stable phases that had a bound, and does not await a change that was not awaited', () => {
     const run = begun();
     run.ask({ kind: 'stable-phase', healthy: ['n1', 'n2'], boundMs: 2_000, calmMs: 500 }, 1);
     run.ask({ kind: 'stable-phase', healthy: ['n1', 'n2'] }, 4);
@@ -119,7 +119,7 @@ describe('a run written down as a scenario', () => {
     ]);
   });
 
-  it('has keys and values as they were, whatever they look like', () => {
+  it('preserves keys and values that look like other YAML types', () => {
     const run = begun();
     const texts = ['007', '1.0', '0x10', 'null', 'true', '2024-01-02', ' a ', '9007199254740993', '# é'];
     for (const [at, text] of texts.entries()) run.ask({ kind: 'put', key: text, value: text }, at + 1);
@@ -128,7 +128,7 @@ describe('a run written down as a scenario', () => {
     );
   });
 
-  it('leaves out what was refused', () => {
+  it('omits rejected commands', () => {
     const run = begun();
     run.ask({ kind: 'kill', node: 'n2' }, 1);
     run.ask({ kind: 'kill', node: 'n2' }, 2);
@@ -136,7 +136,7 @@ describe('a run written down as a scenario', () => {
     expect(run.steps).toMatchObject([{ at: 1_000 }, { end: 'run' }]);
   });
 
-  it('gives a fault a name where it was ended by itself', () => {
+  it('names a fault that was healed individually', () => {
     const run = begun();
     const fault = { type: 'loss', links: ['n1>n2'], share: 0.5 };
     run.begin('f1', 'loss', 1, run.ask({ kind: 'inject', fault, forMs: 3_000 }, 1));
@@ -157,7 +157,7 @@ describe('a run written down as a scenario', () => {
     expect(run.steps[0]).toMatchObject({ partition: { shape: { groups: [['n1'], ['n2', 'n3']] } } });
   });
 
-  it('names held messages by sender and type, because their ids mean nothing in another run', () => {
+  it('identifies held messages by sender and type, because their ids differ in another run', () => {
     const run = begun();
     const fault = { type: 'hold', links: ['n1>n2', 'n3>n2'] };
     run.begin('f1', 'hold', 1, run.ask({ kind: 'inject', fault }, 1));
@@ -178,7 +178,7 @@ describe('a run written down as a scenario', () => {
     ]);
   });
 
-  it('says how many had waited longer than the message that was released', () => {
+  it('skips the messages that had been held longer than the released one', () => {
     const run = begun();
     const held = ['n1/1/5', 'n1/1/6', 'n1/1/7', 'n1/1/8'];
     for (const message of held)
@@ -198,7 +198,7 @@ describe('a run written down as a scenario', () => {
     ]);
   });
 
-  it('has the node lead that led when somebody was hit', () => {
+  it('transfers leadership so that the same node is the leader when a fault is injected', () => {
     const run = begun();
     run.ask({ kind: 'kill', node: 'n1' }, 1);
     run.record({ kind: 'role', from: 'candidate', to: 'leader', term: 2, reason: 'votes' }, 4 * SECOND, 'n3');
@@ -213,7 +213,7 @@ describe('a run written down as a scenario', () => {
     ]);
   });
 
-  it('hands nothing over while no message passes', () => {
+  it('does not transfer leadership while messages are held', () => {
     const run = begun();
     run.begin('f1', 'hold', 1, run.ask({ kind: 'inject', fault: { type: 'hold', links: ['n1>n2'] } }, 1));
     run.record({ kind: 'role', from: 'candidate', to: 'leader', term: 2, reason: 'votes' }, 4 * SECOND, 'n3');
@@ -221,7 +221,7 @@ describe('a run written down as a scenario', () => {
     expect(run.steps).toMatchObject([{ fault: {} }, { kill: { node: 'n3' } }, { end: 'run' }]);
   });
 
-  it('waits for a leader where clients were there before him', () => {
+  it('waits for a leader even if clients started before the first election', () => {
     const run = new Run();
     run.record({ kind: 'run-started', nodes: ['n1', 'n2', 'n3'] }, 0);
     run.ask({ kind: 'workload', clients: 4 }, -1);
@@ -231,7 +231,7 @@ describe('a run written down as a scenario', () => {
     expect(steps).toMatchObject([{ workload: { clients: 4 } }, { transfer: 'n2' }, { end: 'run' }]);
   });
 
-  it('tells a node that joins from one that changes what it is', () => {
+  it('distinguishes adding a node from promoting one', () => {
     const run = begun();
     run.ask({ kind: 'add-node', node: 'n4', as: 'learner' }, 1);
     run.ask(
@@ -251,7 +251,7 @@ describe('a run written down as a scenario', () => {
     ]);
   });
 
-  it('waits for no leader where somebody was made one by hand', () => {
+  it('does not wait for a leader if the user started the first election', () => {
     const run = new Run();
     run.record({ kind: 'run-started', nodes: ['n1', 'n2', 'n3'] }, 0);
     run.ask({ kind: 'campaign', node: 'n2' }, -1);

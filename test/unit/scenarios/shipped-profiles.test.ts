@@ -5,18 +5,18 @@ import { listProfiles, readProfile } from '../../../src-main/scenarios/profile.t
 
 const shipped = (name: string) => readProfile(name).options as RaftOptions;
 
-it('PreVote is on in every system that has it on, and off in the paper and in InfluxDB', () => {
+it('enables PreVote for every system that uses it, but not for the paper or InfluxDB', () => {
   const systems = ['cockroachdb', 'consul', 'etcd', 'influxdb', 'raft-paper', 'tikv'];
   const asking = systems.filter((name) => shipped(name).preVote);
   expect(asking).toEqual(['cockroachdb', 'consul', 'etcd', 'tikv']);
 });
 
-it('leases last as long as those of the systems: 2.5 s in Consul, 9 s in TiKV', () => {
+it('matches the lease durations of the real systems: 2.5 s in Consul, 9 s in TiKV', () => {
   expect(Math.round(leaseDurationMs(shipped('consul')) / 100)).toBe(25);
   expect(Math.round(leaseDurationMs(shipped('tikv')) / 1_000)).toBe(9);
 });
 
-it('snapshots come and keep entries as those of the systems', () => {
+it('matches the snapshot intervals and retained entries of the real systems', () => {
   const kept = ({ snapshotEveryEntries, snapshotKeepEntries }: ReturnType<typeof shipped>) => [
     snapshotEveryEntries,
     snapshotKeepEntries,
@@ -26,9 +26,9 @@ it('snapshots come and keep entries as those of the systems', () => {
   expect(kept(shipped('etcd'))).toEqual([10_000, 5_000]);
 });
 
-it('a profile of a system says of which version it speaks', () => {
+it('names the version of the system that each profile describes', () => {
   const told = listProfiles().filter(({ name }) => /^(cockroachdb|consul|etcd|influxdb|tikv)$/.test(name));
   expect(told).toHaveLength(5);
   for (const { name, description } of told)
-    expect(description, name).toMatch(/^(The meta nodes of )?\w+ \d+\.\d+/);
+    expect(description, name).toMatch(/^(The defaults of (the meta nodes of )?)?\w+ \d+\.\d+/);
 });

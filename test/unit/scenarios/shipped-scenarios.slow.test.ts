@@ -23,7 +23,7 @@ describe('shipped scenarios in the simulation', () => {
   it.each(
     simulated.flatMap((one) => applicableProtocols(one.scenario).map((protocol) => ({ ...one, protocol }))),
   )(
-    '$name with $protocol is as it says',
+    '$name with $protocol meets its expectations',
     async ({ name, protocol, text: written }) => {
       const text = paced(written.replace('nemesis: { for: 42s }', 'nemesis: { for: 12s }'));
       const scenario = parseScenario(name, text);

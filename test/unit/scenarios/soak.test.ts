@@ -25,18 +25,18 @@ function soak(forMs: number | undefined): { faultsMs: number[]; endedMs: number 
 }
 
 describe('A soak', () => {
-  it('is one whole round where nobody said how long', () => {
+  it('runs one full round if no duration is given', () => {
     expect(soak(undefined)).toEqual({ faultsMs: [40_000], endedMs: 40_000 + REST_MS });
   });
 
-  it('has round after round, and the faults of the last one end so that the run does in time', () => {
+  it('repeats rounds, and shortens the faults of the last one so that the run ends on time', () => {
     const { faultsMs, endedMs } = soak(600_000);
     expect(faultsMs.slice(0, -1)).toEqual(Array.from({ length: 11 }, () => 40_000));
     expect(faultsMs.at(-1)).toBe(600_000 - 11 * 52_000 - REST_MS);
     expect(endedMs).toBe(600_000);
   });
 
-  it('never ends before its time, and little after it', () => {
+  it('never ends early, and ends soon after its duration', () => {
     for (let forMs = 1_000; forMs < 300_000; forMs += 1_700) {
       const { endedMs } = soak(forMs);
       expect(endedMs).toBeGreaterThanOrEqual(forMs);

@@ -30,22 +30,22 @@ function saved(bytes: Uint8Array | string): string {
 it.each([
   ['UTF-8', Buffer.from(SCENARIO)],
   [
-    'UTF-8 with a mark and the line ends of Windows',
+    'UTF-8 with a byte order mark and CRLF line endings',
     Buffer.from(`\ufeff${SCENARIO.replaceAll('\n', '\r\n')}`),
   ],
   ['UTF-16', Buffer.from(`\ufeff${SCENARIO}`, 'utf16le')],
-])('a scenario in %s keeps two keys apart that differ by an accent', (_, bytes) => {
+])('a scenario in %s distinguishes two keys that differ by an accent', (_, bytes) => {
   const { scenario } = readScenario(saved(bytes));
   expect(scenario.steps.flatMap(({ put }) => put?.key ?? [])).toEqual(['é', 'è']);
 });
 
-it('a scenario in another encoding is refused with the line and the remedy', () => {
+it('a scenario in another encoding is rejected with the line and how to fix it', () => {
   expect(() => readScenario(saved(Buffer.from(SCENARIO, 'latin1')))).toThrow(
-    /mine:6: is not UTF-8 \(in Windows-1252 it reads "- put: \{ key: é, value: 1 \}"\): save the file as UTF-8\.$/,
+    /mine:6: is not valid UTF-8 \(as Windows-1252 it reads "- put: \{ key: é, value: 1 \}"\): save the file as UTF-8\.$/,
   );
 });
 
-it('JSON with a byte-order mark is read as without it', () => {
+it('a byte order mark in JSON is ignored', () => {
   const actions = [{ atNs: 5, kind: 'fault', fault: { type: 'kill', node: '@0' }, forNs: 7 }];
   expect(readActions(readText(saved(`\ufeff${JSON.stringify(actions)}`)))).toEqual(actions);
 });

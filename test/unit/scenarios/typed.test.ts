@@ -22,7 +22,7 @@ const TYPED = [
 ];
 
 describe('a client call in a scenario', () => {
-  it.each(TYPED)('has %s for a key and a value as it was typed', (typed) => {
+  it.each(TYPED)('keeps %s as typed, both as a key and as a value', (typed) => {
     const { steps } = parseScenario(
       'typed.yaml',
       scenario(`  - put: { key: ${typed}, value: ${typed} }
@@ -38,7 +38,7 @@ describe('a client call in a scenario', () => {
     expect(steps[3]?.delete).toEqual({ key: typed });
   });
 
-  it('takes what another field was given as it was typed there', () => {
+  it('keeps the typed text of a value that it refers to by alias', () => {
     const given = scenario('  - put: { key: &key 007, value: 1 }\n  - get: { key: *key }');
     const { text, scenario: written } = readScenarioText('typed.yaml', given);
     const { steps } = written;
@@ -46,7 +46,7 @@ describe('a client call in a scenario', () => {
     expect(readStoredScenario('kept', text).steps).toEqual(steps);
   });
 
-  it('leaves a number what it is where another field takes it over', () => {
+  it('leaves a number a number for another field that refers to it by alias', () => {
     const given = scenario('  - put: { key: a, value: &three 3.0 }')
       .replace(/cluster: .*\n/, '')
       .concat('cluster: { nodes: *three, profile: raft-paper }\n');
@@ -55,7 +55,7 @@ describe('a client call in a scenario', () => {
     expect(readStoredScenario('kept', text)).toEqual(written);
   });
 
-  it('tells nothing from the text null', () => {
+  it('distinguishes null from the string "null"', () => {
     const { steps } = parseScenario('typed.yaml', scenario('  - get: { key: null, value: null }'));
     expect(steps[0]?.get).toEqual({ key: 'null', value: null });
     const put = (value: string) => () =>
@@ -66,8 +66,8 @@ describe('a client call in a scenario', () => {
   });
 });
 
-describe('the text that a run keeps', () => {
-  it('is that of the file, and reads the same where YAML alone reads it', () => {
+describe('the scenario text stored with a run', () => {
+  it('is the text of the file, with quotes added so that plain YAML reads the same values', () => {
     const plain = scenario('  - put: { key: 7, value: one } # a comment');
     expect(readScenarioText('typed.yaml', plain).text).toBe(plain);
     const steps = '  - put: { key: 007, value: 1.0 } # 007\n  - get: { value: 0x10, key: é }';
@@ -76,7 +76,7 @@ describe('the text that a run keeps', () => {
     expect(readStoredScenario('kept', text)).toEqual(written);
   });
 
-  it('stays what it was where an earlier version kept it', () => {
+  it('keeps its meaning if an earlier version stored it', () => {
     const { steps } = readStoredScenario('kept', scenario('  - put: { key: 007, value: 1.0 }'));
     expect(steps[0]?.put).toEqual({ key: '7', value: '1' });
   });
@@ -102,7 +102,7 @@ measures: [election]
 `,
     );
 
-  it('is a text where a text stands, and a number where a number does', () => {
+  it('is a string in a string field, and a number in a numeric field', () => {
     const { points } = experiment('[0x10, 1e2, 25]', '<key>');
     expect(points.map(({ scenario: { steps } }) => steps[0]?.put?.key)).toEqual(['0x10', '1e2', '25']);
     expect(points.map(({ scenario: { workload } }) => workload.perSecond)).toEqual([16, 100, 25]);
@@ -110,7 +110,7 @@ measures: [election]
     expect(readStoredScenario('kept', points[0]?.text ?? '').steps[0]?.put?.key).toBe('0x10');
   });
 
-  it('is typed within a text as well, and tells points apart that are the same number', () => {
+  it('is inserted into a string as typed, so that equal numbers can be different configurations', () => {
     const { points } = experiment('[7, 007]', 'user-<key>');
     expect(points.map(({ scenario: { steps } }) => steps[0]?.put?.key)).toEqual(['user-7', 'user-007']);
     expect(points.map(({ labels }) => labels['key'])).toEqual([7, '007']);
@@ -120,9 +120,9 @@ measures: [election]
 it.each([
   ['title: Typed\n', '', /typed\.yaml:1:1: the field title is missing\./],
   ['title: Typed', 'title:', /typed\.yaml:3:\d: the field title has no value\./],
-  ['title: Typed', 'title: 2024', /typed\.yaml:3:8: title is a text: put it in quotes\./],
+  ['title: Typed', 'title: 2024', /typed\.yaml:3:8: title must be a string; put it in quotes\./],
   ['version: 1', 'version:\u00a01', /not valid YAML.* The space at typed\.yaml:2:9 is none to YAML/],
-])('a file says what is wrong with it: %j as %j', (right, wrong, sentence) => {
+])('reports the error when %j is replaced with %j', (right, wrong, sentence) => {
   const text = scenario('  - kill: leader').replace(right, wrong);
   expect(() => parseScenario('typed.yaml', text)).toThrow(sentence);
 });
@@ -131,10 +131,14 @@ it.each([
   [
     'version: 1',
     'version: "1"',
-    /typed\.yaml:2:10: "1" in quotes is a text: write 1 without them in version/,
+    /typed\.yaml:2:10: "1" is a string because it is quoted; write 1 without quotes in version/,
   ],
-  ['nodes: 3', "nodes: '3'", /"3" in quotes is a text: write 3 without them in cluster\.nodes/],
-])('a number in quotes is told from a number: %s', (right, wrong, sentence) => {
+  [
+    'nodes: 3',
+    "nodes: '3'",
+    /"3" is a string because it is quoted; write 3 without quotes in cluster\.nodes/,
+  ],
+])('explains that a quoted number is a string: %s', (right, wrong, sentence) => {
   const text = scenario('  - kill: leader').replace(right, wrong);
   expect(() => parseScenario('typed.yaml', text)).toThrow(sentence);
 });
