@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { SpoolWriter } from '../../../src-main/trace/spool/writer.ts';
 
-/** How many bytes the disk still takes. */
+/** The free space on the mocked disk, in bytes. */
 let room = Infinity;
 
 vi.mock('node:fs', async (load) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { StarvationDetector } from '../../../src-main/trace/recorder/starvation.ts';
 
-/** A process whose clocks this test moves. */
+/** A fake process whose wall clock and CPU time the test controls. */
 class FakeProcess {
   nowMs = 0;
   usedMs = 0;
@@ -10,7 +10,7 @@ class FakeProcess {
     () => this.usedMs,
   );
 
-  /** It wants the processor for so long and has it for some of that. */
+  /** Stays runnable for `forMs`, and gets `usingMs` of CPU time. */
   works(forMs: number, usingMs: number): boolean {
     this.nowMs += forMs;
     this.usedMs += usingMs;

@@ -21,7 +21,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** A simulated run, as a trace that is open. */
+/** Simulates a run and opens its trace. */
 async function traceOf(name: string, plan: Plan): Promise<OpenTrace> {
   const file = join(folder, `${name}.qlab`);
   await writeSimulatedTrace(plainSchedule(plan), file, sampleHeader());
@@ -36,7 +36,7 @@ function story(trace: OpenTrace, index: number, term?: number): EntryStory {
   return found;
 }
 
-/** What happened to it on a node, in order. */
+/** Returns the stages that the entry went through on a node, in order. */
 function stagesOn(entry: EntryStory, node: string): StoryStage[] {
   return entry.moments.filter(({ where }) => where === node).map(({ stage }) => stage);
 }
@@ -103,7 +103,7 @@ describe('the story of an entry in a run without faults', () => {
 
 describe('the story of an entry that a cut-off leader took', () => {
   let trace: OpenTrace;
-  /** Where two entries stood. */
+  /** An index at which two different entries existed. */
   let index: number;
   beforeAll(async () => {
     trace = await traceOf('cut', {

@@ -1,4 +1,4 @@
-/** Bytes of files as people save them, read as text or refused by name. */
+/** Decoding text files in common encodings, and rejecting other files with a specific error. */
 import { expect, it } from 'vitest';
 import { TextDecodingError, decodeTextFile } from '../../../src-main/trace/model/text-decoding.ts';
 

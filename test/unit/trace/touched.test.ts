@@ -1,4 +1,4 @@
-/** Sound traces that other programs have had their hands on, or that lie where nothing can be written. */
+/** Valid traces that other programs have modified, or that are stored in a read-only location. */
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -40,7 +40,7 @@ it('a trace that needs a file beside it opens where none can be made, and is lef
   database.pragma('journal_mode = WAL');
   database.close();
   chmodSync(file, 0o444);
-  // Stands in the way of whoever may write anywhere, too.
+  // A folder with this name blocks even the root user.
   mkdirSync(`${file}-shm`);
   const before = statSync(file);
   for (const foreign of [false, true]) {

@@ -1,4 +1,4 @@
-/** What lies beside a trace while it is recorded. */
+/** The write-ahead log of a trace that is being recorded. */
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { SampleRun, replicate, sampleHeader, startNode } from './sample-run.ts';
 
 const MB = 1024 * 1024;
 const WAL_BYTES_MAX = 2 * MB;
-/** What the rounds that were held up write at once, at most. */
+/** The most that delayed rounds write at once. */
 const ROUND_BYTES_MAX = 4 * MB;
 
 let folder: string;
@@ -29,7 +29,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Another stretch of the run, about half a megabyte of trace. */
+/** Extends the run by about half a megabyte of trace. */
 function goOn(): void {
   for (let more = 0; more < 40; more++) replicate(run.at(10 + 3 * ++index), 'n1', ['n2', 'n3'], 1, index);
 }

@@ -1,8 +1,14 @@
-/** Words that nobody should meet who looks at a run of Paxos: it has ballots, promises, slots, and values that are chosen. */
+/**
+ * Raft terms that must not appear in a Paxos run, which has ballots, promises, slots and chosen values
+ * instead.
+ */
 const RAFT =
   /(?<![-\w])(terms?|vot(?:es?|ed|ing|ers?)|entry|entries|candida(?:tes?|cy|cies)|index|commit(?:s|ted|ting)?|appends?)(?![-\w]|\.tla)/gi;
 
-/** The words that stand in a text, each with what is around it. Names with a hyphen, like that of the point `vote-in-write`, are written so for every protocol. */
+/**
+ * Returns each Raft term in the text, with its context. Hyphenated names such as `vote-in-write` are ignored,
+ * because they are the same for every protocol.
+ */
 export function wordsOfRaft(text: string): string[] {
   return [...text.matchAll(RAFT)].map(({ index, 0: word }) =>
     text

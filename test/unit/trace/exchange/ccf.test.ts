@@ -12,7 +12,10 @@ interface Seen {
   role: string;
 }
 
-/** A few nodes of CCF, each with the state that its lines show; what a line says of the moment after it is changed by hand. */
+/**
+ * Builds a CCF trace. It tracks the state that each node's lines show, and the caller updates that state
+ * between lines.
+ */
 class Story {
   readonly lines: string[] = [];
   readonly #nodes = new Map<string, Seen>();
@@ -37,13 +40,13 @@ class Story {
   write(leader: string, ...more: object[]): void {
     const node = this.at(leader);
     this.say(leader, 'replicate', { view: node.view, seqno: node.last + 1, globally_committable: true });
-    // As versions go.
+    // The format of this line differs between CCF versions.
     for (const configuration of more)
       this.say(leader, 'add_configuration', node.last === 0 ? { args: { configuration } } : configuration);
     node.last++;
   }
 
-  /** Everything that the follower lacks, and its answer. */
+  /** Sends the follower all entries that it lacks, and records its reply. */
   bring(leader: string, follower: string, prevTerm: number, from = this.at(follower).last): void {
     const [sender, receiver] = [this.at(leader), this.at(follower)];
     const packet = {
@@ -90,7 +93,10 @@ const nodes = (...ids: readonly string[]) =>
 const ALONE = { idx: 1, nodes: nodes('0'), rid: 1 };
 const THREE = { idx: 3, nodes: nodes('0', '1', '2'), rid: 3 };
 
-/** Node 0 starts a service and takes in two others. Cut off, it writes what nobody takes; node 1 is elected, and replaces that. */
+/**
+ * Node 0 starts a service and adds two nodes. While partitioned, it appends an entry that is not replicated.
+ * Node 1 is elected and overwrites that entry.
+ */
 function story(): Story {
   const told = new Story();
   Object.assign(told.at('0'), { view: 2, role: 'Leader' });
@@ -159,7 +165,7 @@ describe('a trace of CCF’s consensus', () => {
     const { out } = await folder.imported(folder.write('ndjson', told.lines.join('\n')));
     reading(out, (trace) => {
       const lost = trace.query('leaderless', {}).leaderless.filter(({ leader }) => leader === 'n0');
-      // When node 1 has been elected, and not before.
+      // The leader is lost only when node 1 is elected.
       expect(lost.map(({ election }) => election)).toEqual([2]);
     });
   });

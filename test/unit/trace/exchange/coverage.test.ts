@@ -1,4 +1,4 @@
-/** The coverage of an imported trace, on its way through exports, imports and checks. */
+/** The coverage of an imported trace, across exports, imports and checks. */
 import { copyFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
@@ -20,7 +20,10 @@ beforeAll(async () => {
   logs = (await folder.imported(folder.write('log', etcdLog({ name: 'bob' })))).out;
 });
 
-/** Imports the export of the logs again, with another coverage in its header. undefined: as a version before 6 exported it. */
+/**
+ * Exports the logs and imports them again with another coverage in the header. Pass undefined to imitate an
+ * export from before version 6.
+ */
 async function reimported(coverage: object | undefined, redact = false): Promise<string> {
   const [first = '', ...rest] = folder.exported(logs, 'ndjson', { redact }).split('\n');
   const header = JSON.parse(first) as { run: object };

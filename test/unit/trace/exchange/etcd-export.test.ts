@@ -23,7 +23,7 @@ function linesOf(run: History): EtcdLine[] {
 const shown = ({ name, nid, log, msg }: EtcdLine): string =>
   `${nid} ${name}${msg === undefined ? '' : ` ${msg.type} ${msg.from}>${msg.to}`} ${log}`;
 
-/** Node 1 votes for itself, wins by the vote of node 2, and creates an entry that it syncs and commits. */
+/** Node 1 votes for itself, wins with the vote of node 2, and then creates, syncs and commits an entry. */
 function elected(): History {
   const run = new History('n1', 'n2', 'n3');
   run.record('n1', { kind: 'term', from: 0, to: 1, reason: '' });
@@ -137,7 +137,7 @@ describe('a trace in the shape of etcd-io/raft’s', () => {
   });
 });
 
-/** Demands of `Traceetcdraft.tla` on a trace, as far as the lines alone can show them. */
+/** The requirements of `Traceetcdraft.tla` that can be checked from the lines alone. */
 describe('the lines of a whole run', () => {
   interface Written {
     readonly ts: string;

@@ -1,4 +1,4 @@
-/** Lines as etcd-io/raft writes them of itself, typed by hand. */
+/** Builds lines in the trace format of etcd-io/raft. */
 
 export interface Line {
   name: string;

@@ -33,7 +33,9 @@ const next = { nid: '2', term: 3, vote: '2', role: 'Leader' };
 const offer = message('MsgApp', '2', '1', { term: 3, entries: 2, commit: 1 });
 const accept = message('MsgAppResp', '1', '2', { term: 3, index: 2 });
 
-/** Node 1 leads term 2 and creates two entries that nobody else gets; node 2 leads term 3 and replaces both. */
+/**
+ * Node 1 leads term 2 and creates two entries that are not replicated. Node 2 leads term 3 and replaces both.
+ */
 const REPLACED: Line[] = [
   ...START,
   { ...old, name: 'BecomeCandidate', role: 'Candidate' },
@@ -177,7 +179,10 @@ describe('a candidate of an etcd trace', () => {
 });
 
 describe('a commit of an etcd trace', () => {
-  /** Both followers get two entries one by one. Their answers to the first have arrived, those to the second have not. */
+  /**
+   * Both followers receive two entries, one at a time. Their replies to the first have arrived, but not those
+   * to the second.
+   */
   const answered = [1, 2].flatMap((index): Line[] =>
     ['1', '3'].flatMap((peer): Line[] => {
       const sent = message('MsgApp', '2', peer, {

@@ -16,7 +16,7 @@ const APPEND = message('MsgApp', '2', '10', { entries: 1 });
 const candidate = { nid: '2', term: 2, vote: '2', role: 'Candidate' };
 const leader = { nid: '2', term: 2, vote: '2', role: 'Leader', log: 1 };
 
-/** Node 2 wins term 2 with the vote of node 10 and gets an entry through; node 1 hears of nothing. */
+/** Node 2 wins term 2 with the vote of node 10 and commits an entry. Node 1 receives nothing. */
 const STORY: Line[] = [
   ...MEMBERS.map((nid) => ({ name: 'InitState', nid })),
   { name: 'BecomeCandidate', ...candidate },

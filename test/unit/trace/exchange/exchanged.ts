@@ -1,4 +1,4 @@
-/** Traces to export, and how a test exports and imports them without a process of its own. */
+/** Helpers that export and import traces in the test's own process. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -26,7 +26,7 @@ export class Folder {
     return file;
   }
 
-  /** The text of the export. */
+  /** Exports a trace and returns the text. */
   exported(traceFile: string, format: TextFormat, more: { redact?: boolean; table?: string } = {}): string {
     return readFileSync(this.exportedFile(traceFile, format, more), 'utf8');
   }
@@ -66,7 +66,7 @@ export class Folder {
   }
 }
 
-/** Opens the trace for as long as `use` takes. */
+/** Opens a trace, calls `use`, and closes the trace again. */
 export function reading<T>(file: string, use: (trace: OpenTrace) => T): T {
   const trace = openTrace(file);
   try {
@@ -76,7 +76,7 @@ export function reading<T>(file: string, use: (trace: OpenTrace) => T): T {
   }
 }
 
-/** At 101 moments from beginning to end. */
+/** Returns the cluster's state at 101 evenly spaced times from start to end. */
 export function statesOf(file: string): ClusterState[] {
   return reading(file, (trace) => {
     const { durationNs } = trace.query('info', {});

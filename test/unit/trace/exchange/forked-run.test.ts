@@ -12,7 +12,10 @@ afterAll(() => folder.remove());
 const put = (value: string) => encodeCommand({ op: 'put', key: 'k', value });
 let forked: string;
 
-/** The nodes begin with a committed value and one that is not; a client reads the first, then another one the second. */
+/**
+ * The nodes start with one committed and one uncommitted value. A client reads the first, and then the
+ * second.
+ */
 beforeAll(async () => {
   forked = folder.file('qlab');
   const run = new SampleRun(folder.path);
@@ -46,7 +49,7 @@ describe('a forked run', () => {
       'invoke ["k" "found"]',
       'ok ["k" "found"]',
       'invoke ["k" "accepted"]',
-      // It may still be chosen, or never.
+      // This value may or may not be chosen later.
       'info ["k" "accepted"]',
       'invoke ["k" nil]',
       'ok ["k" "found"]',
