@@ -31,8 +31,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-describe('a spool on a disk that is full', () => {
-  it('says so with its name, and once there is room again holds every event and no hole', () => {
+describe('a spool on a full disk', () => {
+  it('names its file in the error, and loses no event once there is space again', () => {
     const originNs = process.hrtime.bigint();
     const [hurt, whole] = ['hurt', 'whole'].map((name) => {
       mkdirSync(join(folder, name));
@@ -45,7 +45,7 @@ describe('a spool on a disk that is full', () => {
     hurt.flush();
     room = 20;
     record(hurt, 'two', 2);
-    expect(() => hurt.flush()).toThrow(/cannot record events to .*n1-1\.spool \(ENOSPC.*free space/);
+    expect(() => hurt.flush()).toThrow(/cannot record events to .*n1-1\.spool \(ENOSPC.*free up space/);
     expect(() => hurt.flush()).toThrow(/ENOSPC/);
     room = Infinity;
     record(hurt, 'three', 3);
@@ -59,7 +59,7 @@ describe('a spool on a disk that is full', () => {
     expect(readFileSync(hurt.file).equals(readFileSync(whole.file))).toBe(true);
   });
 
-  it('is closed all the same: nothing goes out after the process said that it cannot go on', () => {
+  it('is closed even if the last flush fails, so nothing is written after the process reported the failure', () => {
     const writer = new SpoolWriter({
       folder,
       source: 'n1',
@@ -70,6 +70,6 @@ describe('a spool on a disk that is full', () => {
     room = 0;
     expect(() => writer.close()).toThrow(/ENOSPC/);
     room = Infinity;
-    expect(() => writer.flush()).toThrow(/is closed: nothing more can be recorded/);
+    expect(() => writer.flush()).toThrow(/cannot record events: .*n1-1\.spool is closed/);
   });
 });

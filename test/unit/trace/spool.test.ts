@@ -41,7 +41,7 @@ function readAll(reader: SpoolReader): SpooledEvent[] {
 }
 
 describe('a spool', () => {
-  it('gives back what was recorded, in order, with identity, step and cause', () => {
+  it('returns the recorded events in order, with their id, step and cause', () => {
     const writer = new SpoolWriter({
       folder,
       source: 'n1',
@@ -70,7 +70,7 @@ describe('a spool', () => {
     reader.close();
   });
 
-  it('shows nothing of a turn before its flush', () => {
+  it('exposes no event of a turn before it is flushed', () => {
     const writer = write(1, 1);
     const reader = new SpoolReader(writer.file);
     writer.record({ kind: 'apply', from: 1, to: 2, hash: 201 }, 9);
@@ -82,12 +82,12 @@ describe('a spool', () => {
     reader.close();
   });
 
-  it('refuses to go on in the file of an incarnation that has one', () => {
+  it('refuses to reuse the file of an existing incarnation', () => {
     write(1, 1).close();
     expect(() => write(1, 1)).toThrow(/EEXIST/);
   });
 
-  it('cut at every byte, yields the whole turns before the cut and goes on when the rest arrives', () => {
+  it('truncated at any byte yields the complete turns, and continues when the rest arrives', () => {
     const writer = write(4, 2);
     writer.close();
     const whole = readFileSync(writer.file);
@@ -105,7 +105,7 @@ describe('a spool', () => {
     }
   });
 
-  it('says how many events are missing where a frame is damaged, and goes on behind it', () => {
+  it('reports how many events a damaged frame loses, and continues after it', () => {
     const writer = write(5, 3);
     writer.close();
     const bytes = readFileSync(writer.file);
@@ -123,7 +123,7 @@ describe('a spool', () => {
     }
   });
 
-  it('tells a damaged end from a torn one', () => {
+  it('distinguishes a damaged tail from a torn write', () => {
     const writer = write(2, 1);
     writer.close();
     const bytes = readFileSync(writer.file);
@@ -138,7 +138,7 @@ describe('a spool', () => {
     reader.close();
   });
 
-  it('goes on in the middle of a frame', () => {
+  it('resumes in the middle of a frame', () => {
     const writer = write(3, 4);
     writer.close();
     const first = new SpoolReader(writer.file);

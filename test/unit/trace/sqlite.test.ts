@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openDatabase, enableFullSync } from '../../../src-main/trace/sqlite.ts';
 
-it('what must outlast a power loss is synced through the cache of the drive, also where that is not the default', () => {
+it('enableFullSync also flushes the drive’s cache, which is not SQLite’s default', () => {
   const folder = mkdtempSync(join(tmpdir(), 'sqlite-'));
   const database = openDatabase(join(folder, 'kept.db'));
   const settings = (): unknown[] =>

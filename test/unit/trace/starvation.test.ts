@@ -23,13 +23,13 @@ class FakeProcess {
   }
 }
 
-describe('a process of low priority', () => {
-  it('is not starved while it has a part of the time that it wants', () => {
+describe('a low-priority process', () => {
+  it('is not starved while it gets some of the CPU time that it wants', () => {
     const some = new FakeProcess();
     for (let round = 0; round < 100; round++) expect(some.works(1_000, 80)).toBe(false);
   });
 
-  it('is not starved by resting', () => {
+  it('is not starved by sleeping', () => {
     const lazy = new FakeProcess();
     for (let round = 0; round < 100; round++) {
       lazy.rests(500);
@@ -37,7 +37,7 @@ describe('a process of low priority', () => {
     }
   });
 
-  it('is starved when others leave it next to nothing, at work or when it wants to begin', () => {
+  it('is starved if it gets almost no CPU time, while working or when waking up', () => {
     const atWork = new FakeProcess();
     expect(atWork.works(9_000, 10)).toBe(false);
     expect(atWork.works(9_000, 10)).toBe(true);
@@ -46,13 +46,13 @@ describe('a process of low priority', () => {
     expect(beginning.works(0, 0.1)).toBe(true);
   });
 
-  it('is not starved by the start of a cluster, which takes all processors for some seconds', () => {
+  it('is not starved by a cluster start, which uses all CPUs for a few seconds', () => {
     const first = new FakeProcess();
     expect(first.works(3_000, 1)).toBe(false);
     for (let round = 0; round < 100; round++) expect(first.works(1_000, 100)).toBe(false);
   });
 
-  it('is looked at anew after each judgement', () => {
+  it('is measured afresh after each verdict', () => {
     const once = new FakeProcess();
     expect(once.works(20_000, 10)).toBe(true);
     expect(once.works(20_000, 15_000)).toBe(false);

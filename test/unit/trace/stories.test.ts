@@ -32,7 +32,7 @@ async function traceOf(name: string, plan: Plan): Promise<OpenTrace> {
 
 function story(trace: OpenTrace, index: number, term?: number): EntryStory {
   const found = trace.query('entryStory', { index, ...(term === undefined ? {} : { term }) });
-  if (found === null) throw new Error(`nobody held entry ${index}`);
+  if (found === null) throw new Error(`no node had entry ${index}`);
   return found;
 }
 
@@ -53,7 +53,7 @@ describe('the story of an entry in a run without faults', () => {
     trace = await traceOf('plain', { clients: [writer('c1', 20)] });
   });
 
-  it('leads from its creation through every node’s disk to commit and apply everywhere', () => {
+  it('goes from its creation through every node’s disk until it is committed and applied everywhere', () => {
     const entry = story(trace, 7);
     const leader = creatorOf(entry);
     expect(stagesOn(entry, leader)).toEqual(['created', 'durable', 'committed', 'applied']);
@@ -66,7 +66,7 @@ describe('the story of an entry in a run without faults', () => {
     expect(entry.otherTerms).toEqual([]);
   });
 
-  it('names the messages that carried it and by which each node came to it', () => {
+  it('lists the messages that carried it to each node', () => {
     const entry = story(trace, 7);
     const leader = creatorOf(entry);
     const carriers = new Set(entry.messages.map(({ id }) => id));
@@ -78,7 +78,7 @@ describe('the story of an entry in a run without faults', () => {
     for (const { message } of appended) expect(carriers).toContain(message);
   });
 
-  it('knows its command and the operation it came from', () => {
+  it('includes its command and the client operation that created it', () => {
     const entry = story(trace, 7);
     expect(entry.operation).toMatch(/^c1\/\d+$/);
     expect(entry.command).toMatch(/^put k c1\/\d+$/);
@@ -94,14 +94,14 @@ describe('the story of an entry in a run without faults', () => {
     expect(operation?.missing).toEqual([]);
   });
 
-  it('is none for an index that no log reached', () => {
+  it('is null for an index that no log reached', () => {
     expect(trace.query('entryStory', { index: 9_999 })).toBeNull();
     expect(trace.query('entryStory', { index: 7, term: 99 })).toBeNull();
     expect(trace.query('operationStory', { id: 'c1/999' })).toBeNull();
   });
 });
 
-describe('the story of an entry that a cut-off leader took', () => {
+describe('the story of an entry that an isolated leader appended', () => {
   let trace: OpenTrace;
   /** An index at which two different entries existed. */
   let index: number;
@@ -123,33 +123,33 @@ describe('the story of an entry that a cut-off leader took', () => {
     index = event.event.first;
   });
 
-  it('tells of the one that was committed unless another term is asked for', () => {
+  it('describes the committed entry unless another term is requested', () => {
     const committed = story(trace, index);
     expect(committed.otherTerms.length).toBeGreaterThan(0);
     expect(committed.moments.some(({ stage }) => stage === 'committed')).toBe(true);
     expect(committed.missing.filter(({ node }) => node === null)).toEqual([]);
   });
 
-  it('ends where it was truncated, and says to whom it never came and that it was never committed', () => {
+  it('ends at its truncation, and reports that it never reached the other nodes and was never committed', () => {
     const [term = 0] = story(trace, index).otherTerms;
     const entry = story(trace, index, term);
     const leader = creatorOf(entry);
     expect(stagesOn(entry, leader)).toEqual(['created', 'durable', 'truncated']);
     expect(entry.missing[0]).toEqual({
       node: null,
-      text: 'never committed: it had been durable on 1 of 3 nodes',
+      text: 'never committed: it was durable on 1 of 3 nodes',
     });
     const others = ['n1', 'n2', 'n3'].filter((node) => node !== leader);
     for (const node of others) {
       const { text } = entry.missing.find((step) => step.node === node) ?? { text: '' };
       expect(text).toMatch(
-        new RegExp(`^never replicated to ${node}: the .*messages? that carried it never came in \\(`),
+        new RegExp(`^never replicated to ${node}: the .*messages? that carried it never arrived \\(`),
       );
     }
     expect(entry.messages.every(({ fate }) => fate !== 'delivered')).toBe(true);
   });
 
-  it('belongs to an operation that was retried, and that story holds both entries', () => {
+  it('belongs to a retried operation, whose story contains both entries', () => {
     const [term = 0] = story(trace, index).otherTerms;
     const { operation } = story(trace, index, term);
     const retried = trace.query('operationStory', { id: operation ?? '' });
@@ -162,8 +162,8 @@ describe('the story of an entry that a cut-off leader took', () => {
   });
 });
 
-describe('the story of an entry that a node was down for', () => {
-  it('is restored there with the leader’s snapshot once the log before it is compacted', async () => {
+describe('the story of an entry written while a node was down', () => {
+  it('shows it restored from the leader’s snapshot if the log was compacted', async () => {
     const trace = await traceOf('snapshot', {
       clients: [writer('c1', 80)],
       options: { snapshotEveryEntries: 10, snapshotKeepEntries: 2 },
@@ -184,7 +184,7 @@ describe('the story of an entry that a node was down for', () => {
     expect(entry.missing).toEqual([]);
   });
 
-  it('is found on the disk of a node that comes back to it', async () => {
+  it('shows it on the disk of the node after the restart', async () => {
     const trace = await traceOf('restart', {
       clients: [writer('c1', 30)],
       actions: [createFaultAction(800 * MS, { type: 'kill', node: '@1' }, 300 * MS)],
@@ -193,7 +193,7 @@ describe('the story of an entry that a node was down for', () => {
       .query('events', { fromNs: 0, toNs: 2_000 * MS, limit: 9, filter: { kinds: ['node-started'] } })
       .events.find(({ event }) => event.incarnation === 2);
     const event = started?.event;
-    if (event?.kind !== 'node-started') throw new Error('no node came back');
+    if (event?.kind !== 'node-started') throw new Error('no node restarted');
     const before = story(trace, event.lastIndex);
     expect(stagesOn(before, event.source)).toContain('durable');
     const after = story(trace, event.lastIndex + 2);

@@ -10,26 +10,26 @@ function bigEndian(text: string): Buffer {
 
 it.each([
   ['UTF-8', Buffer.from(TEXT)],
-  ['UTF-8 with a mark', Buffer.from(`\ufeff${TEXT}`)],
-  ['UTF-16 with a mark', Buffer.from(`\ufeff${TEXT}`, 'utf16le')],
-  ['UTF-16 without a mark', Buffer.from(TEXT, 'utf16le')],
-  ['big-endian UTF-16 with a mark', bigEndian(`\ufeff${TEXT}`)],
-  ['big-endian UTF-16 without a mark', bigEndian(TEXT)],
-])('%s is read as it was written', (_, bytes) => {
+  ['UTF-8 with a BOM', Buffer.from(`\ufeff${TEXT}`)],
+  ['UTF-16 with a BOM', Buffer.from(`\ufeff${TEXT}`, 'utf16le')],
+  ['UTF-16 without a BOM', Buffer.from(TEXT, 'utf16le')],
+  ['big-endian UTF-16 with a BOM', bigEndian(`\ufeff${TEXT}`)],
+  ['big-endian UTF-16 without a BOM', bigEndian(TEXT)],
+])('decodes %s', (_, bytes) => {
   expect(decodeTextFile(bytes)).toBe(TEXT);
 });
 
-it('lines that end as on old Macs are lines', () => {
+it('converts classic Mac line endings (CR) to line feeds', () => {
   expect(decodeTextFile(Buffer.from('a: 1\rb: 2\r'))).toBe('a: 1\nb: 2\n');
   expect(decodeTextFile(Buffer.from('a: 1\r\nb: "\r"'))).toBe('a: 1\r\nb: "\r"');
 });
 
-it('a text without a character is a text', () => {
+it('accepts an empty file', () => {
   expect(decodeTextFile(new Uint8Array(0))).toBe('');
   expect(decodeTextFile(Buffer.from('\ufeff'))).toBe('');
 });
 
-it('of a long line the place is told that is not UTF-8', () => {
+it('shows only the part of a long line around the invalid UTF-8', () => {
   const line = Buffer.concat([
     Buffer.alloc(500, 'a'),
     Buffer.from(' key é ', 'latin1'),
@@ -43,15 +43,15 @@ it.each([
     'Windows-1252',
     Buffer.from('a: 1\nkey: é', 'latin1'),
     2,
-    /not UTF-8 \(in Windows-1252 it reads "key: é"\)/,
+    /not valid UTF-8 \(as Windows-1252 it reads "key: é"\)/,
   ],
-  ['UTF-8 that is cut short', Buffer.from('a: é').subarray(0, 4), 1, /not UTF-8/],
-  ['UTF-16 that is cut short', Buffer.from('a\nb', 'utf16le').subarray(0, 5), 2, /half a character/],
+  ['truncated UTF-8', Buffer.from('a: é').subarray(0, 4), 1, /not valid UTF-8/],
+  ['truncated UTF-16', Buffer.from('a\nb', 'utf16le').subarray(0, 5), 2, /incomplete UTF-16 character/],
   ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]), undefined, /UTF-32/],
-  ['a packed file', Buffer.from([0x1f, 0x8b, 8, 0]), undefined, /gzip/],
-  ['a workbook', Buffer.from('PK\u0003\u0004…'), undefined, /workbook/],
-  ['a file of zeros and ones', Buffer.from('ab\ncd\0\u0001'), 2, /no text/],
-])('%s is refused by name', (_, bytes, line, sentence) => {
+  ['a gzip file', Buffer.from([0x1f, 0x8b, 8, 0]), undefined, /gzip/],
+  ['a spreadsheet', Buffer.from('PK\u0003\u0004…'), undefined, /spreadsheet/],
+  ['a binary file', Buffer.from('ab\ncd\0\u0001'), 2, /not a text file/],
+])('rejects %s with a specific error', (_, bytes, line, sentence) => {
   let refusal: unknown;
   try {
     decodeTextFile(bytes);

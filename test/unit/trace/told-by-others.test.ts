@@ -7,19 +7,21 @@ import {
   RANK_ENTRIES,
 } from '../../../src-main/trace/recorder/message-facts.ts';
 
-describe('an answer from a trace of somebody else', () => {
-  it('may name a refused step in words, and holds a number where a step of a node is meant', () => {
+describe('a query result from an external trace', () => {
+  it('may have a string as a scenario step, but needs a number as an event’s step', () => {
     const command = { kind: 'scenario-step', step: 'heal: all' };
     expect(() => validateQueryResult([{ event: { kind: 'operator', command, step: 4 } }])).not.toThrow();
     expect(() => validateQueryResult([{ event: { kind: 'operator', command, step: 'four' } }])).toThrow(
-      'step is no number',
+      'step is not a number',
     );
-    expect(() => validateQueryResult({ command: { ...command, atNs: 'soon' } })).toThrow('atNs is no number');
+    expect(() => validateQueryResult({ command: { ...command, atNs: 'soon' } })).toThrow(
+      'atNs is not a number',
+    );
   });
 });
 
-describe('messages of a protocol that the lab does not know', () => {
-  it('rank by their names and are answered as most protocols answer', () => {
+describe('messages of an unknown protocol', () => {
+  it('are ranked by name, and their replies are read from the common field names', () => {
     expect(messageRank('MsgVote', {})).toBe(RANK_ELECTION);
     expect(messageRank('Accept', { entries: [] })).toBe(RANK_ENTRIES);
     expect(grantedColumn('PromiseReply', { granted: true })).toBe(1);

@@ -21,7 +21,7 @@ beforeEach(async () => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-it('a trace is still sound after ANALYZE, whichever statistics the tool gathers', () => {
+it('a trace stays valid after ANALYZE adds its statistics tables', () => {
   const database = openDatabase(file);
   database.exec('ANALYZE');
   const gathered = database
@@ -35,7 +35,7 @@ it('a trace is still sound after ANALYZE, whichever statistics the tool gathers'
     expect(verifyTrace(file, part, () => undefined)).toEqual([]);
 });
 
-it('a trace that needs a file beside it opens where none can be made, and is left as it is', () => {
+it('a trace in WAL mode opens unchanged even if its shared-memory file cannot be created', () => {
   const database = openDatabase(file);
   database.pragma('journal_mode = WAL');
   database.close();

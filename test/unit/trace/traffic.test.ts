@@ -18,7 +18,7 @@ afterAll(async () => {
   await rm(path.dirname(file), { recursive: true, force: true });
 });
 
-describe('the messages that a drawing can tell apart', () => {
+describe('the traffic query', () => {
   const whole = () => {
     const { durationNs } = trace.query('info', {});
     const columnNs = 10_000_000;
@@ -26,7 +26,7 @@ describe('the messages that a drawing can tell apart', () => {
     return { fromNs: 0, toNs: buckets * columnNs, buckets };
   };
 
-  it('are all of them, where they fit', () => {
+  it('returns every message if they fit within the limit', () => {
     const { fromNs, toNs, buckets } = whole();
     const answer = trace.query('traffic', { fromNs, toNs, buckets, limit: 50_000, heartbeats: true });
     const { total } = trace.query('messages', { fromNs, toNs, limit: 1, heartbeats: true });
@@ -35,7 +35,7 @@ describe('the messages that a drawing can tell apart', () => {
     expect(columnsToRows(answer.rows)).toHaveLength(total);
   });
 
-  it('are counted on their links, none left out, where they do not', () => {
+  it('counts the remaining messages per link, omitting none, if they exceed the limit', () => {
     const { fromNs, toNs, buckets } = whole();
     const all = trace.query('messages', { fromNs, toNs, limit: 50_000, heartbeats: true }).rows;
     const answer = trace.query('traffic', { fromNs, toNs, buckets, limit: 1, heartbeats: true });
@@ -57,7 +57,7 @@ describe('the messages that a drawing can tell apart', () => {
     expect(counted).toEqual(sent);
   });
 
-  it('say of fine columns which links were in use', () => {
+  it('shows which links were in use in narrow buckets', () => {
     const { rows } = trace.query('messages', { fromNs: 0, toNs: 1e12, limit: 50_000, heartbeats: true });
     const busiest = [...rows].sort((a, b) => a.sentNs - b.sentNs)[Math.floor(rows.length / 2)]!;
     const fromNs = Math.floor(busiest.sentNs / 1e6) * 1e6;
@@ -68,7 +68,7 @@ describe('the messages that a drawing can tell apart', () => {
     expect(links).toContain(`${busiest.from}>${busiest.to}`);
   });
 
-  it('are estimated for fine columns where there are very many, evenly for receivers that are sent to in turn', () => {
+  it('estimates counts in crowded narrow buckets, without bias between receivers served in turn', () => {
     const crowded = path.join(path.dirname(file), 'crowded.qlab');
     copyFileSync(file, crowded);
     const fromNs = 1e12;

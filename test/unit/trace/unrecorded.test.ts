@@ -13,8 +13,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-describe('a process without a recording', () => {
-  it('numbers its events as one with a spool does, and leaves no file', () => {
+describe('a process that does not record', () => {
+  it('numbers its events as usual, and creates no file', () => {
     const options = { folder, source: 'n1', incarnation: 2, originNs: process.hrtime.bigint() };
     const spool = openSpool(options, true);
     const ids: string[] = [];
@@ -29,7 +29,7 @@ describe('a process without a recording', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  it('knows the time of the run all the same', () => {
+  it('still knows the time since the start of the run', () => {
     const originNs = process.hrtime.bigint() - 5_000_000_000n;
     const spool = openSpool({ folder, source: 'n1', incarnation: 1, originNs }, true);
     expect(spool.now()).toBeGreaterThanOrEqual(5_000_000_000);

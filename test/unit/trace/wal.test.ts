@@ -30,7 +30,7 @@ afterEach(() => {
 });
 
 /** Extends the run by about half a megabyte of trace. */
-function goOn(): void {
+function extendRun(): void {
   for (let more = 0; more < 40; more++) replicate(run.at(10 + 3 * ++index), 'n1', ['n2', 'n3'], 1, index);
 }
 
@@ -39,14 +39,14 @@ function walBytes(): number {
 }
 
 describe('the write-ahead log of a recording', () => {
-  it('stays small however long the recording, and is given back when a reader lets go', async () => {
+  it('stays small in a long recording, and shrinks when a reader releases it', async () => {
     const recording = TraceRecording.start(file, run.spoolFolder, sampleHeader(), {
       walBytesMax: WAL_BYTES_MAX,
     });
     let largest = 0;
     const record = (rounds: number): void => {
       for (let round = 0; round < rounds; round++) {
-        goOn();
+        extendRun();
         recording.round();
         largest = Math.max(largest, walBytes());
       }
@@ -61,7 +61,7 @@ describe('the write-ahead log of a recording', () => {
     record(20);
     const whileHeld = recording.events;
     record(5);
-    expect(recording.events, 'the spools keep what comes now').toBe(whileHeld);
+    expect(recording.events, 'new events wait in the spools').toBe(whileHeld);
     expect(held.get()).toBe(before);
     reader.close();
 
@@ -75,10 +75,10 @@ describe('the write-ahead log of a recording', () => {
     expect(walBytes()).toBe(0);
   });
 
-  it('may hold nearly all of a trace that somebody else opens meanwhile', async () => {
+  it('may contain most of a trace that another process opens during the recording', async () => {
     const recording = TraceRecording.start(file, run.spoolFolder, sampleHeader());
     while (recording.events < 1_000) {
-      goOn();
+      extendRun();
       recording.round();
     }
     expect(walBytes()).toBeGreaterThan(4 * statSync(file).size);

@@ -27,6 +27,6 @@ it.each([
   [{ entries: { count: 0, terms: [] } }, undefined],
   [{ round: 3 }, undefined],
   [{ entries: null }, undefined],
-])('names the places in the log that a message is about, and leaves holes out: %j', (body, said) => {
+])('formats the log positions that a message carries, skipping gaps: %j', (body, said) => {
   expect(formatCarriedEntries(body)).toBe(said);
 });

@@ -134,8 +134,8 @@ function story(): Story {
   return told;
 }
 
-describe('a trace of CCF’s consensus', () => {
-  it('becomes a run: nodes, roles, terms, logs, members, messages and elections', async () => {
+describe('a CCF consensus trace', () => {
+  it('is imported with its nodes, roles, terms, logs, members, messages and elections', async () => {
     const { out, format } = await folder.imported(folder.write('ndjson', story().lines.join('\n')));
     expect(format).toBe('ccf-ndjson');
     reading(out, (trace) => {
@@ -160,7 +160,7 @@ describe('a trace of CCF’s consensus', () => {
     });
   });
 
-  it('has its nodes run from the moment at which others speak of them, so that no leader seems lost', async () => {
+  it('treats a node as running once others mention it, so that no leader appears lost', async () => {
     const told = story();
     const { out } = await folder.imported(folder.write('ndjson', told.lines.join('\n')));
     reading(out, (trace) => {
@@ -170,7 +170,7 @@ describe('a trace of CCF’s consensus', () => {
     });
   });
 
-  it('breaks no rule, though CCF changes its members in a way of its own', async () => {
+  it('violates no rule, although CCF has its own membership change protocol', async () => {
     const { out } = await folder.imported(folder.write('ndjson', story().lines.join('\n')));
     const { rules } = await checkTrace(out);
     expect(rules.flatMap(({ findings }) => findings.map(({ text }) => text))).toEqual([]);
@@ -180,7 +180,7 @@ describe('a trace of CCF’s consensus', () => {
     );
   });
 
-  it('says of what it never shows that it is not known', async () => {
+  it('gives the verdict unknown for anything that it does not record', async () => {
     const { out } = await folder.imported(folder.write('ndjson', story().lines[0] ?? ''));
     const { rules, linearizability } = await checkTrace(out);
     expect(rules.filter(({ checked, verdict }) => checked === 0 && verdict !== 'unknown')).toEqual([]);
@@ -190,7 +190,7 @@ describe('a trace of CCF’s consensus', () => {
     });
   });
 
-  it('that shows a broken rule is told so', async () => {
+  it('that violates a rule gets the verdict violated', async () => {
     const told = story();
     Object.assign(told.at('2'), { role: 'Leader' });
     told.say('2', 'become_leader', { configurations: [THREE] });
@@ -199,7 +199,7 @@ describe('a trace of CCF’s consensus', () => {
     expect(broken.map(({ id }) => id)).toContain('election-safety');
   });
 
-  it('may stand bare, begin anywhere, and name its nodes by hashes', async () => {
+  it('may lack the log envelope, start mid-run, and use hashes as node ids', async () => {
     const [one, other] = ['9f86d081884c7d65', '9f86d081aa11bb22'].map((id) => id.repeat(4));
     const line = (node_id: string | undefined, leadership_state: string, last_idx: number) =>
       JSON.stringify({
@@ -215,17 +215,17 @@ describe('a trace of CCF’s consensus', () => {
         { id: 'n9f86d081', role: 'leader', term: 7, lastIndex: 9, commit: 4 },
         { id: 'n9f86d081a', role: 'follower', term: 7 },
       ]);
-      expect(JSON.stringify(trace.query('info', {}).options)).toMatch(/"workedOut":\["terms of entries/);
+      expect(JSON.stringify(trace.query('info', {}).options)).toMatch(/"workedOut":\["entry terms/);
     });
   });
 
-  it('is refused with the field that is of another form', async () => {
+  it('is rejected with the name of an invalid field', async () => {
     const file = folder.write(
       'ndjson',
       story().lines.join('\n').replace('"current_view":3', '"current_view":"3"'),
     );
     await expect(folder.imported(file)).rejects.toThrow(
-      /line \d+: state\.current_view is not as in a trace of CCF/,
+      /line \d+: state\.current_view is not valid in a CCF consensus trace/,
     );
   });
 });

@@ -34,8 +34,8 @@ function elected(): History {
   return run.lead('n1', 1).create('n1', 'no-op').sync('n1').commit('n1', 1);
 }
 
-describe('a trace in the shape of etcd-io/raft’s', () => {
-  it('has a node answer itself, as a candidate and as a leader', () => {
+describe('an export in the etcd-io/raft trace format', () => {
+  it('has a node reply to itself, as a candidate and as a leader', () => {
     expect(linesOf(elected()).slice(3).map(shown)).toEqual([
       '1 BecomeCandidate 0',
       '1 SendRequestVoteResponse MsgVoteResp 1>1 0',
@@ -50,7 +50,7 @@ describe('a trace in the shape of etcd-io/raft’s', () => {
     ]);
   });
 
-  it('says the same of a trace in which the candidate votes before it stands, as an imported one does', () => {
+  it('is the same if the candidate’s vote precedes its role change, as in an imported trace', () => {
     const run = new History('n1', 'n2', 'n3');
     run.record('n1', { kind: 'term', from: 0, to: 1, reason: '' });
     run.record('n1', { kind: 'vote', term: 1, candidate: 'n1', reason: '' });
@@ -61,7 +61,7 @@ describe('a trace in the shape of etcd-io/raft’s', () => {
     ]);
   });
 
-  it('says which change a leader asks for, and goes by the new configuration once that is applied', () => {
+  it('shows the change that a leader proposes, and uses the new configuration once it is applied', () => {
     const run = elected();
     const next = createVoterConfiguration(['n1', 'n2', 'n3', 'n4']);
     run.create('n1', next).sync('n1').commit('n1', 2);
@@ -93,7 +93,7 @@ describe('a trace in the shape of etcd-io/raft’s', () => {
     expect(lines[6]).not.toHaveProperty('prop');
   });
 
-  it('tells a snapshot once, though it is sent in chunks', () => {
+  it('shows a snapshot once, although it is sent in chunks', () => {
     const run = elected();
     const chunk = (offset: number): string =>
       run.record('n1', {
@@ -113,14 +113,14 @@ describe('a trace in the shape of etcd-io/raft’s', () => {
     ]);
   });
 
-  it('takes an entry that only looks like a configuration for any other', () => {
+  it('treats an entry that only resembles a configuration as a normal entry', () => {
     const run = elected();
     const entries = [{ data: '{"voters' }];
     run.record('n1', { kind: 'append', first: 2, last: 2, term: 1, hash: 5, entries });
     expect(linesOf(run).at(-2)?.name).toBe('Replicate');
   });
 
-  it('names every way in which a member changes, and nothing when a joint configuration is left', () => {
+  it('lists each kind of membership change, and none for leaving a joint configuration', () => {
     const before = { ...createVoterConfiguration(['n1', 'n2', 'n3']), learners: ['n4'] };
     const joint = {
       ...EMPTY_CONFIGURATION,
@@ -157,14 +157,14 @@ describe('the lines of a whole run', () => {
       }));
   });
 
-  it('are in the order of their times as texts, without two of one moment', () => {
+  it('have unique timestamps that sort correctly as strings', () => {
     const times = written.map(({ ts }) => ts);
     expect(times.length).toBeGreaterThan(1_000);
     expect(new Set(times).size).toBe(times.length);
     expect([...times].sort()).toEqual(times);
   });
 
-  it('receive only what was sent and left with a Ready of its sender', () => {
+  it('receive only messages that were sent and then released by the sender’s Ready', () => {
     const queued = new Map<string, string[]>();
     const onTheWay = new Map<string, number>();
     let received = 0;
@@ -185,7 +185,7 @@ describe('the lines of a whole run', () => {
     expect(received).toBeGreaterThan(100);
   });
 
-  it('let only leaders commit and create entries, one at a time', () => {
+  it('show only leaders committing and creating entries', () => {
     const lines = written.map(({ event }) => event);
     const ofLeaders = lines.filter(({ name }) => ['Commit', 'Replicate', 'ChangeConf'].includes(name));
     expect(ofLeaders.length).toBeGreaterThan(10);

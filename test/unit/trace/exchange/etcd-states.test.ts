@@ -55,8 +55,8 @@ const REPLACED: Line[] = [
   { ...next, name: 'Commit', log: 2, commit: 2 },
 ];
 
-describe('a follower of an etcd trace', () => {
-  it('has the entries of the new leader where they replaced its own, and its log is as long as before', async () => {
+describe('a follower in an etcd trace', () => {
+  it('gets the new leader’s entries in place of its own, even if the log length is unchanged', async () => {
     const file = await imported(REPLACED);
     expect(nodeAtEnd(file, 'n1')?.log).toEqual([{ first: 1, last: 2, term: 3 }]);
     const found = await verdicts(file);
@@ -64,7 +64,7 @@ describe('a follower of an etcd trace', () => {
     expect(Object.values(found)).not.toContain('violated');
   });
 
-  it('keeps its entries when it refuses those that were offered', async () => {
+  it('keeps its entries when it rejects the leader’s', async () => {
     const refusal = message('MsgAppResp', '1', '2', { term: 3, index: 0, reject: true });
     const story = REPLACED.slice(0, -3);
     const file = await imported([
@@ -75,7 +75,7 @@ describe('a follower of an etcd trace', () => {
     expect(nodeAtEnd(file, 'n1')?.log).toEqual([{ first: 1, last: 2, term: 2 }]);
   });
 
-  it('takes nothing from the leader before, whose message comes late', async () => {
+  it('ignores a late message from the previous leader', async () => {
     const own = { nid: '3', term: 3, log: 2 };
     const late = message('MsgApp', '1', '3', { term: 2, entries: 2 });
     const both = message('MsgApp', '2', '3', { term: 3, entries: 2 });
@@ -99,7 +99,7 @@ describe('a follower of an etcd trace', () => {
     expect(nodeAtEnd(file, 'n3')?.log).toEqual([{ first: 1, last: 3, term: 3 }]);
   });
 
-  it('breaks state machine safety when it commits an entry that it never got from the leader', async () => {
+  it('violates state machine safety if it commits an entry that it never received from the leader', async () => {
     const story = REPLACED.slice(0, -5);
     const file = await imported([
       ...story,
@@ -109,7 +109,7 @@ describe('a follower of an etcd trace', () => {
     expect(await verdicts(file)).toMatchObject({ 'state-machine-safety': 'violated' });
   });
 
-  it('begins its log behind a snapshot that it was sent', async () => {
+  it('starts its log after a snapshot that it received', async () => {
     const snapshot = message('MsgSnap', '2', '1', { term: 3, entries: 4, commit: 4 });
     const taken = message('MsgAppResp', '1', '2', { term: 3, index: 4 });
     const lead = { ...next, log: 4, commit: 4 };
@@ -130,7 +130,7 @@ describe('a follower of an etcd trace', () => {
     });
   });
 
-  it('has a snapshot in place of entries of its own, and its log is as long as before', async () => {
+  it('gets a snapshot in place of its own entries, even if the log length is unchanged', async () => {
     const snapshot = message('MsgSnap', '2', '1', { term: 3, entries: 2, commit: 2 });
     const file = await imported([
       ...REPLACED.slice(0, -6),
@@ -143,13 +143,13 @@ describe('a follower of an etcd trace', () => {
     expect(await verdicts(file)).toMatchObject({ 'state-machine-safety': 'holds' });
   });
 
-  it('has entries of an unknown term where the file begins after them', async () => {
+  it('has entries of an unknown term if the file starts after they were written', async () => {
     const file = await imported([{ name: 'Ready', nid: '1', term: 4, log: 7, commit: 7 }]);
     expect(nodeAtEnd(file, 'n1')).toMatchObject({ log: [{ first: 1, last: 7, term: 0 }], commit: 7 });
   });
 });
 
-describe('a candidate of an etcd trace', () => {
+describe('a candidate in an etcd trace', () => {
   const story = (before: number): Line[] => [
     ...START,
     { name: 'Ready', nid: '2', log: before },
@@ -157,12 +157,12 @@ describe('a candidate of an etcd trace', () => {
     { ...next, name: 'BecomeLeader', log: 2 },
   ];
 
-  it('has lost entries before it stood, and not as the leader that it became', async () => {
+  it('that lost entries before its election does not violate leader append-only', async () => {
     const { rules } = await checkTrace(await imported(story(3)));
     expect(rules.find(({ id }) => id === 'leader-append-only')).toMatchObject({ checked: 0, violations: 0 });
   });
 
-  it('breaks vote durability when it votes for another after it fell back in its term', async () => {
+  it('violates vote durability if it steps down and votes for another node in the same term', async () => {
     const own = message('MsgVoteResp', '2', '2', { term: 3 });
     const other = message('MsgVoteResp', '2', '1', { term: 3 });
     const stands = { ...next, role: 'Candidate' };
@@ -178,7 +178,7 @@ describe('a candidate of an etcd trace', () => {
   });
 });
 
-describe('a commit of an etcd trace', () => {
+describe('a commit in an etcd trace', () => {
   /**
    * Both followers receive two entries, one at a time. Their replies to the first have arrived, but not those
    * to the second.
@@ -208,17 +208,17 @@ describe('a commit of an etcd trace', () => {
     { ...next, name: 'BecomeLeader' },
   ];
 
-  it('is durable when a quorum has answered that it has the entry', async () => {
+  it('is durable once a quorum has acknowledged the entry', async () => {
     const file = await imported([...begin, ...answered, { ...next, name: 'Commit', log: 2, commit: 1 }]);
     expect(await verdicts(file)).toMatchObject({ 'committed-is-durable': 'holds' });
   });
 
-  it('is not durable while those answers are still under way', async () => {
+  it('is not durable while those acknowledgements are still in flight', async () => {
     const file = await imported([...begin, ...answered, { ...next, name: 'Commit', log: 2, commit: 2 }]);
     expect(await verdicts(file)).toMatchObject({ 'committed-is-durable': 'violated' });
   });
 
-  it('is durable by an answer that arrives when its node is in a later term', async () => {
+  it('counts an acknowledgement that arrives after its sender has moved to a later term', async () => {
     const stands = { name: 'BecomeCandidate', nid: '3', term: 4, vote: '3', role: 'Candidate', log: 2 };
     const own = message('MsgVoteResp', '3', '3', { term: 4 });
     const late = message('MsgAppResp', '3', '2', { term: 3, index: 2 });
@@ -234,16 +234,16 @@ describe('a commit of an etcd trace', () => {
     expect(await verdicts(file)).toMatchObject({ 'committed-is-durable': 'holds', monotonic: 'holds' });
   });
 
-  it('may be durable where no node answers anything', async () => {
+  it('has unknown durability if no node replies at all', async () => {
     const file = await imported([...begin, { ...next, name: 'Commit', log: 2, commit: 2 }]);
     expect(await verdicts(file)).toMatchObject({ 'committed-is-durable': 'unknown' });
   });
 });
 
-describe('a node of an etcd trace', () => {
+describe('a node in an etcd trace', () => {
   const empty: [string[], string[]] = [[], []];
 
-  it('comes up with what etcd has loaded after InitState', async () => {
+  it('starts with the state that etcd loads after InitState', async () => {
     const file = await imported([
       { name: 'Ready', nid: '1', term: 5, vote: '3', log: 4, commit: 3 },
       { name: 'InitState', nid: '1', term: 0, log: 4, conf: empty },
@@ -262,7 +262,7 @@ describe('a node of an etcd trace', () => {
     expect(await verdicts(file)).toMatchObject({ monotonic: 'holds' });
   });
 
-  it('may come up with entries that it was taking over when it went down', async () => {
+  it('may restart with entries that it was receiving when it crashed', async () => {
     const disk = { nid: '1', term: 3, log: 2 };
     const file = await imported([
       ...REPLACED.slice(0, -3),
@@ -274,7 +274,7 @@ describe('a node of an etcd trace', () => {
     expect(await verdicts(file)).not.toMatchObject({ 'state-machine-safety': 'violated' });
   });
 
-  it('has not lost its term when the file ends while it loads', async () => {
+  it('keeps its term if the file ends while it is loading', async () => {
     const file = await imported([
       { name: 'Ready', nid: '1', term: 5, log: 4 },
       { name: 'InitState', nid: '1', term: 0, log: 4, conf: empty },
@@ -282,7 +282,7 @@ describe('a node of an etcd trace', () => {
     expect(nodeAtEnd(file, 'n1')).toMatchObject({ incarnation: 2, term: 5 });
   });
 
-  it('has lost its term when it comes up with nothing, unless its disk is known to be another one', async () => {
+  it('violates monotonic if it restarts with no state, unless it has a different disk', async () => {
     const comesUp = async (disk: string): Promise<Record<string, string>> =>
       verdicts(
         await imported([
@@ -295,15 +295,15 @@ describe('a node of an etcd trace', () => {
     expect(await comesUp('b')).toMatchObject({ monotonic: 'holds' });
   });
 
-  it('does not tell what it applied, which process it is and how long its disk took', async () => {
+  it('has no applied index, process id or fsync duration', async () => {
     const file = await imported(REPLACED);
     const node = nodeAtEnd(file, 'n1');
     expect(node && getAppliedIndex(node)).toBeNull();
     expect(node).toMatchObject({ status: 'running', pid: null, lastSyncNs: null, durableIndex: 2 });
-    expect(textsOf(file, 'persist-completed')).toContain("n1's disk holds its log up to 2");
+    expect(textsOf(file, 'persist-completed')).toContain('n1 has synced its log to disk up to index 2');
   });
 
-  it('enters a joint configuration as one, though ApplyConfChange names only its incoming half', async () => {
+  it('enters a joint configuration, although ApplyConfChange names only the incoming voters', async () => {
     const lead = { ...next, log: 1, commit: 1 };
     const joint: [string[], string[]] = [
       ['2', '4', '5'],

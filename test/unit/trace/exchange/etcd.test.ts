@@ -37,8 +37,8 @@ const STORY: Line[] = [
 ];
 const timed = (): string => STORY.map((said, at) => line(said, 1_700_000_000.25 + at / 1_000)).join('\n');
 
-describe('a trace of etcd-io/raft', () => {
-  it('becomes a timeline: leader, term, votes, logs, membership and messages', async () => {
+describe('an etcd-io/raft trace', () => {
+  it('is imported with its leader, term, votes, logs, membership and messages', async () => {
     const { out, format } = await folder.imported(folder.write('ndjson', timed()));
     expect(format).toBe('etcd-ndjson');
     reading(out, (trace) => {
@@ -77,21 +77,21 @@ describe('a trace of etcd-io/raft', () => {
         limit: 5,
         filter: { kinds: ['operator'] },
       });
-      expect(asked.events[0]?.text).toContain('add-learner n3');
+      expect(asked.events[0]?.text).toContain('to make n3 a learner');
     });
   });
 
-  it('keeps the order of its lines and says that there were no times when they carry none', async () => {
+  it('keeps the order of lines without timestamps, and notes that they had none', async () => {
     const { out } = await folder.imported(folder.write('ndjson', STORY.map((said) => line(said)).join('\n')));
     reading(out, (trace) => {
       const { options, durationNs } = trace.query('info', {});
-      expect(JSON.stringify(options)).toContain('stand 1 ms apart');
+      expect(JSON.stringify(options)).toContain('they are placed 1 ms apart');
       expect(durationNs).toBeGreaterThanOrEqual((STORY.length - 1) * 1e6);
       expect(trace.query('elections', {}).elections).toMatchObject([{ term: 2, leader: 'n2' }]);
     });
   });
 
-  it('starts a node again where it begins once more', async () => {
+  it('restarts a node at its second InitState', async () => {
     const again = [...STORY, { name: 'InitState', nid: '10', term: 2, vote: '2', log: 1 }];
     const { out } = await folder.imported(folder.write('ndjson', again.map((said) => line(said)).join('\n')));
     reading(out, (trace) => {
@@ -105,7 +105,7 @@ describe('a trace of etcd-io/raft', () => {
     });
   });
 
-  it('may say when a node was bootstrapped and when it went on, which tells nothing new of it', async () => {
+  it('may contain Bootstrap and Advance lines, which add no events', async () => {
     const more = [
       ...STORY,
       { name: 'Bootstrap', nid: '1' },
@@ -121,20 +121,20 @@ describe('a trace of etcd-io/raft', () => {
 
   it.each([
     [
-      'an event has no name that is known',
+      'an event has an unknown name',
       { ...STORY[3], name: 'Guess' } as Line,
-      /line 2: event\.name is not as in a trace/,
+      /line 2: event\.name is not valid in an etcd-io\/raft trace/,
     ],
-    ['a node is no number', { ...STORY[3], nid: 'x' } as Line, /line 2: event\.nid/],
-    ['a term is no term', { ...STORY[3], term: -1 } as Line, /line 2: event\.state\.term/],
-  ])('is refused where %s', async (_what, wrong, refusal) => {
+    ['a node id is not a number', { ...STORY[3], nid: 'x' } as Line, /line 2: event\.nid/],
+    ['a term is negative', { ...STORY[3], term: -1 } as Line, /line 2: event\.state\.term/],
+  ])('is rejected if %s', async (_what, wrong, refusal) => {
     const file = folder.write('ndjson', [line(STORY[0] ?? wrong), line(wrong)].join('\n'));
     await expect(folder.imported(file)).rejects.toThrow(refusal);
   });
 });
 
-describe('a trace of ours in the shape of etcd-io/raft’s', () => {
-  it('comes back with the same leaders and terms', async () => {
+describe('a trace exported in the etcd-io/raft format', () => {
+  it('is imported again with the same leaders and terms', async () => {
     const file = folder.file('qlab');
     await writeSimulatedTrace(generateSchedule(7), file, sampleHeader());
     const { out } = await folder.imported(folder.exportedFile(file, 'etcd-ndjson'));
@@ -147,7 +147,7 @@ describe('a trace of ours in the shape of etcd-io/raft’s', () => {
     expect(elections[1]).toEqual(elections[0]);
   });
 
-  it('shows no rule broken that was not broken before', async () => {
+  it('has no violations that the original did not have', async () => {
     const { out } = await folder.imported(folder.write('ndjson', timed()));
     const checks = createChecks({ facts: { clientSessions: false } });
     reading(out, (trace) => {

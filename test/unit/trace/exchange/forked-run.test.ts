@@ -38,12 +38,12 @@ beforeAll(async () => {
 });
 
 describe('a forked run', () => {
-  it.each([false, true])('comes back with what its clients found (redacted: %s)', async (redact) => {
+  it.each([false, true])('is still linearizable after export and import (redacted: %s)', async (redact) => {
     const { out } = await folder.imported(folder.exportedFile(forked, 'ndjson', { redact }));
     expect((await checkTrace(out)).linearizability).toMatchObject({ verdict: 'linearizable', operations: 4 });
   });
 
-  it('begins its history with what wrote the store that its clients found', () => {
+  it('starts its exported history with the inherited writes', () => {
     const lines = folder.exported(forked, 'jepsen').trimEnd().split('\n');
     expect(lines.map((line) => /:type :(\w+).*:value (\[.*?\])/.exec(line)?.slice(1).join(' '))).toEqual([
       'invoke ["k" "found"]',
