@@ -13,7 +13,7 @@ import type { SampleRun } from '../sample-run.ts';
 import { Folder, reading, statesOf } from './exchanged.ts';
 
 const folder = new Folder();
-/** What must not leave the house. */
+/** Values that a redacted export must not contain. */
 const SECRETS = {
   key: 'patient-4711',
   value: 'has the measles, says "K"',
@@ -202,7 +202,7 @@ describe('a log for ShiViz', () => {
   });
 });
 
-/** RFC 4180, by hand. */
+/** A minimal RFC 4180 parser, independent of the exporter. */
 function parseCsv(text: string): string[][] {
   const rows: string[][] = [[]];
   for (const [, quoted, bare = '', end] of text.matchAll(/(?:"((?:[^"]|"")*)"|([^",\r\n]*))(,|\r\n)/g)) {

@@ -125,12 +125,12 @@ describe('a history of Jepsen or Maelstrom', () => {
     expect((await judged(ops.slice(0, 4))).linearizability.verdict).toBe('linearizable');
     const check = await judged(ops);
     expect(check.linearizability.verdict).toBe('not-linearizable');
-    // The finding cites the calls and returns that contradict each other.
+    // The finding cites the calls and responses that contradict each other.
     const [finding] = toRunVerdict(check).findings;
     expect(check.linearizability.evidence.map(({ text }) => text)).toHaveLength(4);
     expect(finding?.events).toEqual(check.linearizability.evidence.map(({ id }) => id));
     expect(finding?.event).toBe(finding?.events.at(-1));
-    // What it hangs on is no secret.
+    // Redaction keeps the information that the verdict depends on.
     const { out } = await folder.imported(folder.write('log', ops.map((op) => `${thread} ${op}`).join('\n')));
     const redacted = await folder.imported(folder.exportedFile(out, 'ndjson', { redact: true }));
     expect((await checkTrace(redacted.out)).linearizability.verdict).toBe('not-linearizable');
@@ -226,7 +226,7 @@ describe('what clients of ours did, as a history', () => {
     expect(new Set(faults.map(({ type }) => type)).size).toBeGreaterThan(2);
     const { out } = await folder.imported(folder.exportedFile(simulated, 'jepsen'));
     const imported = faultsOf(out);
-    // Lines of one moment come back a nanosecond apart, in their order.
+    // Lines with the same timestamp are imported one nanosecond apart, in order.
     const near = (ns: number | null): unknown => (ns === null ? null : expect.closeTo(ns, -1));
     expect(imported).toEqual(
       faults.map((fault) => ({ ...fault, fromNs: near(fault.fromNs), toNs: near(fault.toNs) })),
@@ -262,7 +262,7 @@ describe('what clients of ours did, as a history', () => {
     for (const text of folder.exported(simulated, 'jepsen').trim().split('\n')) {
       const op = readEdn(text).value as Map<string, unknown>;
       const process = op.get('process');
-      // The nemesis has a name, and says everything twice.
+      // The nemesis has a name instead of a number, and logs each action twice.
       if (typeof process !== 'number') continue;
       const begins = (op.get('type') as EdnKeyword).name === 'invoke';
       expect(busy.get(process) ?? false).toBe(!begins);

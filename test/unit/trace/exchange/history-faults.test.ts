@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { deriveFaults } from '../../../../src-main/trace/exchange/history-faults.ts';
 import { readEdnOps } from '../../../../src-main/trace/exchange/history-edn.ts';
 
-/** Makes faults of the nemesis's words, `kill ["n1"]` a line: `2-5 kill n1` began with line 2 and ended with line 5. */
+/**
+ * Derives faults from nemesis operations such as `kill ["n1"]`, one per line. The result `2-5 kill n1` is a
+ * fault that started at line 2 and ended at line 5.
+ */
 function faultsIn(...said: readonly string[]): string[] {
   const lines = said.map((text, at) => {
     const [, f = '', value = 'nil'] = /^(\S+) ?(.*)$/.exec(text) ?? [];

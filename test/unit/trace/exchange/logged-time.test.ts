@@ -3,7 +3,7 @@ import { parseLogTimestamp } from '../../../../src-main/trace/exchange/logged-ti
 import { line } from './etcd-lines.ts';
 import { Folder, reading } from './exchanged.ts';
 
-/** 2023-11-14 22:13:20 UTC, and a quarter of a second. */
+/** 2023-11-14 22:13:20.250 UTC. */
 const MOMENT = 1_700_000_000_250_000_000n;
 
 describe('the time of a logged line', () => {

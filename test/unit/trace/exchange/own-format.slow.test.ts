@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => folder.remove());
 
-/** As a check and a person would. */
+/** Adds a finding and a bookmark to the trace. */
 function note(file: string): void {
   const database = openDatabase(file);
   database
@@ -44,7 +44,7 @@ function note(file: string): void {
   database.close();
 }
 
-/** Everything that a trace holds, but for how far its spools were read. */
+/** Returns all tables of a trace, except for the spool read positions. */
 function contents(file: string): Record<string, unknown[]> {
   const database = openDatabase(file, { readonly: true });
   const tables = [...expectedSchemaObjects()].filter(
@@ -212,7 +212,10 @@ describe('our own ndjson', () => {
   });
 });
 
-/** As its module `json` does unless told otherwise: spaces behind separators, and no character beyond ASCII. */
+/**
+ * Formats JSON as Python's `json` module does by default: a space after each separator, and non-ASCII
+ * characters escaped.
+ */
 function asPython(value: unknown, isSorted: boolean): string {
   if (Array.isArray(value)) return `[${value.map((item) => asPython(item, isSorted)).join(', ')}]`;
   if (typeof value !== 'object' || value === null)
@@ -229,7 +232,7 @@ function change(lines: string[], at: number, what: string | RegExp, by: string):
   lines[at] = (lines[at] ?? '').replace(what, () => by);
 }
 
-/** One byte of a frame in the middle of the spool. */
+/** Corrupts one byte of a frame in the middle of the spool. */
 function damageMiddle(file: string): void {
   const bytes = readFileSync(file);
   const middle = Math.floor(bytes.length / 2);

@@ -18,7 +18,7 @@ workload: { clients: 3, keys: 5, readRatio: 0.3 }
 steps:
 `;
 
-/** Runs whose traces must come back with the same verdicts. */
+/** Scenario steps for runs whose verdicts must survive export and import. */
 const COURSES: Readonly<Record<string, string>> = {
   'a leader that crashes and comes back': `  - after: 100ms
     kill: leader

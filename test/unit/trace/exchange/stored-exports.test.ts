@@ -1,4 +1,4 @@
-/** Exports of each version of the lab's own ndjson, of the run in `v5.qlab`. */
+/** Stored exports of the run in `v5.qlab`, one for each version of the lab's own ndjson format. */
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { Folder, reading } from './exchanged.ts';

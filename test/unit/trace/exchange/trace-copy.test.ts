@@ -22,7 +22,7 @@ function marked(number: number, note: string): Parameters<TraceRecording['bookma
   return { kind: 'add', bookmark };
 }
 
-/** A recording under way, in a folder of its own. */
+/** Starts a recording in its own folder, and leaves it open. */
 function recording(name: string): { file: string; recorder: TraceRecording } {
   const place = join(folder.path, name);
   mkdirSync(place);

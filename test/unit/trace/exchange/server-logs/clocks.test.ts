@@ -4,7 +4,10 @@ import type { ClockConstraint } from '../../../../../src-main/trace/exchange/ser
 
 const HOUR_US = 3_600 * 1e6;
 
-/** Server 1 asks and server 0 answers, and the other way round, each on its way for 1 ms. */
+/**
+ * Returns the constraints from one message in each direction between servers 0 and 1. Each is in flight for 1
+ * ms.
+ */
 function exchange(atUs: number, aheadUs: number): ClockConstraint[] {
   return [
     { from: 0, to: 1, causeUs: atUs, effectUs: atUs + 1_000 + aheadUs },

@@ -90,7 +90,7 @@ describe('logs of the members of etcd', () => {
       line('40.000', 'e3 [logterm: 3, index: 9] sent MsgPreVote request to b2 at term 3'),
       line('40.000', 'e3 received MsgPreVoteResp from b2 at term 3'),
     ];
-    // The line of the voter is the later one by its clock.
+    // By the voter's clock, its line comes after the candidate received the reply.
     const promise = line(
       '40.001',
       'b2 [logterm: 3, index: 9, vote: b2] cast MsgPreVote for e3 [logterm: 3, index: 9] at term 3',
@@ -216,16 +216,16 @@ describe('logs of servers with hashicorp/raft', () => {
     const { out } = await imported(leader.join(''), next.join(''), begins);
     expect(reading(out, (trace) => trace.query('info', {})).nodes).toHaveLength(3);
     expect(leadersIn(out).map((one) => one.split(' ')[1])).toEqual(['2', '3']);
-    // A name that somebody heard is no further server.
+    // A leader name that a server only heard about does not add a server.
     const heard = line(1_010, 'New leader elected', { payload: 'alpha' });
     const named = await imported(leader.join(''), next.join(''), begins + heard);
     expect(reading(named.out, (trace) => trace.query('info', {})).nodes).toHaveLength(3);
-    // The leader's own log is not needed to know that it led.
+    // A leader can be inferred without its own log.
     const without = await imported(next.join(''), begins);
     expect(leadersIn(without.out)).toEqual(['x2 2', expect.stringMatching(/ 3$/)]);
   });
 
-  /** The server greets itself before all others. */
+  /** Returns the lines in which members join. A server logs its own join first. */
   const joins = (name: string, atMs = 20): string => {
     const names = ['ada', 'bob', 'eve'];
     const others = names.filter((one) => one !== name);
@@ -280,7 +280,7 @@ describe('logs of servers with hashicorp/raft', () => {
     const follows = (atMs: number, leader: string): string =>
       line(atMs, 'entering follower state', { follower: {}, 'leader-id': leader });
     const { out, notes } = await imported(
-      // The one that wins later is read first.
+      // The log of the later winner is read first.
       begins + joins('ada') + elected(20_000, 4),
       begins + joins('bob') + elected(9_000, 3) + follows(20_010, ''),
       begins +
@@ -369,7 +369,7 @@ describe('logs of servers with hashicorp/raft', () => {
     const elected = (atMs: number, term: number): string =>
       line(atMs, 'entering candidate state', { node: {}, term }) +
       line(atMs + 4, 'entering leader state', { leader: {} });
-    // That of bob is 3 s ahead, and ada, who led between them, gave no log.
+    // The clock of bob is 3 s ahead, and there is no log for ada.
     const { out } = await imported(
       begins + joins('bob') + elected(12_000, 4),
       begins +

@@ -145,7 +145,7 @@ describe('a line of a server with hashicorp/raft', () => {
     expect(told('hashicorp/raft', text).facts).toContainEqual(
       expect.objectContaining({ kind: 'cast', pre: true, candidate: '10.0.0.4:4647', granted: false }),
     );
-    // What others know of a leader without a log may be its id alone.
+    // Other servers may know only the id of a leader whose log is missing.
     expect(told('hashicorp/raft', text).facts).toContainEqual({
       kind: 'alias',
       refs: ['x5', '10.0.0.5:4647'],

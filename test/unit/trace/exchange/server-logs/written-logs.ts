@@ -1,17 +1,17 @@
-/** Logs as the members of a small cluster of etcd would write them, each by its own clock and in its own time zone. */
+/** Generates the logs of a small etcd cluster. Each member has its own clock and time zone. */
 
 export interface Writer {
   readonly name: string;
-  /** How far its clock is ahead. */
+  /** How far the member's clock is ahead. */
   readonly aheadMs?: number;
-  /** `+0530`, `Z`. */
+  /** The time zone, such as `+0530` or `Z`. */
   readonly zone?: string;
 }
 
 export const IDS: Readonly<Record<string, string>> = { ada: 'a1', bob: 'b2', eve: 'e3' };
 const START_MS = Date.UTC(2026, 4, 1, 10);
 
-/** What happened, in the order in which it did: when, at whom, and what etcd says of it. */
+/** One log line: its time, the member that logs it, and etcd's message and fields. */
 type Happened = readonly [atMs: number, name: string, message: string, fields?: object];
 
 const id = (name: string): string => IDS[name] ?? '0';
@@ -42,7 +42,10 @@ function start(atMs: number, name: string, term: number, last: number): Happened
   ];
 }
 
-/** The candidate wins with the vote of `voter`; the others follow it. */
+/**
+ * Returns the lines of an election that the candidate wins with the vote of `voter`. The `others` then follow
+ * it.
+ */
 function election(
   atMs: number,
   candidate: string,
@@ -79,7 +82,7 @@ function election(
   ];
 }
 
-/** ada leads term 2, bob term 3 after ada has crashed, eve term 4; bob's disk is slow before. */
+/** ada leads term 2 and crashes. bob leads term 3 until its disk becomes slow, and eve leads term 4. */
 const STORY: readonly Happened[] = [
   ...Object.keys(IDS).flatMap((name) => start(0, name, 1, 3)),
   ...election(1_000, 'ada', 'bob', ['eve'], 2),
@@ -93,7 +96,7 @@ const STORY: readonly Happened[] = [
   ...election(95_000, 'eve', 'ada', ['bob'], 4),
 ];
 
-/** The lines of one member, as zap writes them. */
+/** Returns the log of one member, in zap's JSON format. */
 export function etcdLog({ name, aheadMs = 0, zone = 'Z' }: Writer): string {
   const [, sign = '+', hours = '0', minutes = '0'] = /^([+-])(\d\d)(\d\d)$/.exec(zone) ?? [];
   const zoneMs = Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * 60_000;
