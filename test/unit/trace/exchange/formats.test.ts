@@ -137,14 +137,14 @@ interface TraceEventJson {
   args?: { name?: string };
 }
 
-describe('Perfetto’s JSON', () => {
+describe('a Perfetto export', () => {
   const read = () =>
     JSON.parse(folder.exported(sample, 'perfetto')) as {
       displayTimeUnit: string;
       traceEvents: TraceEventJson[];
     };
 
-  it('has a process a node, and every slice that begins ends in order on its track', () => {
+  it('has one process per node, and slices that end in order on their tracks', () => {
     const { traceEvents, displayTimeUnit } = read();
     expect(displayTimeUnit).toBe('ns');
     const named = traceEvents.filter(({ name }) => name === 'process_name').map(({ args }) => args?.name);
@@ -169,7 +169,7 @@ describe('Perfetto’s JSON', () => {
       expect(names).toContain(name);
   });
 
-  it('binds each message that was taken in to its sending', () => {
+  it('links each delivered message to its send event', () => {
     const { traceEvents } = read();
     const sent = new Set(traceEvents.filter(({ flow_out }) => flow_out).map(({ bind_id }) => bind_id));
     const taken = traceEvents.filter(({ flow_in }) => flow_in);
@@ -180,8 +180,8 @@ describe('Perfetto’s JSON', () => {
   });
 });
 
-describe('a log for ShiViz', () => {
-  it('is read by the expression in its first line, each clock counting on by one', () => {
+describe('a ShiViz export', () => {
+  it('matches the regular expression in its first line, and each clock advances by one', () => {
     const [expression = '', delimiter, ...lines] = folder.exported(simulated, 'shiviz').trimEnd().split('\n');
     const reads = new RegExp(`^${expression}$`);
     expect(delimiter).toBe('');
@@ -213,7 +213,7 @@ function parseCsv(text: string): string[][] {
 }
 
 describe('CSV', () => {
-  it('holds every row of any table, quoted where that is needed', () => {
+  it('contains every row of each table, quoted where necessary', () => {
     const database = openDatabase(sample, { readonly: true });
     for (const table of tableNames()) {
       const [heading = [], ...rows] = parseCsv(folder.exported(sample, 'csv', { table }));
@@ -225,7 +225,7 @@ describe('CSV', () => {
     expect(operations.flat()).toContain(SECRETS.value);
   });
 
-  it('begins with the mark that spreadsheets want where a table is not all ASCII', () => {
+  it('starts with a BOM for spreadsheets if the table contains non-ASCII text', () => {
     const marked = join(folder.path, 'marked.qlab');
     copyFileSync(sample, marked);
     const database = openDatabase(marked);
@@ -235,9 +235,9 @@ describe('CSV', () => {
     expect(folder.exported(marked, 'csv', { table: 'fault' })).not.toMatch(/^\ufeff/);
   });
 
-  it('says which tables there are when asked for another', () => {
+  it('lists the available tables if the name is unknown', () => {
     expect(() => folder.exported(sample, 'csv', { table: 'run; DROP TABLE run' })).toThrow(
-      /no table.*it has run, coverage, event/,
+      /Unknown table.*Available tables: run, coverage, event/,
     );
   });
 });
@@ -248,7 +248,7 @@ describe('a redacted export', () => {
     ...tableNames().map((table) => ({ format: 'csv' as const, table })),
   ];
 
-  it.each(all)('holds nothing that somebody wrote: %o', (asked) => {
+  it.each(all)('contains no user data: %o', (asked) => {
     const shown = folder.exported(sample, asked.format, { ...asked, redact: true });
     for (const secret of Object.values(SECRETS)) expect(shown).not.toContain(secret);
     for (const word of ['measles', 'drawbridge', 'lovelace', 'laptop', 'lamp', '/home', 'ada.', 'patient'])
@@ -257,7 +257,7 @@ describe('a redacted export', () => {
     expect(shown.split('\n').length).toBe(plain.split('\n').length);
   });
 
-  it('comes back, with equal values equal, and the same leaders and logs', async () => {
+  it('can be imported with the same leaders and logs, and equal values stay equal', async () => {
     const first = folder.exportedFile(sample, 'ndjson', { redact: true });
     const { out, runId } = await folder.imported(first);
     expect(runId).not.toBe(sampleHeader().runId);
@@ -274,7 +274,7 @@ describe('a redacted export', () => {
     expect(commands[0]).toMatch(/^put #[0-9a-f]{16} #[0-9a-f]{16}$/);
   });
 
-  it('has nothing in common with another one', () => {
+  it('shares no hashes with another redacted export', () => {
     const hashes = (text: string) => new Set(text.match(/#[0-9a-f]{16}/g));
     const [first, second] = [1, 2].map(() => hashes(folder.exported(sample, 'ndjson', { redact: true })));
     expect(first?.size).toBeGreaterThan(10);

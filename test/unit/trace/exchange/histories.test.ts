@@ -29,7 +29,7 @@ const brief = (rows: OperationRow[]) =>
   rows.map(({ call, key, value, outcome, result }) => [call, key, value, outcome, result]);
 
 describe('EDN', () => {
-  it('reads what histories hold, tags and comments included', () => {
+  it('parses the values used in histories, including tags and comments', () => {
     const text =
       '#jepsen.history.Op{:f :cas, :value [1 "a\\"b"] ;; no more\n :time 12, :ok? true, :n nil, :set #{1.5 -2}}';
     const { value, end } = readEdn(text);
@@ -46,18 +46,18 @@ describe('EDN', () => {
     );
   });
 
-  it('writes what it reads', () => {
+  it('round-trips through parsing and writing', () => {
     const text = '{:a [nil true 1.5 "x\\n\\"y\\" \\\\"], :b :c}';
     expect(writeEdn(readEdn(text).value)).toBe(text);
   });
 
-  it.each(['{:a}', '[1 2', '"open', ')', '['.repeat(99)])('refuses %s', (text) => {
+  it.each(['{:a}', '[1 2', '"open', ')', '['.repeat(99)])('rejects %s', (text) => {
     expect(() => readEdn(text)).toThrow(EdnError);
   });
 });
 
-describe('a history of Jepsen or Maelstrom', () => {
-  it('becomes operations with their outcomes, and faults of the nemesis', async () => {
+describe('a Jepsen or Maelstrom history', () => {
+  it('is imported as operations with outcomes, and nemesis faults', async () => {
     const file = folder.write(
       'edn',
       `[{:process 0, :type :invoke, :f :write, :value [5 1], :time 100, :index 0}
@@ -110,7 +110,7 @@ describe('a history of Jepsen or Maelstrom', () => {
     expect(reading(out, (trace) => trace.query('info', {}).startedAt)).toBe('2026-01-01T10:00:00.500Z');
   });
 
-  it('is judged like its trace: a cas that failed without a word compared unequal', async () => {
+  it('treats a cas that failed with no error as a failed comparison', async () => {
     const thread = 'INFO [2026-01-01 10:00:00,500] jepsen worker 0 - jepsen.util 0';
     const ops = [
       ...[':invoke :write 1', ':ok :write 1', ':invoke :cas [1 2]', ':fail :cas [1 2] :refused'],
@@ -136,7 +136,7 @@ describe('a history of Jepsen or Maelstrom', () => {
     expect((await checkTrace(redacted.out)).linearizability.verdict).toBe('not-linearizable');
   });
 
-  it('may tell the time of day, in nanoseconds since 1970', async () => {
+  it('may use wall-clock times in nanoseconds since 1970', async () => {
     const op = (type: string, time: string) =>
       `{:process 0, :type :${type}, :f :write, :value 7, :time ${time}}`;
     const text = `${op('invoke', '1767225600000000001')}\n${op('ok', '1767225600250000001')}`;
@@ -145,7 +145,7 @@ describe('a history of Jepsen or Maelstrom', () => {
     expect(reading(out, (trace) => trace.query('info', {}).startedAt)).toBe('2026-01-01T00:00:00.000Z');
   });
 
-  it('of one register may hold pairs, which name no key', async () => {
+  it('of a single register may have pairs as values, which are not read as keys', async () => {
     const ops = ['0 :invoke :write [0 1]', '0 :ok :write [0 1]', '1 :invoke :read nil', '1 :ok :read [0 1]'];
     const { out } = await folder.imported(folder.write('log', ops.join('\n')));
     expect(brief(operationsOf(out))).toEqual([
@@ -158,51 +158,54 @@ describe('a history of Jepsen or Maelstrom', () => {
     [
       'a map is not closed',
       '{:process 0, :type :invoke, :f :read',
-      /line 1: is no EDN at column \d+: the closing } is missing/,
+      /line 1: invalid EDN at column \d+: the closing } is missing/,
     ],
     [
-      'a process does two things at once',
+      'a process has two calls in flight',
       '{:process 0 :type :invoke :f :read}\n{:process 0 :type :invoke :f :read}',
-      /line 2: process 0 calls while its call of line 1 is under way/,
+      /line 2: process 0 starts a call while its call from line 1 is still in flight/,
     ],
     [
-      'an end has no beginning',
+      'a completion has no invocation',
       '{:process 0 :type :ok :f :read :value 1}',
-      /line 1: process 0 ends a call that it has not begun/,
+      /line 1: process 0 completes a call that it never started/,
     ],
-    ['a time is no time', '{:process 0 :type :invoke :f :read :time -2}', /line 1: :time must be/],
-  ])('is refused where %s', async (_what, text, refusal) => {
+    ['a time is negative', '{:process 0 :type :invoke :f :read :time -2}', /line 1: :time must be/],
+  ])('is rejected if %s', async (_what, text, refusal) => {
     await expect(folder.imported(folder.write('edn', text), 'jepsen-edn')).rejects.toThrow(refusal);
   });
 
-  it('is known for one also where each map goes over several lines', async () => {
+  it('is detected even if each map spans several lines', async () => {
     const op = (type: string) => `{:process 0,\n :type :${type},\n :f :write,\n :value 3}`;
     const { format, out } = await folder.imported(folder.write('txt', `${op('invoke')}\n${op('ok')}`));
     expect(format).toBe('jepsen-edn');
     expect(brief(operationsOf(out))).toEqual([['put', 'register', '3', 'ok', null]]);
   });
 
-  it('says of a file that is nothing of the kind what could be imported', async () => {
+  it('is not detected in an unrelated file, and the error lists the supported formats', async () => {
     const file = folder.write('txt', 'Dear diary\n');
     await expect(folder.imported(file)).rejects.toThrow(
-      /is not a trace, nor anything that could be imported: ndjson, etcd-ndjson/,
+      /is not a trace or a file in a supported format \(ndjson, etcd-ndjson/,
     );
   });
 });
 
-describe('what clients of ours did, as a history', () => {
-  it.each(['jepsen', 'jepsen-log'] as const)('comes back as the same operations from %s', async (format) => {
-    const { out } = await folder.imported(folder.exportedFile(simulated, format));
-    const before = operationsOf(simulated);
-    expect(before.length).toBeGreaterThan(10);
-    expect(brief(operationsOf(out))).toEqual(
-      brief(
-        before.map((row) => (row.call === 'get' && row.outcome === 'ok' ? row : { ...row, result: null })),
-      ),
-    );
-  });
+describe('an exported client history', () => {
+  it.each(['jepsen', 'jepsen-log'] as const)(
+    'is imported again with the same operations from %s',
+    async (format) => {
+      const { out } = await folder.imported(folder.exportedFile(simulated, format));
+      const before = operationsOf(simulated);
+      expect(before.length).toBeGreaterThan(10);
+      expect(brief(operationsOf(out))).toEqual(
+        brief(
+          before.map((row) => (row.call === 'get' && row.outcome === 'ok' ? row : { ...row, result: null })),
+        ),
+      );
+    },
+  );
 
-  it('says of a cas that it compared unequal, whether or not what it found is redacted', () => {
+  it('marks a cas whose comparison failed, with or without redaction', () => {
     const unequal = operationsOf(simulated).filter(
       ({ call, outcome, index }) => call === 'cas' && outcome === 'fail' && index !== null,
     );
@@ -213,13 +216,13 @@ describe('what clients of ours did, as a history', () => {
       ).toHaveLength(unequal.length);
   });
 
-  it('says of a cas that failed without a word elsewhere that it never happened', async () => {
+  it('marks an imported cas that failed with no error as never applied', async () => {
     const cas = (type: string) => `{:process 0, :type :${type}, :f :cas, :value [1 2]}`;
     const { out } = await folder.imported(folder.write('edn', `${cas('invoke')}\n${cas('fail')}`));
     expect(folder.exported(out, 'jepsen-log')).toMatch(/:fail\t:cas\t.*\t"never applied"\n$/);
   });
 
-  it('comes back with the faults of the run, as far as the format has words for them', async () => {
+  it('is imported again with the faults of the run, as far as the format can express them', async () => {
     const faultsOf = (file: string) =>
       reading(file, (trace) => trace.query('faults', {}).faults.map(({ event: _, ...fault }) => fault));
     const faults = faultsOf(simulated);
@@ -236,7 +239,7 @@ describe('what clients of ours did, as a history', () => {
     expect(brief(log.out)).toEqual(brief(simulated));
   });
 
-  it('is written as it was where it came from elsewhere', async () => {
+  it('is unchanged if the history was imported', async () => {
     const ops = [
       '{:type :invoke, :process 0, :f :txn, :value [[:append 4 1] [:r 4 nil]], :time 5, :index 0}',
       '{:type :ok, :process 0, :f :txn, :value [[:append 4 1] [:r 4 [1]]], :time 9, :index 1}',
@@ -245,7 +248,7 @@ describe('what clients of ours did, as a history', () => {
     expect(folder.exported(out, 'jepsen').trim().split('\n')).toEqual(ops);
   });
 
-  it('has no reads that were asked for however old', () => {
+  it('omits stale reads', () => {
     const stale = folder.file('qlab');
     copyFileSync(simulated, stale);
     const database = openDatabase(stale);
@@ -257,7 +260,7 @@ describe('what clients of ours did, as a history', () => {
     expect(folder.exported(stale, 'jepsen')).not.toContain(':f :read');
   });
 
-  it('never lets a process do two things at once, nor go on after an operation of unknown outcome', () => {
+  it('never has a process run two operations at once, or continue after an unknown outcome', () => {
     const busy = new Map<unknown, boolean>();
     for (const text of folder.exported(simulated, 'jepsen').trim().split('\n')) {
       const op = readEdn(text).value as Map<string, unknown>;

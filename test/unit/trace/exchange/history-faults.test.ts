@@ -25,20 +25,20 @@ function faultsIn(...said: readonly string[]): string[] {
   return [...faults.values()].map(({ from, to, name }) => `${from}-${to ?? ''} ${name}`);
 }
 
-describe('faults of a nemesis', () => {
+describe('nemesis faults', () => {
   it.each([
     [
-      'a kill lasts until the start',
+      'a kill lasts until the restart',
       ['kill ["n1"]', 'kill {"n1" ""}', 'start :all', 'start {"n1" :started}'],
       ['1-3 kill n1'],
     ],
     [
-      'a pause lasts until the process goes on',
+      'a pause lasts until the process resumes',
       ['pause :one', 'pause {"n3" :paused}', 'resume :all', 'resume {"n3" :resumed}'],
       ['1-3 pause n3'],
     ],
     [
-      'a partition names the links that it cuts',
+      'a partition lists the links that it blocks',
       [
         'start-partition :one',
         'start-partition [:isolated {"n1" #{"n2"}, "n2" #{"n1"}}]',
@@ -48,7 +48,7 @@ describe('faults of a nemesis', () => {
       ['1-3 partition n2>n1 n1>n2'],
     ],
     [
-      'packets are disturbed on nodes',
+      'a packet fault targets nodes',
       [
         'start-packet [["n1"] {:delay {}}]',
         'start-packet [:shaped {}]',
@@ -58,12 +58,12 @@ describe('faults of a nemesis', () => {
       ['1-3 packet n1'],
     ],
     [
-      'a clock is bumped until it is reset',
+      'a clock bump lasts until the reset',
       ['bump-clock {"n1" 4000}', 'bump-clock {"n1" 4000}', 'reset-clock ["n1"]', 'reset-clock ["n1"]'],
       ['1-3 clock n1'],
     ],
     [
-      'a strobe is over when it is done',
+      'a clock strobe ends when its operation completes',
       ['strobe-clock {"n1" {:delta 2}}', 'strobe-clock {"n1" {:delta 2}}'],
       ['1-2 strobe-clock n1'],
     ],
@@ -78,15 +78,15 @@ describe('faults of a nemesis', () => {
       ['1-3 kill-kv n1'],
     ],
     [
-      'a nemesis with one fault starts and stops it',
+      'a single-fault nemesis uses start and stop',
       ['start', 'start "Cut off the leader"', 'stop', 'stop "fully connected"'],
       ['1-3 nemesis'],
     ],
-  ])('begin and end with what Jepsen calls them: %s', (_what, said, faults) => {
+  ])('start and end at the matching Jepsen operations: %s', (_what, said, faults) => {
     expect(faultsIn(...said)).toEqual(faults);
   });
 
-  it('last until the last of their nodes was started', () => {
+  it('last until all their nodes have restarted', () => {
     expect(
       faultsIn(
         'kill ["n1" "n2"]',
@@ -101,7 +101,7 @@ describe('faults of a nemesis', () => {
     ).toEqual(['1-7 kill n1 n2', '5- kill n3']);
   });
 
-  it('are none where processes are only started', () => {
+  it('are not created by a start without a kill', () => {
     expect(faultsIn('start :all', 'start {"n1" :started}', 'kill ["n1"]', 'kill {"n1" ""}')).toEqual([
       '3- kill n1',
     ]);

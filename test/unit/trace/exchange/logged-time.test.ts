@@ -6,7 +6,7 @@ import { Folder, reading } from './exchanged.ts';
 /** 2023-11-14 22:13:20.250 UTC. */
 const MOMENT = 1_700_000_000_250_000_000n;
 
-describe('the time of a logged line', () => {
+describe('the timestamp of a log line', () => {
   it.each([
     ['seconds', 1_700_000_000.25],
     ['seconds as text', '1700000000.25'],
@@ -15,28 +15,28 @@ describe('the time of a logged line', () => {
     ['nanoseconds as text', '1700000000250000000'],
     ['a date in UTC', '2023-11-14T22:13:20.25Z'],
     ['a date with the offset that zap writes', '2023-11-15T00:13:20.250+0200'],
-    ['a date with an offset of RFC 3339', '2023-11-14T16:43:20.250000000-05:30'],
-    ['a date with a blank and no offset', '2023-11-14 22:13:20,250'],
+    ['a date with an RFC 3339 offset', '2023-11-14T16:43:20.250000000-05:30'],
+    ['a date with a space and no offset', '2023-11-14 22:13:20,250'],
   ])('is read from %s', (_how, logged) => {
     expect(parseLogTimestamp(logged)).toBe(MOMENT);
   });
 
-  it('is the microsecond that a number means, not the double beside it', () => {
+  it('is rounded to the microsecond, without floating-point error', () => {
     expect(parseLogTimestamp(1_700_000_000.01)).toBe(1_700_000_000_010_000_000n);
   });
 
-  it('keeps nanoseconds that no number of JavaScript could', () => {
+  it('keeps nanoseconds that a JavaScript number cannot represent', () => {
     expect(parseLogTimestamp('2023-11-14T22:13:20.123456789Z')).toBe(1_700_000_000_123_456_789n);
   });
 
   it.each([['soon'], [''], [-1], [null], [undefined], ['2023-13-14T22:13:20Z'], ['1e9']])(
-    'is not known from %s',
+    'is undefined for %s',
     (logged) => {
       expect(parseLogTimestamp(logged)).toBeUndefined();
     },
   );
 
-  it('places the events of a trace whose lines carry dates', async () => {
+  it('sets the event times of an imported trace whose lines have dates', async () => {
     const folder = new Folder();
     try {
       const lines = ['2023-11-14T22:13:20.250Z', '2023-11-14T22:13:21.750Z'].map((ts, at) =>

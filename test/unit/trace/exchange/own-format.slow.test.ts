@@ -55,26 +55,26 @@ function contents(file: string): Record<string, unknown[]> {
   return Object.fromEntries(rows);
 }
 
-describe('our own ndjson', () => {
-  it('comes back as the same trace, table by table', async () => {
+describe('the lab’s own ndjson format', () => {
+  it('round-trips to the same trace, table by table', async () => {
     const { out, events } = await folder.imported(exported);
     expect(events).toBeGreaterThan(500);
     expect(contents(out)).toEqual(contents(simulated));
   });
 
-  it('comes back with the same states at a hundred moments', async () => {
+  it('round-trips to the same states at 101 points in time', async () => {
     const { out } = await folder.imported(exported);
     const states = statesOf(simulated);
     expect(states.some(({ nodes }) => nodes.some(({ role }) => role === 'leader'))).toBe(true);
     expect(statesOf(out)).toEqual(states);
   });
 
-  it('is the same text when what was imported is exported again', async () => {
+  it('gives the same text when an import is exported again', async () => {
     const { out } = await folder.imported(exported);
     expect(folder.exported(out, 'ndjson')).toBe(readFileSync(exported, 'utf8'));
   });
 
-  it('keeps that a trace was truncated, why, and which events nobody recorded', async () => {
+  it('preserves the truncated status, its reason, and the gaps', async () => {
     const runFolder = new Folder();
     const run = writeSampleRun(runFolder.path);
     run.close();
@@ -95,7 +95,7 @@ describe('our own ndjson', () => {
     runFolder.remove();
   });
 
-  it('is known by its header, in whatever order another program wrote its fields', async () => {
+  it('is detected by its header, regardless of field order', async () => {
     const text = readFileSync(exported, 'utf8');
     const [first = '', ...rest] = text.split('\n');
     const { format, ...others } = JSON.parse(first) as Record<string, unknown>;
@@ -105,7 +105,7 @@ describe('our own ndjson', () => {
   });
 
   it.each([false, true])(
-    'comes back with the same states after Python has written it, with its keys sorted: %s',
+    'gives the same states after Python has rewritten it (sorted keys: %s)',
     async (isSorted) => {
       const lines = readFileSync(exported, 'utf8').trimEnd().split('\n');
       const text = lines.map((line) => asPython(JSON.parse(line), isSorted)).join('\n');
@@ -119,14 +119,14 @@ describe('our own ndjson', () => {
     },
   );
 
-  it('is not looked for in a trace', async () => {
-    await expect(folder.imported(simulated)).rejects.toThrow(/need not be imported/);
+  it('is not read from a file that is already a trace', async () => {
+    await expect(folder.imported(simulated)).rejects.toThrow(/open it instead of importing it/);
   });
 
-  it('is refused where it is cut short, and nothing is left of it', async () => {
+  it('is rejected if it is truncated, and no partial file remains', async () => {
     const text = readFileSync(exported, 'utf8');
     const cut = folder.write('ndjson', text.slice(0, text.lastIndexOf('\n', text.length - 2) + 1));
-    await expect(folder.imported(cut)).rejects.toThrow(/is cut short: its last line is missing/);
+    await expect(folder.imported(cut)).rejects.toThrow(/is truncated: its last line is missing/);
     expect(readdirSync(folder.path).filter((name) => name.includes('.part'))).toEqual([]);
   });
 
@@ -134,33 +134,33 @@ describe('our own ndjson', () => {
     [
       'an event is missing',
       (lines: string[]) => lines.splice(5, 1),
-      /line \d+: says that there are|is missing before/,
+      /line \d+: the end marker gives \d+ events|is missing before/,
     ],
     [
-      'an event stands there twice',
+      'an event appears twice',
       (lines: string[]) => lines.splice(5, 0, lines[5] ?? ''),
-      /line 7: event \S+ stands there twice/,
+      /line 7: event \S+ appears twice/,
     ],
     [
-      'a field is of another form',
+      'a field has an invalid value',
       (lines: string[]) => change(lines, 3, /"atNs":\d+/, '"atNs":-1'),
-      /line 4: atNs must be a whole number/,
+      /line 4: atNs must be a non-negative integer/,
     ],
     [
-      'a kind is not known',
+      'an event kind is unknown',
       (lines: string[]) => change(lines, 3, /"kind":"[\w-]+"/, '"kind":"hunch"'),
-      /line 4: event\.kind "hunch" is none/,
+      /line 4: event\.kind "hunch" is unknown/,
     ],
-    ['a line is no JSON', (lines: string[]) => lines.splice(3, 1, '{"id":'), /line 4: is no JSON/],
+    ['a line is not JSON', (lines: string[]) => lines.splice(3, 1, '{"id":'), /line 4: invalid JSON/],
     [
-      'it is nested without end',
+      'it is nested too deeply',
       (lines: string[]) => lines.splice(3, 1, `{"event":${'['.repeat(9_999)}`),
-      /line 4: is nested more than 64/,
+      /line 4: the JSON is nested more than 64/,
     ],
     [
-      'a name means something to JavaScript',
+      'a field is named __proto__',
       (lines: string[]) => change(lines, 3, '"event":{', '"event":{"\\u005f_proto__":{},'),
-      /line 4: holds a field called __proto__/,
+      /line 4: the field name __proto__ is not allowed/,
     ],
     [
       'a number is too large',
@@ -170,19 +170,19 @@ describe('our own ndjson', () => {
     [
       'a source is a path',
       (lines: string[]) => change(lines, 3, /"id":"[^"]+"/, '"id":"../x/1/1"'),
-      /line 4: id must be the id of an event/,
+      /line 4: id must be an event id/,
     ],
     [
-      'it is of a later version',
+      'it has a newer format version',
       (lines: string[]) => change(lines, 0, '"version":2', '"version":9'),
-      /line 1: was written by a later Quorum Lab/,
+      /line 1: the file was written by a newer Quorum Lab/,
     ],
     [
-      'its run has no proper id',
+      'its run id is invalid',
       (lines: string[]) => change(lines, 0, /"runId":"[^"]+"/, '"runId":"../../etc"'),
-      /line 1: is no header .*runId/,
+      /line 1: invalid trace export header \(run\.runId\)/,
     ],
-  ])('is refused where %s', async (_what, spoil, refusal) => {
+  ])('is rejected if %s', async (_what, spoil, refusal) => {
     const lines = readFileSync(exported, 'utf8').split('\n');
     spoil(lines);
     const file = folder.write('ndjson', lines.join('\n'));
@@ -190,7 +190,7 @@ describe('our own ndjson', () => {
     await expect(folder.imported(file)).rejects.toThrow(file);
   });
 
-  it('replaces a file only when it is told to, and leaves it was after an error', () => {
+  it('overwrites a file only with force, and leaves it unchanged after an error', () => {
     const out = folder.write('ndjson', 'mine');
     const asked = {
       traceFile: simulated,
@@ -200,11 +200,9 @@ describe('our own ndjson', () => {
       part: `${out}.part`,
       freshId: '',
     } as const;
-    expect(() => exportTrace({ ...asked, force: false }, () => undefined)).toThrow(
-      /is there already.*--force/,
-    );
-    const spoilt = folder.write('qlab', 'SQLite format 3\0 and no more');
-    expect(() => exportTrace({ ...asked, traceFile: spoilt, force: true }, () => undefined)).toThrow();
+    expect(() => exportTrace({ ...asked, force: false }, () => undefined)).toThrow(/already exists.*--force/);
+    const damaged = folder.write('qlab', 'SQLite format 3\0 and no more');
+    expect(() => exportTrace({ ...asked, traceFile: damaged, force: true }, () => undefined)).toThrow();
     expect(readFileSync(out, 'utf8')).toBe('mine');
     exportTrace({ ...asked, force: true }, () => undefined);
     expect(readFileSync(out, 'utf8')).toBe(readFileSync(exported, 'utf8'));

@@ -20,7 +20,7 @@ steps:
 
 /** Scenario steps for runs whose verdicts must survive export and import. */
 const COURSES: Readonly<Record<string, string>> = {
-  'a leader that crashes and comes back': `  - after: 100ms
+  'a leader that crashes and restarts': `  - after: 100ms
     kill: leader
   - when: leader elected
     after: 100ms
@@ -32,7 +32,7 @@ const COURSES: Readonly<Record<string, string>> = {
   - partition: { groups: [[$old], [rest]] }
     as: cut
   - put: { key: split, value: minority, node: $old, awaited: false }
-  # Soon, for one that has to be sent a snapshot truncates nothing.
+  # Heal soon, because a node that needs a snapshot truncates nothing.
   - when: leader elected
     after: 10ms
     heal: cut
@@ -87,17 +87,17 @@ describe.each(Object.entries(COURSES))('the trace of %s', (_what, course) => {
   const back = async (format: TextFormat): Promise<string> =>
     (await folder.imported(folder.exportedFile(original, format))).out;
 
-  it('is sound to begin with', () => {
+  it('has no violations before the export', () => {
     expect(new Set(Object.values(verdicts))).toEqual(new Set(['holds', 'linearizable']));
   });
 
-  it('comes back from ndjson with every verdict and fault', async () => {
+  it('keeps every verdict and fault through ndjson', async () => {
     const out = await back('ndjson');
     expect(await verdictsOf(out)).toEqual(verdicts);
     expect(faultsOf(out)).toEqual(faultsOf(original));
   });
 
-  it('comes back from etcd-ndjson with every verdict that needs no clients', async () => {
+  it('keeps every verdict that needs no clients through etcd-ndjson', async () => {
     const out = await back('etcd-ndjson');
     const found = await verdictsOf(out);
     // The format has no client operations, and too little of the logs to show that a rule was not exercised.

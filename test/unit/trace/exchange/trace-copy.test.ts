@@ -49,8 +49,8 @@ async function copied(traceFile: string, redact = false): Promise<string> {
 const notesIn = (file: string): string[] =>
   reading(file, (trace) => trace.query('bookmarks', {}).bookmarks.map(({ note }) => note));
 
-describe('a trace that is exported as a trace', () => {
-  it('holds the same, with its notes and its new name, and nothing that was deleted', async () => {
+describe('a trace exported as a .qlab file', () => {
+  it('has the same contents, its notes and its new title, but no deleted data', async () => {
     const { file, recorder } = recording('closed');
     await recorder.close('complete', 'over');
     const copy = await copied(file);
@@ -60,7 +60,7 @@ describe('a trace that is exported as a trace', () => {
     expect(readFileSync(copy, 'latin1')).not.toContain(DELETED);
   });
 
-  it('is whole and closed as it stands by then while it is still being recorded, which goes on', async () => {
+  it('is a closed, valid copy if the original is still being recorded, and the recording continues', async () => {
     const { file, recorder } = recording('live');
     const events = recorder.events;
     const copy = await copied(file);
@@ -77,7 +77,7 @@ describe('a trace that is exported as a trace', () => {
     expect(statesOf(copy)).toEqual(statesOf(file));
   });
 
-  it('has another id and hashes for what was written when it is redacted', async () => {
+  it('has a new id, and hashes instead of user text, if it is redacted', async () => {
     const { file, recorder } = recording('redacted');
     await recorder.close('complete', 'over');
     const copy = await copied(file, true);
@@ -90,7 +90,7 @@ describe('a trace that is exported as a trace', () => {
     expect(leaders(copy)).toEqual(leaders(file));
   });
 
-  it('never takes the place of the trace itself, in whatever format', async () => {
+  it('never overwrites the original trace, in any format', async () => {
     const { file, recorder } = recording('itself');
     await recorder.close('complete', 'over');
     const asked = {
@@ -102,9 +102,11 @@ describe('a trace that is exported as a trace', () => {
       freshId: FRESH_ID,
     };
     await expect(copyTrace({ ...asked, format: 'qlab' }, () => undefined)).rejects.toThrow(
-      'is the trace itself',
+      'is the trace being exported',
     );
-    expect(() => exportTrace({ ...asked, format: 'ndjson' }, () => undefined)).toThrow('is the trace itself');
+    expect(() => exportTrace({ ...asked, format: 'ndjson' }, () => undefined)).toThrow(
+      'is the trace being exported',
+    );
     openTrace(file).close();
   });
 });

@@ -15,13 +15,13 @@ function exchange(atUs: number, aheadUs: number): ClockConstraint[] {
   ];
 }
 
-describe('clocks of servers', () => {
-  it('are as far apart as what both ends logged says, and as sure as the way was short', () => {
+describe('server clocks', () => {
+  it('get their offset from messages that both ends logged, with the message delay as the uncertainty', () => {
     const [, clock] = alignClocks([true, true], exchange(5e6, 3e6));
     expect(clock?.settings).toEqual([{ fromUs: -Infinity, aheadUs: 3e6, uncertaintyUs: 1_000 }]);
   });
 
-  it('are compared anew where one was set', () => {
+  it('get a new offset after one of them was adjusted', () => {
     const orders = [...exchange(10e6, 3e6), ...exchange(20e6, 3e6), ...exchange(30e6, 0)];
     const [, clock] = alignClocks([true, true], orders);
     expect(clock?.settings.map(({ aheadUs }) => Math.round(aheadUs / 1e6))).toEqual([3, 0]);
@@ -30,7 +30,7 @@ describe('clocks of servers', () => {
     expect(toCommonClock(clock, 31e6)).toBe(31e6);
   });
 
-  it('are believed where nothing speaks against them', () => {
+  it('are trusted if nothing contradicts them', () => {
     const late = [{ from: 0, to: 1, causeUs: 0, effectUs: 60e6 }];
     expect(alignClocks([true, true], late)[1]?.settings[0]).toMatchObject({
       aheadUs: 0,
@@ -42,7 +42,7 @@ describe('clocks of servers', () => {
     });
   });
 
-  it('are believed between bounds that leave room, and not moved to their middle', () => {
+  it('are trusted if they are within the bounds, and are not moved to the midpoint', () => {
     const [, clock] = alignClocks(
       [true, true],
       [
@@ -53,7 +53,7 @@ describe('clocks of servers', () => {
     expect(clock?.settings).toEqual([{ fromUs: -Infinity, aheadUs: 0, uncertaintyUs: 5e6 }]);
   });
 
-  it('are taken to be whole time zones apart where a log names none and little is known', () => {
+  it('are assumed to differ by whole time zones if a log has no zone and the bounds are loose', () => {
     const loose = [{ from: 0, to: 1, causeUs: 0, effectUs: -5 * HOUR_US + 100e6 }];
     expect(alignClocks([true, false], loose)[1]?.settings[0]?.aheadUs).toBe(-5 * HOUR_US);
   });

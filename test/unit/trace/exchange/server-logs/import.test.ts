@@ -49,39 +49,40 @@ const ada: Writer = { name: 'ada' };
 const bob: Writer = { name: 'bob', zone: '-0500', aheadMs: 3_000 };
 const eve: Writer = { name: 'eve', zone: '+0530' };
 
-describe('logs of the members of etcd', () => {
-  it('become one run, in three time zones and with one clock 3 s off', async () => {
+describe('the logs of etcd members', () => {
+  it('are merged into one run, across three time zones and with one clock 3 s ahead', async () => {
     const { out, notes } = await imported(...[ada, bob, eve].map(etcdLog));
     expect(leadersIn(out)).toEqual(LED);
-    expect(notes).toEqual([expect.stringMatching(/^The clock of bob was 3\.0 s ahead \(sure to \d ms\)\.$/)]);
+    expect(notes).toEqual([expect.stringMatching(/^The clock of bob was 3\.0 s ahead \(± \d ms\)\.$/)]);
   });
 
   it.each([
     ['ada', [bob, eve]],
     ['bob', [ada, eve]],
     ['eve', [ada, bob]],
-  ])('name all leaders in order without that of %s, and say that it is missing', async (missing, writers) => {
-    const { out, notes } = await imported(...writers.map(etcdLog));
-    expect(leadersIn(out)).toEqual(LED);
-    expect(notes?.[0]).toBe(
-      `${missing} gave no log. What is shown of it was worked out from what the others say.`,
-    );
-  });
+  ])(
+    'give all leaders in order without the log of %s, and note that it is missing',
+    async (missing, writers) => {
+      const { out, notes } = await imported(...writers.map(etcdLog));
+      expect(leadersIn(out)).toEqual(LED);
+      expect(notes?.[0]).toBe(
+        `No log was provided for ${missing}. Its state was inferred from the other logs.`,
+      );
+    },
+  );
 
-  it('tell when a leader crashed, why others stood, and whose disk was slow', async () => {
+  it('show when a leader crashed, why elections started, and whose disk was slow', async () => {
     const { out } = await imported(...[ada, bob, eve].map(etcdLog));
     expect(sentencesIn(out, 'process-exited')).toEqual([
-      'ada has crashed (no exit code): its log ends without a word (worked out)',
+      'ada probably crashed: its log stops with no shutdown message (inferred)',
     ]);
-    expect(sentencesIn(out, 'complaint')).toEqual([
-      'bob complains of 2 slow writes to its disk, at worst 2.3 s',
-    ]);
+    expect(sentencesIn(out, 'complaint')).toEqual(['bob reports 2 slow disk writes, at worst 2,250 ms']);
     expect(sentencesIn(out, 'role')).toContain(
-      'bob becomes candidate in term 3: it heard of no leader in time',
+      'bob becomes candidate in term 3: it did not hear from a leader in time',
     );
   });
 
-  it('tell of promises before an election, each behind its request', async () => {
+  it('show pre-votes before an election, each after its request', async () => {
     const line = (at: string, msg: string): string =>
       `${JSON.stringify({ ts: `2026-05-01T10:01:${at}Z`, msg })}\n`;
     const asks = [
@@ -97,14 +98,14 @@ describe('logs of the members of etcd', () => {
     );
     const { out } = await imported(asks.join(''), promise);
     expect(sentencesIn(out, 'deliver', 'tally')).toEqual([
-      expect.stringMatching(/ counts its own promise in term 4: 1 of 2 needed$/),
-      expect.stringMatching(/ takes in PreVote of term 4 from \w+$/),
-      expect.stringMatching(/ takes in PreVoteReply of term 4 from \w+$/),
-      expect.stringMatching(/ counts the promise of \w+ in term 4: 2 of 2 needed$/),
+      expect.stringMatching(/ counts its own pre-vote in term 4: 1 of 2 needed$/),
+      expect.stringMatching(/ receives PreVote \(term 4\) from \w+$/),
+      expect.stringMatching(/ receives PreVoteReply \(term 4\) from \w+$/),
+      expect.stringMatching(/ counts \w+'s pre-vote in term 4: 2 of 2 needed$/),
     ]);
   });
 
-  it('may be rotated, and given twice', async () => {
+  it('may be rotated or given twice', async () => {
     const lines = etcdLog(ada).split(/(?<=\n)/);
     const parts = [lines.slice(20).join(''), lines.slice(0, 20).join('')];
     const whole = await imported(...[ada, bob, eve].map(etcdLog));
@@ -113,7 +114,7 @@ describe('logs of the members of etcd', () => {
     expect(leadersIn(again.out)).toEqual(LED);
   });
 
-  it('may all bear the name that etcd gives by default', async () => {
+  it('may all use etcd’s default member name', async () => {
     const { out } = await imported(
       ...[ada, bob, eve].map((writer) =>
         etcdLog(writer)
@@ -134,19 +135,19 @@ describe('logs of the members of etcd', () => {
     expect(readdirSync(folder.path).filter((name) => name.startsWith(`${basename(out)}.part`))).toEqual([]);
   });
 
-  it('show a stretch that one of them lacks, because others answered to it', async () => {
+  it('reveal a gap in one log, because other servers replied to that server', async () => {
     const lines = etcdLog(bob).split(/(?<=\n)/);
     const { out, notes, gaps } = await imported(
       etcdLog(ada),
       lines.filter((line) => !line.includes('for a1')).join(''),
       etcdLog(eve),
     );
-    expect(notes?.join()).toContain('The log of bob lacks lines between 2026-05-01 10:00:');
+    expect(notes?.join()).toContain('The log of bob is missing lines between 2026-05-01 10:00:');
     expect(gaps).toBe(1);
     expect(leadersIn(out)).toEqual(LED);
   });
 
-  it('leave unknown what they do not tell, and break no rule', async () => {
+  it('violate no rule, and leave unknown what they do not record', async () => {
     const { out } = await imported(...[ada, bob, eve].map(etcdLog));
     const { rules, linearizability } = await checkTrace(out);
     const verdicts = Object.fromEntries(rules.map(({ id, verdict }) => [id, verdict]));
@@ -157,7 +158,7 @@ describe('logs of the members of etcd', () => {
     expect(nodes.map((node) => getRecordedIndex(node, 'commit'))).toEqual([null, null, null]);
   });
 
-  it('do not say whose machines they were once the run is redacted', async () => {
+  it('do not reveal server names in a redacted export', async () => {
     const { out } = await imported(...[ada, bob].map(etcdLog));
     const texts = [
       folder.exported(out, 'ndjson', { redact: true }),
@@ -171,22 +172,22 @@ describe('logs of the members of etcd', () => {
     expect(leadersIn(again.out)).toEqual(['n1 2', 'n2 3', 'n3 4']);
   });
 
-  it('are refused with those of another system, several in one file, and without times', async () => {
+  it('are rejected if they mix systems, combine servers in one file, or lack timestamps', async () => {
     const consul =
       '2026-05-01T10:00:03.250Z [INFO]  agent.server.raft: entering follower state: follower="Node at 10.0.0.4:8300 [Follower]" leader=\n';
     await expect(imported(etcdLog(ada), consul)).rejects.toThrow(/Import the logs of one cluster at a time/);
     const mixed = [etcdLog(ada), etcdLog(bob), etcdLog(ada)].join('');
     await expect(imported(mixed)).rejects.toThrow(
-      /holds the lines of several servers\. Give the log of each/,
+      /contains lines from several servers\. Provide a separate log for each/,
     );
-    await expect(imported('{"msg":"a1 became leader at term 2"}\n')).rejects.toThrow(/carries no times/);
+    await expect(imported('{"msg":"a1 became leader at term 2"}\n')).rejects.toThrow(/has no timestamps/);
     await expect(
       imported('[:invoke :read]\n{:process 0, :type :invoke, :f :read}\n', etcdLog(ada)),
-    ).rejects.toThrow(/of which one file makes one trace/);
+    ).rejects.toThrow(/is imported one file at a time/);
   });
 });
 
-describe('logs of servers with hashicorp/raft', () => {
+describe('the logs of servers that use hashicorp/raft', () => {
   const line = (atMs: number, message: string, fields: object = {}): string =>
     `${JSON.stringify({ '@level': 'info', '@message': message, '@module': 'nomad.raft', '@timestamp': new Date(Date.UTC(2026, 4, 1) + atMs).toISOString(), ...fields })}\n`;
   const servers = ['x1', 'x2', 'x3']
@@ -194,7 +195,7 @@ describe('logs of servers with hashicorp/raft', () => {
     .join(' ');
   const begins = line(0, 'initial configuration', { index: 1, servers: `[${servers}]` });
 
-  it('tell in JSON whom they speak to, and so who wrote each', async () => {
+  it('are attributed to their servers, in JSON, from the peers that they mention', async () => {
     const leader = [
       begins,
       line(1_000, 'heartbeat timeout reached, starting election', { 'last-leader-id': '' }),
@@ -240,7 +241,7 @@ describe('logs of servers with hashicorp/raft', () => {
       .join('');
   };
 
-  it('may begin with other lines, and name their own server as the first that joins', async () => {
+  it('may start with unrelated lines, and name their own server as the first to join', async () => {
     const leads = [
       line(1_000, 'entering candidate state', { node: {}, term: 2 }),
       line(1_004, 'entering leader state', { leader: {} }),
@@ -252,12 +253,12 @@ describe('logs of servers with hashicorp/raft', () => {
     );
     expect(leadersIn(out)).toEqual(['ada 2']);
     expect(notes?.filter((note) => !note.includes('clock'))).toEqual([
-      expect.stringMatching(/^eve gave no log/),
+      expect.stringMatching(/^No log was provided for eve/),
     ]);
     expect(sentencesIn(out, 'process-exited')).toEqual([]);
   });
 
-  it('begin with a start that their own log tells, though others had spoken of the server before', async () => {
+  it('use the start time from a server’s own log, even if others mentioned the server earlier', async () => {
     const { out } = await imported(
       begins +
         joins('ada') +
@@ -273,7 +274,7 @@ describe('logs of servers with hashicorp/raft', () => {
     expect(started.events.map(({ event }) => event.source)).toEqual(['bob']);
   });
 
-  it('do not mistake the clock of a candidate that was cut off, nor believe hearsay about a later term', async () => {
+  it('infer no clock offset from an isolated candidate or a second-hand report about a later term', async () => {
     const elected = (atMs: number, term: number): string =>
       line(atMs, 'entering candidate state', { node: {}, term }) +
       line(atMs + 4, 'entering leader state', { leader: {} });
@@ -295,7 +296,7 @@ describe('logs of servers with hashicorp/raft', () => {
     expect(notes?.filter((note) => /was set|ahead|behind/.test(note))).toEqual([]);
   });
 
-  describe('tell why a leader was replaced', () => {
+  describe('explain why a leader was replaced:', () => {
     const elected = (atMs: number, term: number): string =>
       line(atMs, 'entering candidate state', { node: {}, term }) +
       line(atMs + 4, 'entering leader state', { leader: {} });
@@ -311,27 +312,27 @@ describe('logs of servers with hashicorp/raft', () => {
     };
     const follows = line(60_000, 'entering follower state', { follower: {} });
 
-    it('it stood still: its log is silent, and it did not miss the others', async () => {
+    it('it stalled: its log is silent, and it did not notice losing the others', async () => {
       expect(await withLastWords(follows)).toEqual([
-        'ada becomes follower in term 2: it stood still, and logged nothing until 2026-05-01 00:01:00 UTC (worked out)',
+        'ada becomes follower in term 2: it stalled and logged nothing until 2026-05-01 00:01:00 UTC (inferred)',
       ]);
     });
 
-    it('it was cut off: it ran, and missed the others', async () => {
+    it('it was partitioned: it kept running, and lost contact with the others', async () => {
       const alone = line(10_500, 'failed to contact quorum of nodes, stepping down');
       expect(await withLastWords(alone, line(10_501, 'entering follower state', { follower: {} }))).toEqual([
-        'ada becomes follower in term 2: it was cut off from a quorum, and heard none for its lease',
+        'ada becomes follower in term 2: it did not hear from a quorum before its lease expired',
       ]);
     });
 
-    it('or nobody knows: its log ends', async () => {
+    it('the reason is unknown: its log ends', async () => {
       expect(await withLastWords()).toEqual([
-        'ada becomes follower in term 2: others elected another while its log was silent (worked out)',
+        'ada becomes follower in term 2: another leader was elected while its log was silent (inferred)',
       ]);
     });
   });
 
-  it('lead from one crash and restart to the next, as from fault to fault', async () => {
+  it('let you step through crashes and restarts as through faults', async () => {
     const { out } = await imported(
       begins + joins('ada') + line(30_000, 'initial configuration', { index: 1, servers: `[${servers}]` }),
       begins + joins('bob'),
@@ -342,12 +343,12 @@ describe('logs of servers with hashicorp/raft', () => {
       return [crash, crash !== null && 'atNs' in crash ? next(crash.atNs) : null];
     });
     expect(met.map((step) => (step !== null && 'text' in step ? step.text : null))).toEqual([
-      expect.stringMatching(/^ada has crashed/),
+      expect.stringMatching(/^ada probably crashed/),
       expect.stringMatching(/^ada /),
     ]);
   });
 
-  it('of Vault tell of no crash where it makes its Raft anew', async () => {
+  it('show no crash when Vault recreates its Raft instance', async () => {
     const vault = line(-9_000, 'proxy environment') + line(-8_000, 'attempting to join') + begins;
     const again = line(30_000, 'initial configuration', { index: 1, servers: `[${servers}]` });
     const restarted =
@@ -359,13 +360,13 @@ describe('logs of servers with hashicorp/raft', () => {
       vault + joins('eve') + again,
     );
     expect(sentencesIn(out, 'process-exited').toSorted()).toEqual([
-      expect.stringMatching(/^ada has crashed/),
+      expect.stringMatching(/^ada probably crashed/),
       expect.stringMatching(/^bob has stopped/),
     ]);
     expect(sentencesIn(out, 'node-started')).toHaveLength(5);
   });
 
-  it('put a clock right by whom a server had followed before it stood for election', async () => {
+  it('correct a clock from the leader that a server followed before it started an election', async () => {
     const elected = (atMs: number, term: number): string =>
       line(atMs, 'entering candidate state', { node: {}, term }) +
       line(atMs + 4, 'entering leader state', { leader: {} });

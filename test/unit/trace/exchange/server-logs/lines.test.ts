@@ -19,32 +19,32 @@ const LEADS = [
   { kind: 'role', to: 'leader', term: 7 },
 ];
 
-describe('a line of etcd', () => {
+describe('an etcd log line', () => {
   it.each([
     [
       'JSON',
       '{"level":"info","ts":"2026-05-01T12:00:03.250+0200","logger":"raft","msg":"c4 became leader at term 7"}',
     ],
-    ['the text of zap', '2026-05-01T10:00:03.250Z\tinfo\traft\traft/raft.go:9\tc4 became leader at term 7'],
-    ['its older text', '2026-05-01 10:00:03.250000 I | raft: c4 became leader at term 7'],
+    ['zap’s text format', '2026-05-01T10:00:03.250Z\tinfo\traft\traft/raft.go:9\tc4 became leader at term 7'],
+    ['the older text format', '2026-05-01 10:00:03.250000 I | raft: c4 became leader at term 7'],
     ['journald', 'May 01 10:00:03.250 host1 etcd[812]: c4 became leader at term 7'],
     [
-      'a container',
+      'a container log',
       '2026-05-01T10:00:03.251Z stderr F {"level":"info","ts":"2026-05-01T10:00:03.250Z","msg":"c4 became leader at term 7"}',
     ],
     [
-      "docker's files",
+      'Docker’s JSON log',
       '{"log":"{\\"ts\\":\\"2026-05-01T10:00:03.250Z\\",\\"msg\\":\\"c4 became leader at term 7\\"}\\n","stream":"stderr","time":"2026-05-01T10:00:04Z"}',
     ],
     [
       'journald in JSON',
       '{"__REALTIME_TIMESTAMP":"1777629603250000","MESSAGE":"c4 became leader at term 7"}',
     ],
-  ])('tells the same as %s', (_how, text) => {
+  ])('gives the same facts in %s', (_how, text) => {
     expect(told('etcd', text)).toEqual({ at: '2026-05-01T10:00:03.250Z', facts: LEADS });
   });
 
-  it('tells why a vote was refused, and whose log was longer', () => {
+  it('gives the reason for a rejected vote, and both log positions', () => {
     const text =
       '{"ts":"2026-05-01T10:00:00Z","msg":"c4 [logterm: 3, index: 9, vote: 0] rejected MsgVote from d5 [logterm: 3, index: 7] at term 4"}';
     expect(told('etcd', text).facts[1]).toEqual({
@@ -53,12 +53,12 @@ describe('a line of etcd', () => {
       candidate: 'd5',
       term: 4,
       granted: false,
-      reason: 'log 7@3 behind 9@3',
+      reason: 'the candidate’s log (index 7, term 3) is behind its own (index 9, term 3)',
       behind: { candidate: { index: 7, term: 3 }, voter: { index: 9, term: 3 } },
     });
   });
 
-  it('names the members of a joint configuration, which it writes in decimal', () => {
+  it('gives the members of a joint configuration, which etcd writes in decimal', () => {
     const text =
       '{"ts":1777629600.5,"msg":"c4 switched to configuration voters=(196 213)&&(196) learners=(255) autoleave"}';
     expect(told('etcd', text).facts[1]).toEqual({
@@ -85,22 +85,22 @@ describe('a line of etcd', () => {
       'slow-apply',
       101.5,
     ],
-  ])('complains in either form: %s', (text, about, tookMs) => {
+  ])('gives a warning in either format: %s', (text, about, tookMs) => {
     expect(told('etcd', text).facts).toEqual([{ kind: 'complaint', about, tookMs }]);
   });
 });
 
-describe('a line of a server with hashicorp/raft', () => {
+describe('a hashicorp/raft log line', () => {
   it.each([
     [
       'text',
       '2026-05-01T10:00:03.250Z [INFO]  agent.server.raft: entering candidate state: node="Node at 10.0.0.4:8300 [Candidate]" term=5',
     ],
     [
-      'its older text',
+      'the older text format',
       '2026/05/01 10:00:03.250 [INFO] raft: Node at 10.0.0.4:8300 [Candidate] entering Candidate state in term 5',
     ],
-  ])('tells the same as %s', (_how, text) => {
+  ])('gives the same facts in %s', (_how, text) => {
     expect(told('hashicorp/raft', text)).toEqual({
       at: '2026-05-01T10:00:03.250Z',
       facts: [
@@ -110,7 +110,7 @@ describe('a line of a server with hashicorp/raft', () => {
     });
   });
 
-  it('tells of votes where it logs in detail', () => {
+  it('gives votes at debug level', () => {
     const text = '2026-05-01T10:00:03.250Z [DEBUG] storage.raft: vote granted: from=x2 term=5 tally=2';
     expect(told('hashicorp/raft', text).facts).toEqual([
       { kind: 'answer', pre: false, voter: 'x2', term: 5, granted: true },
@@ -133,13 +133,13 @@ describe('a line of a server with hashicorp/raft', () => {
       '2026-05-01T10:00:03Z [INFO]  agent.server: Adding LAN server: server="ada (Addr: tcp/10.0.0.4:8300) (DC: dc1)"',
       '10.0.0.4:8300',
     ],
-  ])('tells how a member is called, as %s does', (_who, text, address) => {
+  ])('gives the name of a member for %s', (_who, text, address) => {
     expect(told('hashicorp/raft', text).facts).toEqual([
       { kind: 'alias', refs: [address, 'name ada'], called: 'ada' },
     ]);
   });
 
-  it('tells that a pre-vote was refused, which is no vote', () => {
+  it('gives a rejected pre-vote, which is not a vote', () => {
     const text =
       '2026-05-01T10:00:03Z [WARN]  nomad.raft: rejecting pre-vote request since we have a leader: from=10.0.0.4:4647 leader=10.0.0.5:4647 leader-id=x5';
     expect(told('hashicorp/raft', text).facts).toContainEqual(
@@ -152,7 +152,7 @@ describe('a line of a server with hashicorp/raft', () => {
     });
   });
 
-  it('tells who takes part after a change, and in Vault who wrote it', () => {
+  it('gives the members after a change and, for Vault, the server that wrote it', () => {
     const changed =
       '2026-05-01T10:00:03Z [INFO]  storage.raft: updating configuration: command=AddNonvoter server-id=bob servers="[{Suffrage:Voter ID:ada Address:10.0.0.4:8201} {Suffrage:Nonvoter ID:bob Address:10.0.0.5:8201}]"';
     expect(told('hashicorp/raft', changed).facts.at(-1)).toMatchObject({
@@ -167,7 +167,7 @@ describe('a line of a server with hashicorp/raft', () => {
     ]);
   });
 
-  it('does not say in JSON who wrote it', () => {
+  it('does not identify its server in JSON', () => {
     const text =
       '{"@level":"info","@message":"entering candidate state","@module":"nomad.raft","@timestamp":"2026-05-01T10:00:03.250000Z","node":{},"term":5}';
     expect(told('hashicorp/raft', text).facts).toEqual([
@@ -176,7 +176,7 @@ describe('a line of a server with hashicorp/raft', () => {
   });
 });
 
-it('tells by its lines which system wrote a log, and nothing of others', () => {
+it('detects which system wrote a log, and ignores logs of other systems', () => {
   expect(detectLogSystem(['noise', '2026-05-01 10:00:03 I | raft: c4 became leader at term 7'])).toBe('etcd');
   expect(
     detectLogSystem([
@@ -188,7 +188,7 @@ it('tells by its lines which system wrote a log, and nothing of others', () => {
   ).toBeUndefined();
 });
 
-it('goes on into the next year where a carrier names none', () => {
+it('rolls over into the next year if the timestamps have no year', () => {
   const lines = new LogLineParser(2025);
   const at = (text: string): number =>
     lines.read(`${text} host etcd[1]: c4 became leader at term 7`)?.atUs ?? 0;
