@@ -3,7 +3,7 @@ import { print, printJson } from '../../../src-main/cli/output.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Clears the terminal in two ways, and turns what follows round. */
+/** Contains two escape sequences that clear the terminal, and a right-to-left override. */
 const TITLE = 'a\u001b[2J\u009b2J\u202eb';
 
 it('nothing that a title holds acts on the terminal, and JSON still says the same', () => {

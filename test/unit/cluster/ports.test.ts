@@ -10,7 +10,7 @@ afterEach(() => {
   for (const ports of claimed.splice(0)) ports.release();
 });
 
-/** All search from the same place on. */
+/** Claims ports. Every call starts its search at the same port. */
 async function claim(rangeFile?: string): Promise<ClusterPorts> {
   const ports = await ClusterPorts.claim(() => 0.5, rangeFile);
   claimed.push(ports);
@@ -54,7 +54,7 @@ it('the port of a stranger is left out, and that of a node that was removed come
 it.each([
   ['leaves room below', '32768\t60999', (port: number) => port < 32_768],
   ['leaves room above', '1024\t25000', (port: number) => port > 25_000],
-  // The system takes 1024, 1026 and so on for outgoing connections first.
+  // The operating system prefers even ports for outgoing connections.
   ['is all there is', '1024\t65535', (port: number) => port % 2 === 1],
 ])('where the ephemeral range %s, nodes have the ports that others take least', async (_, range, isGood) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'ports-'));

@@ -4,13 +4,16 @@ import { ProcessWatchdog } from '../../../src-main/cluster/process-watchdog.ts';
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-/** Watches a child that never ends its work. @returns the signals that it was sent within so long, and why */
+/**
+ * Watches a child that never finishes. Returns the signals sent to it within `ms`, and the limit that it
+ * exceeded.
+ */
 function watched(tellsUsage: boolean, ms: number): { signals: string[]; exceeded: string | undefined } {
   const signals: string[] = [];
   const child = { pid: process.pid, signal: (signal: string) => void signals.push(signal) };
   const watch = new ProcessWatchdog(child, tellsUsage);
   watch.begin({ rssBytesMax: Infinity, cpuMsMax: 1_500, wallMsMax: 30_000 });
-  // The time that this process really takes for it is next to nothing.
+  // This process uses almost no real CPU time for this.
   vi.advanceTimersByTime(ms);
   watch.end();
   return { signals, exceeded: watch.exceeded };

@@ -1,4 +1,4 @@
-/** How long a reader may take, without one and without waiting. */
+/** The timeouts of a reader, tested with a fake process and fake timers. */
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
@@ -8,7 +8,7 @@ import type { FromReader } from '../../../src-main/trace/trace-messages.ts';
 interface FakeChild {
   say(message: FromReader): void;
   readonly signals: string[];
-  /** How long it may take until it is ready. */
+  /** The startup timeout. */
   readonly startMsMax: number;
 }
 const children = vi.hoisted((): FakeChild[] => []);
@@ -26,7 +26,7 @@ vi.mock('../../../src-main/cluster/child.ts', () => ({
       children.push(this);
     }
     send(): void {
-      // What it says is up to the test.
+      // The test supplies the replies.
     }
     signal(signal: string): void {
       this.signals.push(signal);

@@ -49,7 +49,7 @@ describe('a catalogue that two labs write', () => {
     expect(catalogue.externalRuns()).toEqual([]);
     catalogue.rename('a', 'New');
     expect(new RunCatalogue(file).title('a')).toBe('New');
-    // Somebody may want the titles back that stood there.
+    // The unreadable file is kept, because the user may want to recover its titles.
     expect(readdirSync(folder)).toEqual([
       'catalogue.json',
       expect.stringMatching(/^catalogue\.json\.\d+\.unread$/),

@@ -1,4 +1,4 @@
-/** Where runs go, by what the environment says. */
+/** How environment variables select the folder for runs. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-/** How traces from elsewhere come into the data root, and that what is written to them reaches no file of somebody else. */
+/** Copying external traces into the data root, so that later writes never modify the original. */
 import {
   linkSync,
   mkdirSync,
@@ -17,7 +17,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ExternalTraceStore } from '../../../src-main/lab/external-traces.ts';
 import { saveUpload, UploadTooLargeError } from '../../../src-main/lab/upload.ts';
 
-/** As on a file system that cannot share blocks between files. */
+/** Imitates a file system without copy-on-write clones. */
 vi.mock('node:fs/promises', async (load) => ({
   ...(await load<typeof FsPromises>()),
   copyFile: () => Promise.reject(Object.assign(new Error('not supported'), { code: 'ENOTSUP' })),
@@ -34,7 +34,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** Begins as an SQLite file does, and says that it has no pages. */
+/** Returns bytes that start with an SQLite header with a page count of 0. */
 function bytesOf(length: number): Buffer {
   const bytes = Buffer.alloc(length, 0x2e);
   bytes.write('SQLite format 3\0', 'latin1');

@@ -11,7 +11,7 @@ it('Help has every page, by the task that it helps with, and a new user finds th
   expect(pages.map(({ name }) => `${name}.md`).sort()).toEqual(files.sort());
   expect(pages[0]).toMatchObject({ name: 'getting-started', group: 'Start' });
   const groups = pages.map(({ group }) => group);
-  // Each group stands in one piece.
+  // The pages of each group are adjacent.
   expect(groups.filter((group, at) => group !== groups[at - 1])).toEqual([...new Set(groups)]);
   const last = pages.filter(({ group }) => group === groups.at(-1)).map(({ name }) => name);
   expect(last, 'whoever adds a page gives it a place in `lab/help-pages.ts`').toEqual([

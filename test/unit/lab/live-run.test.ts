@@ -1,4 +1,4 @@
-/** A scenario whose cluster is to be frozen at the first finding; the cluster only says what it is told to. */
+/** Tests freezing a scenario's cluster at the first finding, with a mocked cluster. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Cluster, type ClusterEvents } from '../../../src-main/cluster/cluster.ts';
 import { LiveRun } from '../../../src-main/lab/live-run.ts';
@@ -8,7 +8,11 @@ afterEach(() => vi.restoreAllMocks());
 
 const FINDING = { rule: 'monotonic', atNs: 5, event: 'n1/1/1', text: 'broken', events: ['n1/1/1'] };
 
-/** @returns what is told of the scenario's end after the cluster was frozen, or could not be for the reason `refused` */
+/**
+ * Returns the scenario's end notifications after an attempt to freeze the cluster.
+ *
+ * @param refused Why the cluster could not be frozen, or undefined if it was.
+ */
 async function endsAfter(refused: string | undefined): Promise<(string | undefined)[]> {
   let told: ClusterEvents = {};
   const cluster = {
@@ -33,7 +37,7 @@ async function endsAfter(refused: string | undefined): Promise<(string | undefin
     },
   );
   told.stoppedAt?.(FINDING, Promise.resolve(refused));
-  // What follows from it needs no more than a turn of the event loop.
+  // The reaction takes at most one turn of the event loop.
   await new Promise(setImmediate);
   await run.stop('the test was over');
   return ends;

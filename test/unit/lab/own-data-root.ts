@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { DataRoot } from '../../../src-main/lab/data-root.ts';
 
-/** A data root in a test's own folder. */
+/** Creates a data root in the test's folder. */
 export function ownDataRoot(folder: string): DataRoot {
   const at = (name: string): string => path.join(folder, name);
   const root = {

@@ -1,4 +1,4 @@
-/** What the next lab does with a run whose lab was killed, wherever that happened. */
+/** How the next lab recovers a run whose lab was killed, at each possible point. */
 import { spawnSync } from 'node:child_process';
 import {
   existsSync,
@@ -34,7 +34,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** Notes a run as a lab does that is killed right afterwards. */
+/** Registers a run as if its lab had been killed immediately afterwards. */
 function noteOfTheDead(more: object = {}): void {
   const recordings = new RecordingRegistry(notes);
   recordings.begin({ runId: RUN, traceFile, folder: spools, temporary: true, ...more });

@@ -1,4 +1,4 @@
-/** A run once more by another protocol: what is as it was, what is left out, and what cannot be. */
+/** Repeating a run with another protocol: what is kept, what is ignored, and what is rejected. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -45,7 +45,7 @@ function again(asked: Omit<RerunRequest, 'runId'>, title?: string): Promise<Prep
   return prepareRerun(ask, { runId: '', ...asked }, title);
 }
 
-/** Simulates what was prepared, and opens its trace. */
+/** Simulates the prepared run and opens its trace. */
 async function simulated({ run }: PreparedRerun): Promise<OpenTrace> {
   if (run.kind !== 'simulation') throw new Error('it would run on processes');
   const place = path.join(folder, 'again');
@@ -137,7 +137,7 @@ describe('a random schedule, run again with Paxos', () => {
       plainSchedule({ actions: [createFaultAction(900 * MS, { type: 'kill', node: 'n2' }, 300 * MS)] }),
     );
     const prepared = await again({ protocol: 'paxos' });
-    // A schedule knows its own seed.
+    // The seed comes from the schedule.
     expect(prepared.seed).toBe(1);
     const trace = await simulated(prepared);
     expect(trace.query('info', {})).toMatchObject({ protocol: 'paxos', nodes: ['n1', 'n2', 'n3'] });

@@ -1,4 +1,4 @@
-/** How a scenario came out, as it is kept beside the trace for the windows. */
+/** The verdict of a scenario, which is stored next to the trace for the window. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

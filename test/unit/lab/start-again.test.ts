@@ -1,4 +1,4 @@
-/** A simulation that is run again, and does not come to its end. */
+/** Rerunning a simulation that does not finish. */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -14,7 +14,7 @@ import { MS, plainSchedule } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from '../trace/sample-run.ts';
 import { ownDataRoot } from './own-data-root.ts';
 
-/** Longer than anybody would wait for. */
+/** A schedule that is too long to finish. */
 const ENDLESS = { ...plainSchedule(), untilNs: 1e9 * MS };
 const HEADER = { ...sampleHeader(), profile: 'simulation', options: ENDLESS.options };
 

@@ -1,4 +1,4 @@
-/** How often a window is told what changes. */
+/** The rate at which a window receives snapshots. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { liveSnapshotIntervalMs } from '../../../src-main/lab/live-snapshot-interval.ts';
 import { SnapshotStream, type SnapshotInterval } from '../../../src-main/lab/stream.ts';
@@ -7,7 +7,7 @@ import type { LiveSnapshot } from '../../../src-main/trace/model/live-snapshot.t
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-/** When each snapshot came to a window that was offered a number every 10 ms for a second. */
+/** Offers a number every 10 ms for one second, and returns the arrival time and value of each snapshot. */
 async function told(pace?: SnapshotInterval<number>): Promise<[number, number][]> {
   const startMs = performance.now();
   const came: [number, number][] = [];

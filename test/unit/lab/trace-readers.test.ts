@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { ReaderProcess } from '../../../src-main/cluster/reader-process.ts';
 import { TraceReaderPool } from '../../../src-main/lab/trace-readers.ts';
 
-/** As much of a reader as those who ask see of one. */
+/** A fake reader with only the members that the pool and its callers use. */
 class Reader {
   running = true;
   exceededLimits = false;

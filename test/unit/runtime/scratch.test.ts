@@ -24,7 +24,7 @@ afterEach(() => {
 });
 
 const source = new URL('../../../src-main/runtime/scratch.ts', import.meta.url).href;
-/** Makes a folder here and one there, and begins a file, as a lab at work does. */
+/** A script that creates scratch folders in two places and starts writing a file, as a running lab does. */
 const script = `
   import { mkdirSync, writeFileSync } from 'node:fs';
   import { claimFiles, makeScratch } from ${JSON.stringify(source)};
