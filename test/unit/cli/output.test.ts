@@ -6,7 +6,7 @@ afterEach(() => vi.restoreAllMocks());
 /** Contains two escape sequences that clear the terminal, and a right-to-left override. */
 const TITLE = 'a\u001b[2J\u009b2J\u202eb';
 
-it('nothing that a title holds acts on the terminal, and JSON still says the same', () => {
+it('escapes control characters in a title, and JSON output still parses to the same value', () => {
   const written: string[] = [];
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => written.push(String(text)) > 0);
   print(TITLE);

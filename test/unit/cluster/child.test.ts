@@ -11,7 +11,7 @@ it.each([
   ['win32', 0xc0000005, null, undefined, false],
   ['win32', 0, null, undefined, false],
 ] as const)(
-  'on %s, code %s, signal %s and last words %s mean killed: %s',
+  'on %s, exit code %s, signal %s and last output %s count as killed: %s',
   (platform, code, signal, lastWords, killed) => {
     expect(wasKilled({ code, signal, lastWords }, platform)).toBe(killed);
   },

@@ -8,7 +8,7 @@ import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts
 import { plainSchedule } from '../simulation/plain-schedule.ts';
 import { sampleHeader } from '../trace/sample-run.ts';
 
-it('A reader keeps what it has compiled, though it is killed and never exits', async () => {
+it('A reader saves its compile cache, although it is killed instead of exiting', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'compiled-'));
   const reaper = new Reaper();
   vi.stubEnv('NODE_COMPILE_CACHE', folder);

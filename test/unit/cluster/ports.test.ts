@@ -23,19 +23,19 @@ function nine(ports: ClusterPorts): number[] {
   return taken;
 }
 
-it('clusters that start together have ports of their own, though nobody listens on them', async () => {
+it('clusters that start together get different ports, even before any node listens', async () => {
   const clusters = await Promise.all([claim(), claim(), claim()]);
   const all = clusters.flatMap(nine);
   expect(new Set(all).size).toBe(27);
 });
 
-it('a cluster that is over leaves its ports to others', async () => {
+it('a stopped cluster releases its ports', async () => {
   const before = nine(await claim());
   claimed.pop()?.release();
   expect(nine(await claim())).toEqual(before);
 });
 
-it('the port of a stranger is left out, and that of a node that was removed comes last', async () => {
+it('a port used by another program is skipped, and a removed node’s port is reused last', async () => {
   const [first = 0] = nine(await claim());
   claimed.pop()?.release();
   const stranger = createServer();
@@ -55,8 +55,8 @@ it.each([
   ['leaves room below', '32768\t60999', (port: number) => port < 32_768],
   ['leaves room above', '1024\t25000', (port: number) => port > 25_000],
   // The operating system prefers even ports for outgoing connections.
-  ['is all there is', '1024\t65535', (port: number) => port % 2 === 1],
-])('where the ephemeral range %s, nodes have the ports that others take least', async (_, range, isGood) => {
+  ['covers all ports', '1024\t65535', (port: number) => port % 2 === 1],
+])('if the ephemeral range %s, nodes get the ports least likely to be taken', async (_, range, isGood) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'ports-'));
   try {
     const file = path.join(folder, 'range');

@@ -19,13 +19,13 @@ function watched(tellsUsage: boolean, ms: number): { signals: string[]; exceeded
   return { signals, exceeded: watch.exceeded };
 }
 
-describe('a child that is watched', () => {
-  it('may take its time on a busy machine where the system tells what it takes of the processor', () => {
+describe('a watched child process', () => {
+  it('gets the full wall-clock limit if the system reports CPU usage', () => {
     expect(watched(true, 29_000)).toEqual({ signals: [], exceeded: undefined });
     expect(watched(true, 31_000)).toEqual({ signals: ['SIGKILL'], exceeded: 'took longer than 30 s' });
   });
 
-  it('has less time where the system does not', () => {
+  it('gets a shorter limit if the system does not report CPU usage', () => {
     expect(watched(false, 8_900)).toEqual({ signals: [], exceeded: undefined });
     expect(watched(false, 9_100)).toEqual({ signals: ['SIGKILL'], exceeded: 'took longer than 9 s' });
   });

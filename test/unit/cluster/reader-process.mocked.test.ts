@@ -41,7 +41,7 @@ vi.mock('../../../src-main/cluster/child.ts', () => ({
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-it('gives each question its time from when its turn comes, not from when it was asked', async () => {
+it('starts the timeout of each query when its turn comes, not when it is sent', async () => {
   const reader = await ReaderProcess.open('run.qlab', {} as Reaper);
   const child = children.at(-1);
   const answers = [reader.query('elections', {}), reader.query('faults', {})];
@@ -67,7 +67,7 @@ it('is not closed until its process has exited', async () => {
   expect(closed).not.toHaveBeenCalled();
 });
 
-it('may take longer to be ready where it has to bring a trace of an earlier version to this one', async () => {
+it('allows a longer startup if the trace must be migrated', async () => {
   const earlier = path.resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
   for (const file of ['run.qlab', earlier]) await ReaderProcess.open(file, {} as Reaper);
   const [usual = 0, migrating = 0] = children.slice(-2).map(({ startMsMax }) => startMsMax);

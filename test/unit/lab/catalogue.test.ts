@@ -12,8 +12,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-describe('a catalogue that two labs write', () => {
-  it('holds what both have written, each over what the other knew', () => {
+describe('a catalogue shared by two labs', () => {
+  it('merges the changes of both', () => {
     const [one, other] = [new RunCatalogue(file), new RunCatalogue(file)];
     one.rename('a', 'From one');
     other.rename('b', 'From the other');
@@ -27,7 +27,7 @@ describe('a catalogue that two labs write', () => {
     }
   });
 
-  it('forgets for both what one of them drops', () => {
+  it('removes an entry for both when one drops it', () => {
     const [one, other] = [new RunCatalogue(file), new RunCatalogue(file)];
     one.addExternal('a', '/traces/a.qlab', undefined);
     other.drop('a');
@@ -36,14 +36,14 @@ describe('a catalogue that two labs write', () => {
     expect(one.title('b')).toBe('Still there');
   });
 
-  it('is written all the same when a lab died holding its lock, and keeps nothing beside it', () => {
+  it('is still written after a lab crashed while holding the lock, and the lock file is removed', () => {
     writeFileSync(`${file}.lock`, '');
     new RunCatalogue(file).rename('a', 'After a crash');
     expect(new RunCatalogue(file).title('a')).toBe('After a crash');
     expect(readdirSync(folder)).toEqual(['catalogue.json']);
   });
 
-  it('begins anew where it cannot be read', () => {
+  it('starts empty if the file cannot be read', () => {
     writeFileSync(file, '{"format":"quorum-lab/catalogue","version":1,"runs":{"a":');
     const catalogue = new RunCatalogue(file);
     expect(catalogue.externalRuns()).toEqual([]);
@@ -56,7 +56,7 @@ describe('a catalogue that two labs write', () => {
     ]);
   });
 
-  it('leaves that of a later lab as it is, and has its own', () => {
+  it('leaves the file of a later version unchanged, and uses a separate one', () => {
     const [early, later] = [
       new RunCatalogue(file),
       '{"format":"quorum-lab/catalogue","version":2,"runs":[]}',

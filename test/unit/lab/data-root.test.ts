@@ -17,7 +17,7 @@ afterEach(() => {
   rmSync(home, { recursive: true, force: true });
 });
 
-it('a folder that is named takes the runs', () => {
+it('QUORUM_LAB_HOME sets the folder for runs', () => {
   vi.stubEnv('QUORUM_LAB_HOME', path.join(home, 'mine'));
   expect(openDataRoot().runs).toBe(path.join(home, 'mine', 'runs'));
 });
@@ -27,12 +27,12 @@ it.runIf(process.platform === 'linux').each([
   ['QUORUM_LAB_HOME', ' '],
   ['XDG_DATA_HOME', ''],
   ['XDG_DATA_HOME', 'data'],
-])('%s="%s" names no folder, and the usual one is taken', (variable, value) => {
+])('%s="%s" is ignored, and the default folder is used', (variable, value) => {
   vi.stubEnv(variable, value);
   expect(openDataRoot().folder).toBe(path.join(home, '.local', 'share', 'quorum-lab'));
 });
 
-it.runIf(process.platform === 'linux')('XDG_DATA_HOME is where the data folder lies', () => {
+it.runIf(process.platform === 'linux')('XDG_DATA_HOME sets the parent of the data folder', () => {
   vi.stubEnv('XDG_DATA_HOME', path.join(home, 'data'));
   expect(openDataRoot().folder).toBe(path.join(home, 'data', 'quorum-lab'));
 });

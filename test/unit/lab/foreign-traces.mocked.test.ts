@@ -55,8 +55,8 @@ async function* inPieces(bytes: Buffer, pieceBytes: number): AsyncGenerator<Uint
   }
 }
 
-describe('a trace that is taken in', () => {
-  it('is copied piece by piece, and each piece is told with how much there is', async () => {
+describe('copying an external trace', () => {
+  it('reports progress after each chunk', async () => {
     const told: [number, number][] = [];
     const size = 20 * MIB + 5;
     const file = original(size);
@@ -65,13 +65,13 @@ describe('a trace that is taken in', () => {
     expect(readFileSync(incoming.file).equals(readFileSync(file))).toBe(true);
   });
 
-  it('can be read only by its owner', async (context) => {
+  it('makes the copy readable only by its owner', async (context) => {
     if (process.platform === 'win32') context.skip('Windows has no POSIX file modes');
     const incoming = await foreign.take(original(100));
     expect(statSync(incoming.file).mode & 0o777).toBe(0o600);
   });
 
-  it('takes no room for its holes', async (context) => {
+  it('keeps a sparse file sparse', async (context) => {
     if (process.platform === 'win32') context.skip('Node cannot create sparse files on Windows');
     const size = 100 * MIB + 5;
     const file = original(3 * MIB);
@@ -82,7 +82,7 @@ describe('a trace that is taken in', () => {
     expect(statSync(incoming.file).blocks * BLOCK_BYTES).toBeLessThan(20 * MIB);
   });
 
-  it('brings its write-ahead log and its journal, and nothing else that lies beside it', async () => {
+  it('includes its write-ahead log and journal, but no other file', async () => {
     const file = original(100);
     for (const side of ['-wal', '-journal', '-shm']) writeFileSync(file + side, 'what was written last');
     const incoming = await foreign.take(file);
@@ -90,8 +90,8 @@ describe('a trace that is taken in', () => {
   });
 });
 
-describe('a trace that shares its file with another folder', () => {
-  it('gets a file of its own before it is written to: the other one stays as it is', async () => {
+describe('a hard-linked trace', () => {
+  it('is copied before it is written to, so the original stays unchanged', async () => {
     const file = original(9 * MIB);
     const before = readFileSync(file);
     mkdirSync(path.dirname(foreign.fileOf(RUN)), { recursive: true });
@@ -107,8 +107,8 @@ describe('a trace that shares its file with another folder', () => {
   });
 });
 
-describe('a trace that a window sends', () => {
-  it('may be as large as is allowed, and is refused and gone at the first byte beyond', async () => {
+describe('an uploaded trace', () => {
+  it('may reach the size limit, and is rejected and deleted as soon as it exceeds it', async () => {
     const allowed = bytesOf(2 * MIB);
     const incoming = await foreign.receive(inPieces(allowed, 100_000), 2 * MIB);
     expect(readFileSync(incoming.file).equals(allowed)).toBe(true);
@@ -121,13 +121,13 @@ describe('a trace that a window sends', () => {
       }
     };
     await expect(foreign.receive(more(), 2 * MIB)).rejects.toThrow(
-      new UploadTooLargeError('A trace of more than 2 MiB cannot be sent.'),
+      new UploadTooLargeError('Cannot upload a trace larger than 2 MiB.'),
     );
     expect(taken).toBe(3 * MIB);
     expect(readdirSync(path.join(folder, 'foreign'))).toEqual([]);
   });
 
-  it('never takes the place of a file that is there', async () => {
+  it('never overwrites an existing file', async () => {
     const file = original(100);
     await expect(saveUpload(file, inPieces(bytesOf(200), 50), MIB, 'file')).rejects.toThrow(/EEXIST/);
     expect(statSync(file).size).toBe(100);

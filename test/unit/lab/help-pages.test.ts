@@ -5,7 +5,7 @@ import { helpPages } from '../../../src-main/lab/help-pages.ts';
 
 const folder = path.resolve(import.meta.dirname, '../../../resources/docs');
 
-it('Help has every page, by the task that it helps with, and a new user finds the first at the top', () => {
+it('Help lists every page, grouped by task, with the getting-started page first', () => {
   const pages = helpPages().filter(({ name }) => name !== 'licences');
   const files = readdirSync(folder).filter((file) => file.endsWith('.md'));
   expect(pages.map(({ name }) => `${name}.md`).sort()).toEqual(files.sort());
@@ -14,13 +14,10 @@ it('Help has every page, by the task that it helps with, and a new user finds th
   // The pages of each group are adjacent.
   expect(groups.filter((group, at) => group !== groups[at - 1])).toEqual([...new Set(groups)]);
   const last = pages.filter(({ group }) => group === groups.at(-1)).map(({ name }) => name);
-  expect(last, 'whoever adds a page gives it a place in `lab/help-pages.ts`').toEqual([
-    'architecture',
-    'extending',
-  ]);
+  expect(last, 'add each new page to a group in `lab/help-pages.ts`').toEqual(['architecture', 'extending']);
 });
 
-it('the README lists the same pages by the same tasks, in the same order', () => {
+it('the README lists the same pages in the same groups and order', () => {
   const readme = readFileSync(path.join(folder, '../../README.md'), 'utf8');
   const rows = [...readme.matchAll(/^\| ([^|]+?) +\| (\[[^|]+\]\(resources\/docs\/[^|]+) \|$/gm)];
   const listed = rows.flatMap(([, group = '', links = '']) =>

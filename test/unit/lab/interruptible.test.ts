@@ -3,7 +3,7 @@ import { onInterrupt } from '../../../src-main/cli/interruptible.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-it('One Ctrl-C that comes from the terminal and from npm is one; a later one ends the process at once', () => {
+it('One Ctrl+C delivered by both the terminal and npm counts once, and a later one exits immediately', () => {
   let nowMs = 1_000;
   vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   vi.spyOn(process.stderr, 'write').mockReturnValue(true);

@@ -43,14 +43,14 @@ async function endsAfter(refused: string | undefined): Promise<(string | undefin
   return ends;
 }
 
-describe('a scenario that is to stop at the first finding', () => {
-  it('stays as it is once its cluster is frozen', async () => {
+describe('a scenario that stops at the first finding', () => {
+  it('does not end once its cluster is frozen', async () => {
     expect(await endsAfter(undefined)).toEqual([]);
   });
 
-  it('ends with the reason where the cluster cannot be frozen', async () => {
-    expect(await endsAfter('n2 did not hear of it.')).toEqual([
-      'The cluster could not be frozen at a finding of monotonic: n2 did not hear of it.',
+  it('ends with the reason if the cluster cannot be frozen', async () => {
+    expect(await endsAfter('n2 did not acknowledge the change.')).toEqual([
+      'Could not freeze the cluster at a violation of monotonic: n2 did not acknowledge the change.',
     ]);
   });
 });

@@ -10,15 +10,15 @@ steps:
   - end: run
 `;
 
-it('a scenario that a window sends is run as it says', () => {
+it('plans a scenario that the window sends', () => {
   const { header, options, scenario } = planOwnScenario('mine.yaml', text);
   expect(header).toMatchObject({ title: 'Mine', nodes: ['n1', 'n2', 'n3'], scenario: text });
   expect(options).toMatchObject({ preVote: true });
   expect(scenario?.steps).toHaveLength(2);
 });
 
-it('is refused with its place where it is wrong, and where it is for the simulation', () => {
+it('rejects an invalid scenario with the error’s position, and a simulation-only scenario', () => {
   expect(() => planOwnScenario('mine.yaml', text.replace('kill', 'kil'))).toThrow(/^mine\.yaml:6:5: /);
   const simulated = text.replace('steps:', 'engines: [simulation]\nsteps:');
-  expect(() => planOwnScenario('mine.yaml', simulated)).toThrow('runs in the simulation only');
+  expect(() => planOwnScenario('mine.yaml', simulated)).toThrow('runs only in the simulation');
 });

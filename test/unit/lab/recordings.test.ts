@@ -35,7 +35,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Registers a run as if its lab had been killed immediately afterwards. */
-function noteOfTheDead(more: object = {}): void {
+function registerOrphanedRun(more: object = {}): void {
   const recordings = new RecordingRegistry(notes);
   recordings.begin({ runId: RUN, traceFile, folder: spools, temporary: true, ...more });
   const file = path.join(notes, `${RUN}.json`);
@@ -59,7 +59,7 @@ function begunTrace(runId: string): void {
   database.close();
 }
 
-describe('an older trace whose name the run was to take', () => {
+describe('an existing trace that the run was going to replace', () => {
   let older: string;
   beforeEach(() => {
     writeFileSync(traceFile, 'older');
@@ -75,23 +75,23 @@ describe('an older trace whose name the run was to take', () => {
     expect(readdirSync(notes)).toEqual([]);
   }
 
-  it('is where it was, if the lab was killed before it was moved', async () => {
-    noteOfTheDead({ older });
+  it('stays in place if the lab was killed before moving it', async () => {
+    registerOrphanedRun({ older });
     await settle();
     expectOlder();
   });
 
-  it('comes back in the place of a run that had not started, and that is told', async () => {
-    noteOfTheDead({ older });
+  it('is restored, with a message, if the run had not started', async () => {
+    registerOrphanedRun({ older });
     moveTraceToBackup(traceFile, older);
     begunTrace(RUN);
     const told = await settle();
     expectOlder();
-    expect(told).toEqual([expect.stringContaining(`${traceFile} is the older trace again`)]);
+    expect(told).toEqual([expect.stringContaining(`Restored the previous ${traceFile}`)]);
   });
 
-  it('is told to stay aside where somebody has put another file in its place', async () => {
-    noteOfTheDead({ older });
+  it('stays at its backup path, with a message, if another file has taken its place', async () => {
+    registerOrphanedRun({ older });
     moveTraceToBackup(traceFile, older);
     begunTrace('another');
     const told = await settle();
@@ -99,8 +99,8 @@ describe('an older trace whose name the run was to take', () => {
     expect(readFileSync(older, 'utf8')).toBe('older');
   });
 
-  it('goes when the run had started, and one that waits already is never overwritten', async () => {
-    noteOfTheDead({ older, started: true });
+  it('is deleted if the run had started, and an existing backup is never overwritten', async () => {
+    registerOrphanedRun({ older, started: true });
     moveTraceToBackup(traceFile, older);
     writeFileSync(traceFile, '');
     expect(findBackupPath(traceFile)).toBe(`${traceFile}.older2`);
@@ -110,9 +110,9 @@ describe('an older trace whose name the run was to take', () => {
   });
 });
 
-it('a run that waits to be opened takes no other trace with it that waits under the same name', async () => {
+it('recovering a run that has not been opened yet does not delete a later backup of the same name', async () => {
   const older = `${traceFile}.older`;
-  noteOfTheDead({ older, started: true, temporary: false });
+  registerOrphanedRun({ older, started: true, temporary: false });
   begunTrace(RUN);
   await settle();
   writeFileSync(older, 'of the next run');
@@ -121,10 +121,10 @@ it('a run that waits to be opened takes no other trace with it that waits under 
   expect(readdirSync(notes)).toEqual([`${RUN}.json`]);
 });
 
-it('one lab alone settles a run, and what one left half-settled that was killed the next one takes up', async () => {
+it('only one lab recovers a run, and the next lab finishes a recovery that was interrupted', async () => {
   writeFileSync(traceFile, 'older');
   const older = findBackupPath(traceFile) ?? '';
-  noteOfTheDead({ older });
+  registerOrphanedRun({ older });
   moveTraceToBackup(traceFile, older);
   const note = path.join(notes, `${RUN}.json`);
   renameSync(note, `${note}.${uniqueProcessName()}`);
@@ -138,8 +138,8 @@ it('one lab alone settles a run, and what one left half-settled that was killed 
   expect(readdirSync(notes)).toEqual([]);
 });
 
-it('spools without a trace go, but not while a trace may lie on a disk that is not there', async () => {
-  noteOfTheDead({ traceFile: path.join(folder, 'stick', 'run.qlab') });
+it('spools without a trace are deleted, unless the trace may be on an unmounted disk', async () => {
+  registerOrphanedRun({ traceFile: path.join(folder, 'stick', 'run.qlab') });
   await settle();
   expect(existsSync(spools)).toBe(true);
   mkdirSync(path.join(folder, 'stick'));
@@ -147,16 +147,16 @@ it('spools without a trace go, but not while a trace may lie on a disk that is n
   expect(existsSync(spools)).toBe(false);
 });
 
-it('nothing is settled that another machine or container may be recording', async () => {
+it('a run that another machine or container may be recording is not recovered', async () => {
   const [pid, , start] = uniqueProcessName().split('.');
   for (const more of [{ host: 'another' }, { owner: `${pid}.1.${start}` }]) {
-    noteOfTheDead(more);
+    registerOrphanedRun(more);
     await settle();
     expect(existsSync(spools)).toBe(true);
   }
 });
 
-it('nothing of a run is touched whose lab is alive, and its trace is taken', async () => {
+it('a run whose lab is alive is not touched, and its trace counts as in use', async () => {
   const recordings = new RecordingRegistry(notes);
   recordings.begin({ runId: RUN, traceFile, folder: spools, temporary: true });
   expect(await settle()).toEqual([]);

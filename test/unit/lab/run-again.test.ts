@@ -47,7 +47,7 @@ function again(asked: Omit<RerunRequest, 'runId'>, title?: string): Promise<Prep
 
 /** Simulates the prepared run and opens its trace. */
 async function simulated({ run }: PreparedRerun): Promise<OpenTrace> {
-  if (run.kind !== 'simulation') throw new Error('it would run on processes');
+  if (run.kind !== 'simulation') throw new Error('expected a simulated run');
   const place = path.join(folder, 'again');
   mkdirSync(place);
   const { kind: _, ...how } = run;
@@ -77,7 +77,7 @@ async function simulateScenario(text: string, seed: number): Promise<void> {
 }
 
 describe('a simulated scenario, run again with Paxos', () => {
-  it('has the same steps, seed, timers and nodes, and says which options are left out', async () => {
+  it('has the same steps, seed, timers and nodes, and lists the ignored options', async () => {
     await simulateScenario(CRASH, 42);
     const prepared = await again({ protocol: 'paxos' });
     expect(prepared).toMatchObject({
@@ -88,7 +88,7 @@ describe('a simulated scenario, run again with Paxos', () => {
       simulated: true,
     });
     expect(prepared.notes).toEqual([
-      expect.stringMatching(/^Left out, because Paxos does not have it: .*preVote/),
+      expect.stringMatching(/^Options ignored because Paxos does not have them: .*preVote/),
     ]);
     const trace = await simulated(prepared);
     const info = trace.query('info', {});
@@ -104,11 +104,11 @@ describe('a simulated scenario, run again with Paxos', () => {
     expect(trace.query('elections', {}).elections.length).toBeGreaterThan(1);
   });
 
-  it('can have another seed or profile instead, and is then another run of its own protocol', async () => {
+  it('can change the seed or profile instead, and then keeps its protocol', async () => {
     await simulateScenario(CRASH, 42);
     const { run, ...plan } = await again({ seed: 7, profile: 'raft-paper' });
     expect(plan).toMatchObject({ protocol: 'raft', profile: 'raft-paper', seed: 7, notes: [] });
-    if (run.kind !== 'simulation') throw new Error('it would run on processes');
+    if (run.kind !== 'simulation') throw new Error('expected a simulated run');
     const { electionTimeoutMs } = readProfile('raft-paper').options;
     expect(run.header).toMatchObject({
       title: 'A crash, again',
@@ -116,7 +116,7 @@ describe('a simulated scenario, run again with Paxos', () => {
     });
   });
 
-  it('is refused in a sentence when a step is one that Paxos lacks', async () => {
+  it('is rejected with a reason if Paxos does not support a step', async () => {
     await simulateScenario(CRASH.replace('- { wait', '- { add: { node: n4, as: voter } }\n  - { wait'), 1);
     await expect(again({ protocol: 'paxos' })).rejects.toThrow(
       /^"A crash" cannot be run with Paxos: Paxos has no step "add": who takes part in Paxos is settled/,
@@ -132,7 +132,7 @@ describe('a random schedule, run again with Paxos', () => {
       options: schedule.options,
     });
 
-  it('meets the same faults at the same times', async () => {
+  it('has the same faults at the same times', async () => {
     await write(
       plainSchedule({ actions: [createFaultAction(900 * MS, { type: 'kill', node: 'n2' }, 300 * MS)] }),
     );
@@ -145,16 +145,16 @@ describe('a random schedule, run again with Paxos', () => {
     expect(fault).toMatchObject({ type: 'kill', targets: ['n2'], fromNs: 900 * MS });
   });
 
-  it('is refused when it goes on from another run, which alone can be run again', async () => {
+  it('is rejected if it is a fork, because only the original can be run again', async () => {
     const from = { runId: 'first', title: 'The first run', atNs: 500 * MS };
     await write(forkSchedule(plainSchedule(), from, { seed: 9 }));
     for (const protocol of ['raft', 'paxos'] as const)
       await expect(again({ protocol })).rejects.toThrow(
-        'This run goes on from a moment of “The first run”, and another one cannot begin there. Run that one again.',
+        'This run is a fork of “The first run” and cannot be run again by itself. Run the original again instead.',
       );
   });
 
-  it('is refused when its members change', async () => {
+  it('is rejected if it changes the membership', async () => {
     const change = {
       kind: 'change-membership',
       changes: [{ kind: 'remove', node: 'n3' }],
@@ -167,7 +167,7 @@ describe('a random schedule, run again with Paxos', () => {
   });
 });
 
-describe('a run done by hand', () => {
+describe('a manually operated run', () => {
   async function byHand(...commands: Command[]): Promise<void> {
     const run = new SampleRun(folder);
     run.record('lab', { kind: 'run-started', nodes: ['n1', 'n2', 'n3'] });
@@ -184,17 +184,17 @@ describe('a run done by hand', () => {
     );
   }
 
-  it('is written down as a scenario that Paxos can perform: who led then is made to lead by a campaign', async () => {
+  it('becomes a Paxos scenario, in which a campaign step elects the original leader', async () => {
     await byHand({ kind: 'kill', node: 'n1' });
     const { run, notes } = await again({ protocol: 'paxos' });
-    if (run.kind !== 'processes') throw new Error('it would be simulated');
+    if (run.kind !== 'processes') throw new Error('expected a run on real processes');
     const { scenario, header, options } = run.plan;
-    expect(notes[0]).toBe('What was done to it by hand is done again, at the same times.');
+    expect(notes[0]).toBe('The commands that were entered by hand are repeated at the same times.');
     expect(header).toMatchObject({ protocol: 'paxos', seed: 7, title: 'A sample, with Paxos', options });
     expect(scenario?.steps).toMatchObject([{ campaign: 'n1' }, { kill: { node: 'n1' } }, { end: 'run' }]);
   });
 
-  it('is called by its new protocol alone', async () => {
+  it('gets a title that names only the new protocol', async () => {
     await byHand({ kind: 'kill', node: 'n1' });
     const titleOf = async (title: string, protocol: 'raft' | 'paxos'): Promise<string> => {
       const { run } = await again({ protocol }, title);
@@ -206,7 +206,7 @@ describe('a run done by hand', () => {
     expect(await titleOf('Leader crash, again', 'raft')).toBe('Leader crash, again');
   });
 
-  it('is refused when something was done that Paxos lacks', async () => {
+  it('is rejected if Paxos does not support one of its commands', async () => {
     await byHand({ kind: 'transfer', node: 'n2' });
     await expect(again({ protocol: 'paxos' })).rejects.toThrow(
       /^“A sample” cannot be run with Paxos: Paxos has no step "transfer": in Paxos nobody hands over/,

@@ -6,10 +6,10 @@ import { scenarioSummaries } from '../../../src-main/lab/bundled-resources.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import { bugScenarios, shippedScenarios } from '../../../src-main/scenarios/scenario.ts';
 
-describe('a scenario of the list', () => {
+describe('a listed scenario', () => {
   const listed = scenarioSummaries();
 
-  it('can be started by its name, those of planted bugs with their bug', () => {
+  it('can be started by name, with its planted bug if it has one', () => {
     for (const { name, title } of listed) {
       expect(parseCall('startScenario', { name }).params).toEqual({ name });
       expect(planScenario(name).header.title).toBe(title);
@@ -20,7 +20,7 @@ describe('a scenario of the list', () => {
     });
   });
 
-  it('is listed as its whole file says, though only its head is read', () => {
+  it('has a summary that matches the whole file, although only the header is read', () => {
     const whole = [...shippedScenarios(), ...bugScenarios()].map(({ name, scenario }) => {
       const { group, title, description, cluster } = scenario;
       return { name, group, title, description, nodes: cluster.nodes, profile: cluster.profile };
@@ -28,7 +28,7 @@ describe('a scenario of the list', () => {
     expect(new Set(listed)).toEqual(new Set(whole));
   });
 
-  it('has a title that no other has, and that does not name a bug', () => {
+  it('has a unique title that does not reveal a planted bug', () => {
     expect(new Set(listed.map(({ title }) => title)).size).toBe(listed.length);
     for (const { name, title, description } of listed.filter(({ group }) => group === 'Planted bugs'))
       expect(`${title} ${description}`).not.toContain(name.replace('bugs/', ''));
@@ -36,23 +36,23 @@ describe('a scenario of the list', () => {
 });
 
 describe('a new cluster', () => {
-  it('runs Raft with all that its profile says, unless another protocol is chosen', () => {
+  it('runs Raft with all options of its profile by default', () => {
     const { header, options } = planRun({ nodes: 3, profile: 'etcd' });
     expect(header).toMatchObject({ protocol: 'raft', title: '3 nodes, etcd' });
     expect(options).toEqual(readProfile('etcd').options);
   });
 
-  it('has timers of its own where they are said, if they make sense', () => {
+  it('accepts custom timers if they are compatible', () => {
     const timers = { electionTimeoutMs: { min: 200, max: 400 }, heartbeatMs: 40 };
     expect(planRun({ nodes: 3, profile: 'etcd', options: timers }).options).toEqual({
       ...readProfile('etcd').options,
       ...timers,
     });
     const tooRare = { nodes: 3, profile: 'etcd', options: { heartbeatMs: 5_000 } };
-    expect(() => planRun(tooRare)).toThrow(/^These options do not go together: /);
+    expect(() => planRun(tooRare)).toThrow(/^These options are incompatible: /);
   });
 
-  it('of Paxos keeps the timers of a profile and the options that it has, and leaves out the rest', () => {
+  it('with Paxos keeps the profile’s timers and supported options, and ignores the rest', () => {
     const profile = readProfile('etcd');
     const { header, options, leftOut } = planRun({ nodes: 3, protocol: 'paxos', profile: 'etcd' });
     expect(header).toMatchObject({
@@ -65,11 +65,11 @@ describe('a new cluster', () => {
     expect(options).toMatchObject({ electionTimeoutMs, heartbeatMs, checkQuorum });
     expect(profile.options).toHaveProperty('preVote');
     expect(options).not.toHaveProperty('preVote');
-    expect(leftOut).toMatch(/^Left out, because Paxos does not have it: .*\bpreVote\b.*\.$/);
+    expect(leftOut).toMatch(/^Options ignored because Paxos does not have them: .*\bpreVote\b/);
     expect(planRun({ nodes: 3, profile: 'etcd' }).leftOut).toBeUndefined();
   });
 
-  it('is refused for a protocol that the lab does not have', () => {
+  it('is rejected for an unknown protocol', () => {
     const wanted = { nodes: 3, profile: 'etcd', protocol: 'zab' };
     expect(() => parseCall('startRun', wanted)).toThrow(/startRun \(protocol\)/);
     expect(parseCall('startRun', { ...wanted, protocol: 'paxos' }).params).toMatchObject({

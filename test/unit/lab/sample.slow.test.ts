@@ -30,7 +30,7 @@ const NOTE = { id: '0199a0b2-7c1e-7000-8000-000000000001', atNs: 1, event: null,
 const titles = async (runId: string) =>
   (await saved.query(runId, 'bookmarks', {})).bookmarks.map(({ title }) => title);
 
-it('The sample opens, and holds one crash, one election after it, and captions that begin before the crash', async () => {
+it('The sample contains one crash, one election after it, and captions that start before the crash', async () => {
   const runId = await new SampleRun(saved).open();
   const info = await saved.query(runId, 'info', {});
   expect(info).toMatchObject({ runId, status: 'complete', gaps: 0, elections: 2, faults: 1 });
@@ -44,7 +44,7 @@ it('The sample opens, and holds one crash, one election after it, and captions t
   expect(bookmarks.filter(({ atNs }) => atNs >= crashNs).length).toBeGreaterThanOrEqual(3);
 });
 
-it('However often it is opened there is one, with what was noted in it; once deleted it comes back as it was', async () => {
+it('Opening the sample again reuses its copy and bookmarks, and deleting the copy resets it', async () => {
   const sample = new SampleRun(saved);
   const [runId, again] = await Promise.all([sample.open(), sample.open()]);
   expect(again).toBe(runId);
@@ -61,7 +61,7 @@ it('However often it is opened there is one, with what was noted in it; once del
   expect(await titles(runId)).toEqual(captions);
 });
 
-it('A copy that was damaged since is replaced', async () => {
+it('A damaged copy of the sample is replaced', async () => {
   const sample = new SampleRun(saved);
   const runId = await sample.open();
   saved.forget(runId);
@@ -71,20 +71,20 @@ it('A copy that was damaged since is replaced', async () => {
   expect((await saved.summary(runId)).status).toBe('complete');
 });
 
-it('A sample that an earlier version recorded is brought to this one', async () => {
+it('A sample recorded by an earlier version is migrated', async () => {
   const runId = runIn(EARLIER);
   writeFileSync(path.join(folder, `leader-crash.${runId}.qlab.br`), packSample(readFileSync(EARLIER)));
   expect(await new SampleRun(saved, folder).open()).toBe(runId);
   expect((await saved.query(runId, 'info', {})).schemaVersion).toBe(SCHEMA_VERSION);
 });
 
-it('Where it is missing the reason and the remedy are said', async () => {
+it('A missing sample gives an error with a remedy', async () => {
   await expect(new SampleRun(saved, folder).open()).rejects.toThrow(
-    `The sample is missing from ${folder}. Install Quorum Lab again.`,
+    `The sample is missing from ${folder}. Reinstall Quorum Lab.`,
   );
 });
 
-it('It is small, and says nothing of the machine that recorded it', async () => {
+it('The sample is small, and reveals nothing about the machine that recorded it', async () => {
   const [packed, ...others] = readdirSync(samplesFolder()).filter((name) => name.endsWith('.br'));
   expect(others).toEqual([]);
   expect(readFileSync(path.join(samplesFolder(), packed ?? '')).length).toBeLessThan(400_000);

@@ -52,7 +52,7 @@ function runIn(file: string): string {
   }
 }
 
-it('A trace of an earlier version that is one file with its original is brought to this one apart from it', async () => {
+it('an old trace that is hard-linked to its original is migrated in a separate copy', async () => {
   const original = path.join(folder, 'original.qlab');
   copyFileSync(EARLIER, original);
   const runId = runIn(original);

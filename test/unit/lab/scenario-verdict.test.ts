@@ -19,7 +19,7 @@ let folder: string;
 beforeEach(() => (folder = mkdtempSync(path.join(tmpdir(), 'verdict-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
-it('names the expectation that was the first not to be met, and when that was seen', async () => {
+it('names the first unmet expectation and its time', async () => {
   const text = `format: quorum-lab/scenario
 version: 1
 title: Unmet
@@ -43,7 +43,7 @@ steps:
   expect(overMs).toBeGreaterThan(8_000);
 });
 
-it('is read as it was kept, and notes of earlier labs are read too', () => {
+it('is read back as it was saved, including files from earlier versions', () => {
   const expectations = [{ text: 'no finding', met: false, measured: '1', atMs: 1_500 }];
   saveScenarioVerdict(folder, { ...PLAIN, expectations } as unknown as ScenarioResult);
   expect(readScenarioVerdict(folder)).toEqual({
@@ -56,14 +56,14 @@ it('is read as it was kept, and notes of earlier labs are read too', () => {
   expect(readScenarioVerdict(folder)).toEqual(earlier);
 });
 
-it('does not call a run with a planted bug a success, and keeps what the mistake was', () => {
+it('does not present a run with a planted bug as a success, and records what the bug was', () => {
   const met = { ...PLAIN, ok: true, expectations: [{ text: 'a finding', met: true, measured: '1' }] };
-  expect(toScenarioVerdict(met).text).toBe('Its expectation was met.');
+  expect(toScenarioVerdict(met).text).toBe('The expectation was met.');
   const findings = [{ rule: 'committed-is-durable', text: 'n1 committed too early' }];
   saveScenarioVerdict(folder, { ...met, findings } as unknown as ScenarioResult, 'ack-before-durable');
   expect(readScenarioVerdict(folder)).toEqual({
     ok: true,
-    text: 'A rule was broken, as the scenario expects.',
+    text: 'A rule was violated, as the scenario expects.',
     planted: 'A follower acknowledges entries before they are on its disk.',
   });
 });

@@ -33,7 +33,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('It can be cancelled, and leaves nothing behind', async () => {
+it('A rerun can be cancelled, and leaves nothing behind', async () => {
   const { runId } = HEADER;
   const place = runs.saved.folderOf(runId);
   mkdirSync(place);
@@ -45,7 +45,7 @@ it('It can be cancelled, and leaves nothing behind', async () => {
   const reruns = new Reruns(runs, reaper);
   const begun = (): string[] => readdirSync(path.join(folder, 'runs')).filter((name) => name !== runId);
   const over = expect(reruns.start({ runId, protocol: 'paxos' })).rejects.toThrow(
-    'The simulation was cancelled; nothing of it is left.',
+    'The simulation was cancelled. Nothing was saved.',
   );
   await vi.waitUntil(() => begun().length === 1, { timeout: 20_000 });
   reruns.cancel('another run');
@@ -54,13 +54,13 @@ it('It can be cancelled, and leaves nothing behind', async () => {
   expect(begun()).toEqual([]);
 });
 
-it('It is ended after five minutes, in words that speak of no fork', async () => {
+it('A rerun is stopped after five minutes, with an error that does not mention forks', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const file = path.join(folder, 'run.qlab');
   const over = expect(
     simulateInChildProcess({ schedule: ENDLESS, header: HEADER, file }, reaper),
   ).rejects.toThrow(
-    'The simulation was not over after 5 minutes and was ended; nothing of it is left. Run a shorter one again, or this one with another seed.',
+    'The simulation did not finish within 5 minutes and was stopped. Nothing was saved. Try a shorter run or a different seed.',
   );
   vi.advanceTimersByTime(300_000);
   await over;

@@ -24,7 +24,7 @@ async function told(pace?: SnapshotInterval<number>): Promise<[number, number][]
 }
 
 describe('a stream of snapshots', () => {
-  it('tells the first at once, 30 a second, and the newest at last', async () => {
+  it('sends the first immediately, at most 30 per second, and always the last', async () => {
     const came = await told();
     expect(came[0]).toEqual([0, 0]);
     expect(came.length).toBeGreaterThan(25);
@@ -32,7 +32,7 @@ describe('a stream of snapshots', () => {
     expect(came.at(-1)?.[1]).toBe(99);
   });
 
-  it('lets a calm one wait, and not one that shows a turn', async () => {
+  it('delays routine snapshots, but not one with an important change', async () => {
     const came = await told((before, after) => (before < 50 && after >= 50 ? 0 : 200));
     expect(came).toHaveLength(7);
     expect(came).toContainEqual([500, 50]);
@@ -55,15 +55,15 @@ function snapshot({ event = 'lab/1/1', invoked = [0, 0], faults = [] }: Shown): 
   } as unknown as LiveSnapshot;
 }
 
-describe('the pace of a live run', () => {
+describe('the snapshot interval of a live run', () => {
   const calm = snapshot({});
 
-  it('is slow while nothing happens, and quicker while clients are served', () => {
+  it('is long while idle, and shorter while clients are active', () => {
     expect(liveSnapshotIntervalMs(calm, calm)).toBe(250);
     expect(liveSnapshotIntervalMs(calm, snapshot({ invoked: [5, 0] }))).toBe(100);
   });
 
-  it('waits for nothing where something happened, or where somebody steps through it', () => {
+  it('is zero after a notable event, and while the user steps through messages', () => {
     expect(liveSnapshotIntervalMs(calm, snapshot({ event: 'n1/1/7' }))).toBe(0);
     expect(liveSnapshotIntervalMs(calm, snapshot({ faults: ['clock-freeze'] }))).toBe(0);
   });

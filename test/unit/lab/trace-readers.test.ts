@@ -22,7 +22,7 @@ class Reader {
   }
 }
 
-it('count a reader that had to be ended once, however many waited for its answers', async () => {
+it('counts a killed reader once, however many queries were waiting', async () => {
   const opened: Reader[] = [];
   const readers = new TraceReaderPool(() => {
     const reader = new Reader();
@@ -44,7 +44,7 @@ it('count a reader that had to be ended once, however many waited for its answer
   await readers.close();
 });
 
-it('hold back new queries while a file is moved, and move it only after a forgotten reader has exited', async () => {
+it('holds back new queries while a file is moved, and moves it only after a forgotten reader has exited', async () => {
   const order: string[] = [];
   const exit = Promise.withResolvers<undefined>();
   const readers = new TraceReaderPool(() => {

@@ -44,7 +44,7 @@ const script = `
 `;
 const args = (): string[] => ['--input-type=module', '-e', script, folder];
 
-it('what a process left that was killed is gone after the next start, wherever it lay, and nothing else is', async () => {
+it('the next start removes the scratch files of a killed process, wherever they are, and nothing else', async () => {
   const kept = ['quorum-lab-notes', 'quorum-lab-run-1', 'quorum-lab-claim-x-y', 'others'];
   for (const name of kept) mkdirSync(path.join(temporary, name));
   writeFileSync(path.join(folder, '.out'), 'of a person');
@@ -62,7 +62,7 @@ it('what a process left that was killed is gone after the next start, wherever i
   expect(readdirSync(folder).sort()).toEqual(['.out', 'run-whole', 'temporary']);
 });
 
-it('what a living process has made stays until that removes it', () => {
+it('the scratch files of a running process stay until it removes them', () => {
   const made = [createScratchFolder('run'), createScratchFolder('disks', folder)];
   const claim = claimFiles(path.join(folder, 'x.part'));
   writeFileSync(path.join(folder, 'x.part'), 'half');
@@ -74,13 +74,16 @@ it('what a living process has made stays until that removes it', () => {
   expect(readdirSync(temporary)).toEqual([]);
 });
 
-it.runIf(process.getuid?.() === 0)('a folder that another user laid there names nothing that is ours', () => {
-  const { pid } = spawnSync(process.execPath, ['-e', '']);
-  const foreign = path.join(temporary, `quorum-lab-claim-${pid}-abcdef`);
-  mkdirSync(foreign);
-  writeFileSync(path.join(folder, 'ours'), 'of a person');
-  writeFileSync(path.join(foreign, 'claim.json'), JSON.stringify([path.join(folder, 'ours')]));
-  spawnSync('chown', ['65534', foreign]);
-  removeAbandonedScratch();
-  expect(existsSync(path.join(folder, 'ours'))).toBe(true);
-});
+it.runIf(process.getuid?.() === 0)(
+  'a claim folder owned by another user cannot cause our files to be deleted',
+  () => {
+    const { pid } = spawnSync(process.execPath, ['-e', '']);
+    const foreign = path.join(temporary, `quorum-lab-claim-${pid}-abcdef`);
+    mkdirSync(foreign);
+    writeFileSync(path.join(folder, 'ours'), 'of a person');
+    writeFileSync(path.join(foreign, 'claim.json'), JSON.stringify([path.join(folder, 'ours')]));
+    spawnSync('chown', ['65534', foreign]);
+    removeAbandonedScratch();
+    expect(existsSync(path.join(folder, 'ours'))).toBe(true);
+  },
+);

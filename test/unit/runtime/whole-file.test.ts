@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { writeFileAtomically } from '../../../src-main/runtime/atomic-write.ts';
 
-it('a file that cannot take its place leaves nothing beside it', () => {
+it('a failed atomic write leaves no temporary file', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'whole-'));
   const taken = path.join(folder, 'taken');
   mkdirSync(path.join(taken, 'by a folder'), { recursive: true });
