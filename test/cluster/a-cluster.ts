@@ -1,4 +1,4 @@
-/** A real cluster for tests, in a folder of its own. */
+/** Starts a real cluster for a test, in a temporary folder. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -17,15 +17,18 @@ export interface TestCluster {
   live: LiveState<LiveSnapshot>;
   folder: string;
   traceFile: string;
-  /** Resolves with the leader once one is running. */
+  /** Resolves with the leader's id once there is a running leader. */
   leader(): Promise<string>;
-  /** Resolves once the recorded state of a node is as asked; fails after 30 s. */
+  /** Resolves once the node's recorded state satisfies the predicate. Rejects after 30 s. */
   node(id: string, is: (state: NodeState) => boolean): Promise<NodeState>;
-  /** Resolves with the index of a write that is acknowledged: one that meets an election may take longer than it has, and is made again. */
+  /**
+   * Writes a key and resolves with the log index of the acknowledged write. Retries, because a write can time
+   * out during an election.
+   */
   write(key: string, value: string): Promise<number>;
-  /** Resolves once everything that has happened by now is recorded. */
+  /** Resolves once all events up to now have been recorded. */
   recorded(): Promise<void>;
-  /** Resolves once so many client operations have been acknowledged. */
+  /** Resolves once `count` client operations have been acknowledged. */
   acknowledged(count: number): Promise<void>;
   stop(): Promise<{ events: number; gaps: number }>;
   remove(): void;

@@ -1,4 +1,4 @@
-/** A real cluster that goes on from a moment of another one, for tests. */
+/** Test helpers that fork a real cluster from a point in another run. */
 import path from 'node:path';
 import { Cluster } from '../../src-main/cluster/cluster.ts';
 import { ReaderProcess } from '../../src-main/cluster/reader-process.ts';
@@ -35,7 +35,10 @@ export interface Forked {
   leader(): Promise<string>;
 }
 
-/** @param own the folder of the new run */
+/**
+ * Starts a fork of a run.
+ * @param own The folder for the new run.
+ */
 export async function fork(moment: ForkPoint, own: string): Promise<Forked> {
   const prepared = await prepareFork(moment, {}, () => own, reaper);
   const live = new LiveState();

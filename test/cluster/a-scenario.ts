@@ -1,4 +1,4 @@
-/** Scenarios as people run them, for tests, in a folder of their own. */
+/** Runs scenarios through the CLI, as a user does, in a temporary folder. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -8,7 +8,10 @@ import type { ScenarioResult } from '../../src-main/scenarios/evaluate-scenario.
 import { shippedScenario } from '../../src-main/scenarios/scenario.ts';
 import { labFor } from './the-lab.ts';
 
-/** The longest takes a minute alone, and several of them on a small machine wait for each other. */
+/**
+ * The longest scenario takes a minute when it runs alone, and on a small machine concurrent scenarios compete
+ * for the CPU.
+ */
 export const RUN_MS_MAX = 230_000;
 export const SCENARIO_MS_MAX = RUN_MS_MAX + 10_000;
 
@@ -21,30 +24,30 @@ export interface RanScenario {
 export class ScenarioFolder {
   readonly path = mkdtempSync(path.join(tmpdir(), 'scenarios-'));
 
-  /** Where the trace of a run is, by the name that it was given. */
+  /** Returns the path of the trace of the run with this name. */
   trace(name = 'run'): string {
     return path.join(this.path, `${name}.qlab`);
   }
 
-  /** `lab run SCENARIO …`, to its end. */
+  /** Runs `quorum-lab run SCENARIO …` and waits for it to exit. */
   async run(scenario: string, flags: readonly string[] = [], name?: string): Promise<RanScenario> {
     const ran = await labFor(RUN_MS_MAX, 'run', scenario, '--trace', this.trace(name), '--json', ...flags);
     return { code: ran.code, result: JSON.parse(ran.stdout) as ScenarioResult, stderr: ran.stderr };
   }
 
-  /** A shipped one, {@link paced}. */
+  /** Runs a bundled scenario with rate-limited clients. See {@link paced}. */
   runPaced(name: string, flags: readonly string[] = []): Promise<RanScenario> {
     return this.run(this.write(`${name}.yaml`, paced(shippedScenario(name).text)), flags, name);
   }
 
-  /** As {@link runPaced}: it ends well, and all that it expects is so. */
+  /** Calls {@link runPaced} and asserts that the run succeeds and meets all its expectations. */
   async expectMet(name: string): Promise<void> {
     const { code, result } = await this.runPaced(name);
     expect(complaints(result)).toEqual([]);
     expect(code).toBe(0);
   }
 
-  /** @returns the file */
+  /** Writes a file in the folder and returns its path. */
   write(name: string, text: string): string {
     const file = path.join(this.path, name);
     writeFileSync(file, text);
@@ -56,15 +59,20 @@ export class ScenarioFolder {
   }
 }
 
-/** Operations a second: where steps count them, fewer would only make the run longer; where steps go by time, each is work for nothing. */
+/**
+ * Client rates in operations per second. If steps wait for a number of operations, a lower rate only makes
+ * the run longer. If steps are timed, extra operations are wasted work.
+ */
 const COUNTED_PER_SECOND = 100;
 const TIMED_PER_SECOND = 30;
 
 /**
- * A scenario whose clients pause. Those of the file may never do, and take all the processors that there are, so that scenarios would wait for each
- * other; `npm run campaign:scenarios` runs the files as they are. Clients that are to outbid each other go on without a pause.
+ * Returns the scenario with a rate limit on its clients. Unlimited clients can use every CPU and slow down
+ * concurrent scenarios. `npm run campaign:scenarios` runs the files unchanged. Scenarios that depend on
+ * competing proposers are not limited.
  *
- * @param perSecond takes the place of a rate at the top of the file; unless said, it depends on whether any step counts operations
+ * @param perSecond Replaces the rate of the top-level workload. The default depends on whether any step
+ *   counts operations.
  */
 export function paced(
   text: string,
@@ -77,7 +85,7 @@ export function paced(
   return String(scenario);
 }
 
-/** What went wrong; empty when all was as expected. */
+/** Returns the reasons why a scenario failed, or an empty list if it passed. */
 export function complaints({ expectations, failure, findings, ok }: ScenarioResult): string[] {
   const unmet = expectations.filter(({ met }) => !met).map(({ text, measured }) => `${text}: ${measured}`);
   const why = [...unmet, ...(failure === null ? [] : [failure])];

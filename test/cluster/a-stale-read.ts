@@ -1,4 +1,4 @@
-/** What the planted bug `stale-read` shows. */
+/** Triggers the stale read that the planted bug `stale-read` allows. */
 import { expect } from 'vitest';
 import { findLeader } from '../../src-main/control/live-state.ts';
 import { linksBetween } from '../../src-main/trace/model/faults/links.ts';
@@ -7,22 +7,26 @@ import type { TestCluster } from './a-cluster.ts';
 const WAIT_MS_MAX = 60_000;
 const NODES = ['n1', 'n2', 'n3'];
 
-/** The old leader is cut off, another one takes a write, and whoever asks the old one is told what was true before. */
+/**
+ * Isolates the leader, writes through the new leader, and then reads the outdated value from the old leader.
+ */
 export async function readStale(running: TestCluster): Promise<void> {
   const { cluster } = running;
   await running.write('colour', 'red');
   const old = await cutOffLeader(running);
   await running.write('colour', 'blue');
   const read = { call: 'get', key: 'colour', read: 'read-index' } as const;
-  // A client that hears nothing for half a second asks another node, and on a busy machine that happens.
+  // Poll, because a client tries another node after half a second without a reply, which happens on a busy
+  // machine.
   const answer = () =>
     cluster.call(read, cluster.recordOperator({ kind: 'get', key: 'colour' }, 'test'), old);
   await expect.poll(answer, { timeout: WAIT_MS_MAX }).toMatchObject({ outcome: 'ok', value: 'red' });
 }
 
 /**
- * Resolves with a leader that is cut off and knows of no other, once the others have one. On a busy machine somebody may have been elected
- * just before the links were cut: whoever is cut off is then no leader any more, and another one is taken.
+ * Isolates the leader and resolves with its id once the other nodes have elected a new one. On a busy
+ * machine, leadership may change just before the partition starts. If the isolated node is no longer a
+ * leader, the function heals the partition and retries.
  */
 async function cutOffLeader({ cluster, live, leader }: TestCluster): Promise<string> {
   for (;;) {

@@ -42,7 +42,10 @@ function lab(args: readonly string[], environment: Record<string, string> = {}):
   });
 }
 
-/** Exit 2, one sentence or two in one line on standard error, nothing on standard output, and nothing left anywhere. */
+/**
+ * Asserts that the command exits with code 2, prints a one-line error on stderr and nothing on stdout, and
+ * leaves no files behind.
+ */
 async function refuses(
   args: readonly string[],
   sentence: RegExp,
@@ -78,7 +81,7 @@ afterAll(() => {
 });
 
 describe('lab run with a bad scenario says file, line and what is wrong, and leaves nothing', () => {
-  // What is wrong with the text of a scenario is said by whoever reads it: `bad-scenarios.test.ts` of the unit tests has all of that.
+  // The unit tests in `bad-scenarios.test.ts` cover all the parser's error messages.
   const scenarios: [what: string, text: string, sentence: RegExp][] = [
     [
       'an unknown field',
@@ -187,7 +190,7 @@ describe('lab trace', () => {
 
     const damaged = path.join(given, 'damaged.qlab');
     const bytes = readFileSync(good);
-    // The heads of the pages behind the schema.
+    // Overwrite the headers of the pages that follow the schema.
     for (let at = 20 * 4096; at < bytes.length; at += 4096) bytes.fill(0xff, at, at + 100);
     writeFileSync(damaged, bytes);
     await refuses(['trace', 'events', damaged, '--json'], /damaged\.qlab is damaged.*Copy it again/);
@@ -219,7 +222,7 @@ describe('lab run whose nodes cannot start', () => {
   it('leaves a folder for its disks as empty as it was', async () => {
     const disks = path.join(given, 'disks');
     mkdirSync(disks);
-    // A folder where the recorder's write-ahead log belongs: the trace cannot be made.
+    // A folder at the path of the recorder's write-ahead log prevents the trace from being created.
     const trace = path.join(given, 'blocked.qlab');
     mkdirSync(`${trace}-wal`);
     const { code, stdout, stderr } = await lab([

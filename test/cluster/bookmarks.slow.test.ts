@@ -45,7 +45,7 @@ it('a bookmark made live is in the closed trace, one made later joins it there, 
   expect(await lab.openFile(copy)).toBe(runId);
   expect(await titlesIn(runId)).toEqual(['Renamed', 'Afterwards']);
 
-  // Opened from elsewhere, it is the lab's own copy that is written.
+  // For an external trace, the lab edits its own copy and leaves the original unchanged.
   const before = readFileSync(copy);
   await lab.call('removeBookmark', { runId, id: made.id });
   expect(await titlesIn(runId)).toEqual(['Afterwards']);

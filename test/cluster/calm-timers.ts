@@ -1,2 +1,5 @@
-/** Timers of clusters in tests: when two busy processors keep a process waiting for a moment, that costs no leader its office. */
+/**
+ * Timers for test clusters. They are long enough that a short scheduling delay on a busy two-core machine
+ * does not cause an election.
+ */
 export const CALM_TIMERS = { electionTimeoutMs: { min: 500, max: 1_000 }, heartbeatMs: 100 } as const;

@@ -1,14 +1,14 @@
-/** Stands between clients and nodes: what nodes answer can be lost on the way. */
+/** A TCP proxy between clients and nodes that can drop the nodes' replies. */
 import { connect, createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import type { PeerAddress } from '../../src-main/node/node-messages.ts';
 
 export class ClientProxy {
-  /** Where clients find the nodes. */
+  /** The addresses that clients connect to. */
   readonly members: readonly PeerAddress[];
-  /** While set, answers of the nodes are lost. */
+  /** While true, replies from the nodes are dropped. */
   losing = false;
-  /** Bytes that were lost. */
+  /** The number of bytes dropped so far. */
   lostBytes = 0;
   readonly #servers: readonly Server[];
   readonly #sockets: Set<Socket>;
@@ -54,7 +54,7 @@ export class ClientProxy {
     });
   }
 
-  /** Breaks every connection. */
+  /** Closes all connections abruptly. */
   reset(): void {
     for (const socket of this.#sockets) socket.destroy();
   }

@@ -18,7 +18,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-/** What the lab recorded of a node's processes, in order. */
+/** Returns the recorded spawn and exit events of a node's processes, in order. */
 function lives(traceFile: string, node: string): { kind: string; of: number; pid: number | null }[] {
   const trace = new Database(traceFile, { readonly: true });
   try {
@@ -43,7 +43,7 @@ describe('commands in quick succession', () => {
       expect(run.cluster.node('n2').ready).toBe(true);
       await run.stop();
       const recorded = lives(run.traceFile, 'n2');
-      // One process at a time: each is spawned after the one before it ended.
+      // Only one process runs at a time: each one is spawned after the previous one has exited.
       expect(recorded.map(({ kind }) => kind)).toEqual(
         recorded.map((_, at) => (at % 2 === 0 ? 'process-spawned' : 'process-exited')),
       );
@@ -100,7 +100,8 @@ describe('a recorder and a load process that fail again and again', () => {
     const run = await startCluster(1, 1, { recordingFailed: (error) => (told = error) });
     try {
       await run.leader();
-      // Both come up and fail then: there is nothing to read the spools from and nowhere to write them.
+      // Without the spool folder, both processes start and then fail: the recorder cannot read spools and the
+      // load process cannot write one.
       rmSync(path.join(run.folder, 'spool'), { recursive: true });
       process.kill(run.cluster.loadPid ?? 0, 'SIGKILL');
       while (told === undefined) await wait(20);

@@ -1,18 +1,18 @@
-/** How to bring a node of a real cluster to each point at which it can be made to die. */
+/** Drives a node of a real cluster to each failpoint, so that it crashes there. */
 import type { NodeId, OperatorInput } from '../../src-main/consensus/replica.ts';
 import type { FailpointName } from '../../src-main/trace/model/faults/failpoint-names.ts';
 import type { TestCluster } from './a-cluster.ts';
 
-/** The cluster before a death: three voters that are up, one of them leads. */
+/** The cluster before a crash: three running voters, one of which is the leader. */
 export interface Stage {
   readonly run: TestCluster;
   readonly leader: NodeId;
   readonly followers: readonly [NodeId, NodeId];
-  /** Arms the point on a node that is up. */
+  /** Arms the failpoint on a running node. */
   arm(node: NodeId): Promise<void>;
 }
 
-/** Arms the point and does what leads there. @returns who is to die */
+/** Arms a failpoint and performs the actions that reach it. Resolves with the node that crashed. */
 type Drive = (stage: Stage) => Promise<NodeId>;
 
 const DRIVES: Readonly<Record<FailpointName, Drive>> = {
@@ -58,14 +58,14 @@ export function drive(point: FailpointName, stage: Stage): Promise<NodeId> {
 
 let turn = 0;
 
-/** One of these, another each time. */
+/** Picks the items in rotation, using a counter that all calls share. */
 function each<T>(some: readonly T[]): T {
   const one = some[turn++ % some.length];
   if (one === undefined) throw new Error('there is nothing to choose from');
   return one;
 }
 
-/** Somebody writes until the node has died. */
+/** Writes until the node crashes. */
 function writing(who: 'leader' | 'follower' | 'either'): Drive {
   return async (stage) => {
     const { leader, followers, run, arm } = stage;
@@ -109,7 +109,10 @@ async function saving({ run, leader, followers, arm }: Stage): Promise<NodeId> {
   return victim;
 }
 
-/** A leader takes in writes that nobody else hears of; when it wakes there is another leader, with other entries in their place. */
+/**
+ * Makes the leader append entries that no follower receives, and pauses it. When it resumes, a new leader has
+ * different entries at those indexes.
+ */
 async function contradicting(stage: Stage): Promise<NodeId> {
   const { run, arm } = stage;
   const { cluster } = run;
@@ -132,7 +135,10 @@ async function contradicting(stage: Stage): Promise<NodeId> {
   return leader;
 }
 
-/** Kills everybody but the leader and writes. Who was replaced before it was alone takes nothing in: then it is the next one's turn. */
+/**
+ * Kills all followers and writes to the leader. A leader that was deposed before the kills appends nothing,
+ * so the function then retries with the next leader.
+ */
 async function writeToOneAlone({ run, leader: first, followers: rest }: Stage) {
   const { cluster } = run;
   for (;;) {
@@ -152,7 +158,7 @@ async function writeToOneAlone({ run, leader: first, followers: rest }: Stage) {
   }
 }
 
-/** A follower was down while the others wrote and let go of their logs. */
+/** Keeps a follower down while the other nodes write and compact their logs, so that it needs a snapshot. */
 async function catchingUp({ run, leader, followers, arm }: Stage): Promise<NodeId> {
   const { cluster } = run;
   const victim = each(followers);
@@ -172,7 +178,10 @@ async function catchingUp({ run, leader, followers, arm }: Stage): Promise<NodeI
   return victim;
 }
 
-/** One of the others is made a learner, and a voter again once the node that died is back. */
+/**
+ * Demotes another node to a learner. {@link promoteAll} promotes it again after the crashed node has
+ * restarted.
+ */
 async function changing({ run, leader, followers, arm }: Stage): Promise<NodeId> {
   const victim = each([leader, ...followers]);
   const demoted = followers.find((node) => node !== victim) ?? followers[0];
@@ -188,7 +197,7 @@ async function changing({ run, leader, followers, arm }: Stage): Promise<NodeId>
   return victim;
 }
 
-/** Everybody votes again. */
+/** Promotes learners until all three nodes are voters again. */
 export async function promoteAll(run: TestCluster): Promise<void> {
   for (let attempt = 0; attempt < 100; attempt++) {
     const leader = await run.leader();
@@ -230,14 +239,17 @@ function operate(run: TestCluster, node: NodeId, command: OperatorInput): void {
   );
 }
 
-/** Another than the victim stands for election: of the two that are left, one that does not lead. */
+/** Starts an election on a node that is neither the victim nor the current leader. */
 function replaceLeader({ run, leader, followers }: Stage, victim: NodeId): void {
   const others = [...followers, leader].filter((node) => node !== victim);
   const candidate = others.find((node) => node !== run.live.leader());
   if (candidate !== undefined) operate(run, candidate, { kind: 'campaign' });
 }
 
-/** What is done may be refused, or come to nothing because somebody else leads now: it is done again. */
+/**
+ * Repeats the action until the victim crashes, because the action may be rejected or have no effect after a
+ * leader change.
+ */
 async function untilDead(run: TestCluster, victim: NodeId, act: () => void | Promise<void>): Promise<void> {
   for (let attempt = 0; attempt < 100; attempt++) {
     await act();

@@ -22,7 +22,7 @@ async function put(of: TestCluster, key: string, value = 'v'): Promise<void> {
   await cluster.call({ call: 'put', key, value }, cause);
 }
 
-/** A write is acknowledged, and everybody comes to have applied it. */
+/** Writes a key and waits until every node has applied it. */
 async function agree(of: TestCluster): Promise<void> {
   const index = await of.write('agreed', 'v');
   for (const node of NODES) await of.node(node, ({ applied }) => applied >= index);
@@ -33,7 +33,7 @@ async function follower(of: TestCluster): Promise<string> {
   return NODES.find((node) => node !== leader) ?? 'n1';
 }
 
-/** Somebody writes until the node is down, and that is on record. */
+/** Writes until the trace shows that the node is down. Resolves with the node's error, if any. */
 async function writeUntilDown(of: TestCluster, node: string, value = 'v'): Promise<string | null> {
   for (let number = 0; of.cluster.node(node).alive && number < 500; number++)
     await put(of, `number ${number}`, value);
@@ -42,12 +42,12 @@ async function writeUntilDown(of: TestCluster, node: string, value = 'v'): Promi
 }
 
 interface SlowWrite {
-  /** To the client. */
+  /** When the client received the acknowledgement. */
   readonly acknowledgedNs: number;
-  /** When the node took the entry in, and when its disk had it. */
+  /** When the node appended the entry, and when the entry became durable. */
   readonly begunNs: number;
   readonly durableNs: number;
-  /** Messages that the node took in between. */
+  /** The number of messages delivered to the node between those two times. */
   readonly heard: number;
 }
 
@@ -74,7 +74,10 @@ function faultsOn(of: TestCluster, node: string): string[] {
   );
 }
 
-/** The node refuses its disk, for a start as well as for healing, and stays out; replacing it mends that. */
+/**
+ * Asserts that the node rejects its disk and stays down after both a restart and a heal, and that replacing
+ * the node recovers it.
+ */
 async function refusesAndIsReplaced(node: string, sentence: RegExp): Promise<void> {
   const { cluster } = run;
   const [fault] = cluster.faults;
@@ -136,7 +139,7 @@ describe('A disk of a running cluster', () => {
     const { acknowledgedNs, begunNs, durableNs, heard } = writeOf(run, node, index);
     expect(durableNs - begunNs).toBeGreaterThan(1.9e9);
     expect(acknowledgedNs).toBeLessThan(durableNs);
-    // It took longer than an election timeout, and the node went on hearing of its leader.
+    // The write took longer than an election timeout, and the node kept receiving messages from the leader.
     expect(heard).toBeGreaterThan(3);
     await run.cluster.endFault(id);
     await put(run, 'when it is not');

@@ -1,7 +1,10 @@
 import path from 'node:path';
 import Database from 'better-sqlite3';
 
-/** What of a node's log must be the same everywhere: its end, with the chain hash over everything before. */
+/**
+ * Returns the last index and chain hash of each node's log. The hash covers all earlier entries, so equal
+ * results mean equal logs.
+ */
 export function logsOf(folders: readonly string[]): string[] {
   return folders.map((folder) => {
     const database = new Database(path.join(folder, 'log.db'));

@@ -1,4 +1,7 @@
-/** A lab for a test to kill: five nodes, one of them paused, a busy workload. Prints the pids of all its processes as JSON. */
+/**
+ * A lab process for a test to kill. It runs five nodes, one of them paused, under load, and prints the pids
+ * of all its children as JSON.
+ */
 import { startCluster } from './a-cluster.ts';
 
 const { cluster, leader, acknowledged, folder } = await startCluster(5);

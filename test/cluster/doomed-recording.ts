@@ -1,6 +1,7 @@
 /**
- * A lab for a test to kill together with its recorder: three nodes under a busy workload, recorded into the file that the first argument
- * names, as `lab run --trace` does. Prints pids and folder as JSON once operations are acknowledged.
+ * A lab process for a test to kill together with its recorder. It runs three nodes under load and registers
+ * its recording, as `quorum-lab run --trace` does. Once operations have been acknowledged, it prints the pids
+ * and paths as JSON.
  */
 import { openDataRoot } from '../../src-main/lab/data-root.ts';
 import { RecordingRegistry } from '../../src-main/lab/recording-registry.ts';

@@ -1,4 +1,4 @@
-/** Whoever copies a command from the manual has one that runs. Those that take long are shortened here. */
+/** Checks that the commands in the manual run. Slow commands are shortened. */
 import { execFile } from 'node:child_process';
 import {
   existsSync,
@@ -19,7 +19,10 @@ import { paced } from './a-scenario.ts';
 import { cli, lab, root } from './the-lab.ts';
 
 const DOCS = path.join(root, 'resources/docs');
-/** Applied in order. Other tests cover trials, planted bugs and options on processes, so the suite simulates them here. */
+/**
+ * Replacements, applied in order. Other tests cover trials, planted bugs and options on real processes, so
+ * the suite simulates them here.
+ */
 const SHORTER: readonly (readonly [long: string, short: string])[] = [
   ['run random', 'run paced-random.yml'],
   ['run leader-crash', 'run paced-leader-crash.yml'],
@@ -38,11 +41,11 @@ const SHORTER: readonly (readonly [long: string, short: string])[] = [
   ['experiment my.yaml', 'experiment my.yaml --trials 2 --quantiles 50'],
   ['experiment election-latency', 'experiment election-latency --trials 2 --quantiles 50'],
 ];
-/** What it finds is its point. */
+/** Commands that are meant to find a violation and exit with code 1. */
 const FINDS: readonly string[] = ['check bug.qlab', 'simulate --bug commit-old-term --schedules 10000'];
-/** It takes programs that the lab does not bring. */
+/** Matches commands that need programs that do not ship with the lab. */
 const ELSEWHERE = /^\.\/validate\.sh /;
-/** Words in capitals stand for something. */
+/** Matches usage lines, which contain upper-case placeholders. */
 const FORM = /\b(?:FILE|TRACE|OUT)\b/;
 
 const pages = readdirSync(DOCS)
@@ -55,7 +58,7 @@ const pages = readdirSync(DOCS)
     return commands.length === 0 ? [] : [{ page, text, commands }];
   });
 
-/** The files that the commands of a page name, as the page shows them, but with clients that pause. */
+/** Writes the files that a page's commands refer to, as the page shows them but with rate-limited clients. */
 function writeFiles(folder: string, text: string, commands: readonly string[]): void {
   const names = new Set(commands.flatMap((command) => command.match(/\b[\w-]+\.yaml\b/g) ?? []));
   const [, shown] = /^```yaml\n((?:#.*\n)?format: [^]*?)^```$/m.exec(text) ?? [];
@@ -74,7 +77,7 @@ function runIn(folder: string, args: readonly string[]): Promise<{ code: number;
   });
 }
 
-/** As the program sqlite3 does, which is not everywhere. */
+/** Emulates the `sqlite3` program, which may not be installed. */
 function query(folder: string, command: string): void {
   const [, names = ''] = /^cat resources\/sql\/\{(.+)\}\.sql/.exec(command) ?? [];
   const files = names.split(',').filter(Boolean);

@@ -1,4 +1,4 @@
-/** Traces of real processes, taken out and back by the command line, and what becomes of an errand that ends early. */
+/** Tests export and import of real traces through the CLI, and the cleanup after a task that ends early. */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -36,7 +36,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** As an upload comes. */
+/** Yields the bytes in chunks, like an upload. */
 async function* chunksOf(bytes: Buffer): AsyncGenerator<Uint8Array> {
   for (let from = 0; from < bytes.length; from += 10) {
     yield bytes.subarray(from, from === 0 ? 10 : bytes.length);

@@ -1,4 +1,7 @@
-/** An exercise on real processes: done by the lab, graded from its trace, and found the same in a copy. */
+/**
+ * Runs the solution of an exercise on real processes, grades the trace, and checks that a copy gets the same
+ * grade.
+ */
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -43,7 +46,7 @@ describe('an exercise on real processes', () => {
     }
   }, 60_000);
 
-  // The proof of each shipped exercise covers this in the simulation.
+  // The verification of each bundled exercise covers this in the simulation.
   itInCampaign(
     'is not solved by doing nothing, and every objective says why',
     async () => {
@@ -74,7 +77,7 @@ it('a folder of traces and results is one table, without a path', async () => {
   expect(stderr).toMatch(/other\.json holds no results/);
   const [head, row, end] = readFileSync(table, 'utf8').split('\r\n');
   expect(head).toMatch(/^seat,name,exercise,version,solved,/);
-  // What the trace says counts.
+  // The trace takes precedence over the results file.
   expect(row).toBe(`K7QM,'@Ada,${EXERCISE},1.0.0,no,0,2,1,0,0,1,0,0,,${run.said.runId},`);
   expect(end).toBe('');
 }, 60_000);

@@ -10,12 +10,12 @@ import { startCluster, type TestCluster } from './a-cluster.ts';
 import { drive, promoteAll } from './death-drives.ts';
 import { logsOf } from './disks-compared.ts';
 
-/** `npm run campaign` asks for more rounds than fit into a test run. */
+/** `npm run campaign` sets more rounds than a normal test run has time for. */
 const rounds = Number(process.env['QUORUM_LAB_ROUNDS'] ?? 1);
 const ROUND_MS_MAX = 60_000;
 const NODES = ['n1', 'n2', 'n3'] as const;
 
-/** One cluster dies all these deaths. */
+/** All failpoints are tested on the same cluster. */
 let run: TestCluster;
 let deaths = 0;
 
@@ -79,7 +79,7 @@ async function dieAt(point: FailpointName): Promise<void> {
   await agree();
 }
 
-/** A write is acknowledged, and all three come to have it committed. */
+/** Writes a key and waits until all three nodes have applied it. */
 async function agree(): Promise<void> {
   const { cluster } = run;
   let index: number | null = null;

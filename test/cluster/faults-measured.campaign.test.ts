@@ -1,11 +1,14 @@
-/** Faults do what they say of themselves, measured in the sending and delivery times of a trace. Nothing else runs beside it. */
+/**
+ * Checks that faults have their configured effect, using the send and delivery times in a trace. No other
+ * test runs at the same time.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { measureDelay, measureLoss, measureOneWay, measureRate } from '../../src-main/bench/faults.ts';
 
-/** Whatever the machine does: no delay at all, or one that never changes, is still told from the one asked for. */
+/** Caps the tolerance, so that even on a noisy machine a missing or constant delay fails the test. */
 const ALLOWED_MS_MAX = 5;
 
 describe('what faults say of themselves is measured', () => {
@@ -19,7 +22,8 @@ describe('what faults say of themselves is measured', () => {
     const { messages, meanMs, deviationMs, inOrder, timersLate } = await measureDelay(folder);
     expect(messages).toBeGreaterThan(2_500);
     expect(inOrder).toBe(true);
-    // On a machine that is busy with other things every waking comes late, as timers show: of the sender, of the door and of the turn.
+    // On a busy machine, three wake-ups are as late as the timers: the sender's, the inbound fault filter's
+    // and the receiving host's.
     expect(Math.abs(meanMs - 20)).toBeLessThan(Math.min(1 + 3 * timersLate.meanMs, ALLOWED_MS_MAX));
     expect(Math.abs(deviationMs - 5)).toBeLessThan(Math.min(1 + 3 * timersLate.deviationMs, ALLOWED_MS_MAX));
   });
