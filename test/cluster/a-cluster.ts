@@ -65,7 +65,7 @@ export async function startCluster(
   cluster.watch(30);
   const until = async <T>(what: string, look: Parameters<typeof live.until<T>>[0]): Promise<T> => {
     const found = await live.until(look, WAIT_MS_MAX);
-    if (found === undefined) throw new Error(`${what} did not come within ${WAIT_MS_MAX / 1000} s`);
+    if (found === undefined) throw new Error(`Timed out after ${WAIT_MS_MAX / 1000} s waiting for ${what}`);
     return found;
   };
   return {
@@ -75,27 +75,29 @@ export async function startCluster(
     traceFile,
     leader: () => until('a leader', findLeader),
     node: (id, is) =>
-      until(`the state of ${id}`, ({ state }) => state.nodes.find((node) => node.id === id && is(node))),
+      until(`the expected state of ${id}`, ({ state }) =>
+        state.nodes.find((node) => node.id === id && is(node)),
+      ),
     write: async (key, value) => {
       const lastMs = performance.now() + WAIT_MS_MAX;
       for (;;) {
         const cause = cluster.recordOperator({ kind: 'put', key, value }, 'test');
         const { outcome, index, error } = await cluster.call({ call: 'put', key, value }, cause);
         if (outcome === 'ok' && index !== null) return index;
-        if (performance.now() > lastMs) throw new Error(`${key} could not be written: ${error}`);
+        if (performance.now() > lastMs) throw new Error(`Cannot write ${key}: ${error}`);
       }
     },
     recorded: async () => {
       const { nowNs } = cluster;
-      cluster.recordOperator({ kind: 'wait', until: 'what has happened' }, 'test');
-      await until('what has happened', ({ atNs }) => (atNs >= nowNs ? true : undefined));
+      cluster.recordOperator({ kind: 'wait', until: 'the recorder catches up' }, 'test');
+      await until('the recorder to catch up', ({ atNs }) => (atNs >= nowNs ? true : undefined));
     },
     acknowledged: async (count) => {
       await until(`${count} acknowledged operations`, ({ state }) =>
         state.operations.acknowledged >= count ? true : undefined,
       );
     },
-    stop: () => cluster.stop('the test was over'),
+    stop: () => cluster.stop('the test finished'),
     remove: () => rmSync(folder, { recursive: true, force: true }),
   };
 }

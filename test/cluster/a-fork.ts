@@ -50,7 +50,7 @@ export async function fork(moment: ForkPoint, own: string): Promise<Forked> {
   cluster.watch(30);
   const until = async <T>(what: string, look: Parameters<typeof live.until<T>>[0]): Promise<T> => {
     const found = await live.until(look, 30_000);
-    if (found === undefined) throw new Error(`${what} did not come`);
+    if (found === undefined) throw new Error(`Timed out waiting for ${what}`);
     return found;
   };
   return {
@@ -60,7 +60,9 @@ export async function fork(moment: ForkPoint, own: string): Promise<Forked> {
     nodes: path.join(own, 'nodes'),
     restoration: prepared.fork.restoration,
     node: (id, is) =>
-      until(`the state of ${id}`, ({ state }) => state.nodes.find((node) => node.id === id && is(node))),
+      until(`the expected state of ${id}`, ({ state }) =>
+        state.nodes.find((node) => node.id === id && is(node)),
+      ),
     leader: () => until('a leader', findLeader),
   };
 }

@@ -80,7 +80,7 @@ afterAll(() => {
   for (const folder of [given, home, temporary]) rmSync(folder, { recursive: true, force: true });
 });
 
-describe('lab run with a bad scenario says file, line and what is wrong, and leaves nothing', () => {
+describe('quorum-lab run reports the file, line and problem of an invalid scenario, and leaves no files behind', () => {
   // The unit tests in `bad-scenarios.test.ts` cover all the parser's error messages.
   const scenarios: [what: string, text: string, sentence: RegExp][] = [
     [
@@ -88,66 +88,73 @@ describe('lab run with a bad scenario says file, line and what is wrong, and lea
       shipped.replace('title:', 'titel: x\ntitle:'),
       /bad\.yaml:4:1: unknown field "titel"/,
     ],
-    ['no YAML', 'a: [1\n', /bad\.yaml:2:1: not valid YAML/],
+    ['invalid YAML', 'a: [1\n', /bad\.yaml:2:1: invalid YAML/],
   ];
   it.each(scenarios)('for %s', async (_what, text, sentence) => {
     await refuses(['run', write('bad.yaml', text), '--json'], sentence);
   });
 
-  it('for a file that is missing, a folder, and a name that is not shipped', async () => {
-    await refuses(['run', 'missing.yaml'], /missing\.yaml: there is no such file/);
-    await refuses(['run', '.'], /it is a folder/);
-    await refuses(['run', 'nonsense'], /no scenario "nonsense"; there are .*leader-crash/);
+  it('for a missing file, a folder and an unknown scenario name', async () => {
+    await refuses(['run', 'missing.yaml'], /missing\.yaml: file not found/);
+    await refuses(['run', '.'], /is a folder, not a file/);
+    await refuses(['run', 'nonsense'], /Unknown scenario "nonsense"\. Available scenarios: .*leader-crash/);
   });
 });
 
-describe('lab run with bad flags says which, and starts nothing', () => {
+describe('quorum-lab run names an invalid flag and starts nothing', () => {
   const places: [what: string, flags: string[], sentence: RegExp][] = [
-    ['a duration that is none', ['--for', 'soon'], /--for "soon" is no duration/],
-    ['a duration beyond every timer', ['--for', '600h'], /--for "600h" is longer than a run may last/],
-    ['a seed that is none', ['--seed', '-1'], /--seed must be a whole number/],
+    ['an invalid duration', ['--for', 'soon'], /--for "soon" is not a valid duration/],
     [
-      'a trace in no folder',
+      'a duration that is too long for a timer',
+      ['--for', '600h'],
+      /--for "600h" exceeds the maximum run length/,
+    ],
+    ['an invalid seed', ['--seed', '-1'], /--seed must be an integer/],
+    [
+      'a trace path in a missing folder',
       ['--trace', 'no/such/run.qlab'],
       /--trace: the folder .*no\/such does not exist/,
     ],
-    ['a trace that is a folder', ['--trace', '.'], /--trace: .* is a folder/],
-    ['a trace that is something else', ['--trace', cli], /exists and is no trace, so it is left alone/],
-    ['disks where something is', ['--keep-disks', root], /--keep-disks .*: the folder is not empty/],
-    ['disks in a file', ['--keep-disks', cli], /--keep-disks: .* is a file/],
+    ['a trace path that is a folder', ['--trace', '.'], /--trace: .* is a folder/],
+    [
+      'a trace path that is another kind of file',
+      ['--trace', cli],
+      /exists and is not a trace, so it will not be overwritten/,
+    ],
+    ['a disk folder that is not empty', ['--keep-disks', root], /--keep-disks .*: the folder is not empty/],
+    ['a disk folder that is a file', ['--keep-disks', cli], /--keep-disks: .* is a file/],
     [
       'an unsafe option',
       ['--option', 'reads=lease'],
-      /^--option: reads is lease, but checkQuorum is off.*Turn checkQuorum on/,
+      /^--option: reads is set to lease, but checkQuorum is off.*Turn checkQuorum on/,
     ],
-    [
-      'a bug that there is not',
-      ['--bug', 'gremlin'],
-      /--bug gremlin: there is no such bug; there are commit-old/,
-    ],
-    ['a folder for the disks that is an empty text', ['--keep-disks', ''], /--keep-disks is empty/],
+    ['an unknown bug', ['--bug', 'gremlin'], /--bug gremlin: unknown bug\. Available bugs: commit-old/],
+    ['an empty string as the disk folder', ['--keep-disks', ''], /--keep-disks is empty/],
     ['an unknown flag', ['--warp-factor', '9'], /unknown option '--warp-factor'/],
   ];
   it.each(places)('%s', async (_what, flags, sentence) => {
     await refuses(['run', 'leader-crash', ...flags], sentence);
   });
 
-  it.runIf(process.platform === 'linux')('a folder in which nothing can be made, be it as root', async () => {
-    await refuses(['run', 'leader-crash', '--trace', '/proc/run.qlab'], /\/proc cannot be written/);
-    await refuses(['run', 'leader-crash', '--keep-disks', '/proc/disks'], /\/proc cannot be written/);
-    await refuses(['run', 'leader-crash'], /cannot write its data folder \/proc\/lab/, {
+  it.runIf(process.platform === 'linux')('a folder that even root cannot write to', async () => {
+    await refuses(['run', 'leader-crash', '--trace', '/proc/run.qlab'], /cannot write to the folder \/proc /);
+    await refuses(
+      ['run', 'leader-crash', '--keep-disks', '/proc/disks'],
+      /cannot write to the folder \/proc /,
+    );
+    await refuses(['run', 'leader-crash'], /cannot write to its data folder \/proc\/lab/, {
       QUORUM_LAB_HOME: '/proc/lab',
     });
   });
 
   it('a data folder that is a file', async () => {
-    await refuses(['run', 'leader-crash'], /cannot write its data folder .*package\.json/, {
+    await refuses(['run', 'leader-crash'], /cannot write to its data folder .*package\.json/, {
       QUORUM_LAB_HOME: path.join(root, 'package.json'),
     });
   });
 });
 
-describe('lab trace', () => {
+describe('quorum-lab trace', () => {
   let good: string;
 
   beforeAll(async () => {
@@ -159,20 +166,20 @@ describe('lab trace', () => {
     run.remove();
   });
 
-  it('refuses what is no trace, with file and remedy', async () => {
+  it('rejects a file that is not a trace, naming the file and a remedy', async () => {
     const notes = write('notes.qlab', 'some notes');
     const other = path.join(given, 'other.qlab');
     new Database(other).exec('CREATE TABLE IF NOT EXISTS a (b)').close();
     const ask = (file: string) => ['trace', 'info', file, '--json'];
     for (const command of [['info'], ['events'], ['state', '--at', '1s']])
       await refuses(['trace', ...command, notes, '--json'], /notes\.qlab is not a trace.*Choose/);
-    await refuses(ask(other), /other\.qlab is not a trace: it is an SQLite file of something else/);
+    await refuses(ask(other), /other\.qlab is an SQLite file, but not a trace/);
     await refuses(ask(write('empty.qlab', '')), /empty\.qlab is empty/);
-    await refuses(ask('missing.qlab'), /There is no file .*missing\.qlab/);
+    await refuses(ask('missing.qlab'), /missing\.qlab does not exist/);
     await refuses(ask('.'), /is a folder, not a trace/);
   });
 
-  it('refuses a trace of a later version, one cut short and one whose pages are damaged', async () => {
+  it('rejects a trace from a later version, a truncated trace and a trace with damaged pages', async () => {
     const later = path.join(given, 'later.qlab');
     copyFileSync(good, later);
     const database = new Database(later);
@@ -180,13 +187,13 @@ describe('lab trace', () => {
     database.close();
     await refuses(
       ['trace', 'info', later, '--json'],
-      /later\.qlab was recorded by a later Quorum Lab .*Update/,
+      /later\.qlab was recorded by a later version of Quorum Lab .*Update/,
     );
 
     const short = path.join(given, 'short.qlab');
     copyFileSync(good, short);
     truncateSync(short, 20_000);
-    await refuses(['trace', 'info', short], /short\.qlab is cut short.*Copy it again/);
+    await refuses(['trace', 'info', short], /short\.qlab is incomplete.*Copy it again/);
 
     const damaged = path.join(given, 'damaged.qlab');
     const bytes = readFileSync(good);
@@ -196,17 +203,14 @@ describe('lab trace', () => {
     await refuses(['trace', 'events', damaged, '--json'], /damaged\.qlab is damaged.*Copy it again/);
   });
 
-  it('says which flag is wrong', async () => {
-    await refuses(['trace', 'state', good, '--at', '1'], /--at "1" is no moment/);
-    await refuses(
-      ['trace', 'state', good, '--at', '9999999h'],
-      /--at "9999999h" is later than any run lasts/,
-    );
-    await refuses(['trace', 'events', good, '--limit', '0'], /--limit must be a whole number/);
-    await refuses(['trace', 'events', good, '--kind', 'gossip'], /--kind gossip: there is no such kind/);
+  it('names the invalid flag', async () => {
+    await refuses(['trace', 'state', good, '--at', '1'], /--at "1" is not a valid time/);
+    await refuses(['trace', 'state', good, '--at', '9999999h'], /--at "9999999h" is too large/);
+    await refuses(['trace', 'events', good, '--limit', '0'], /--limit must be an integer/);
+    await refuses(['trace', 'events', good, '--kind', 'gossip'], /--kind gossip: unknown event kind/);
   });
 
-  it('ends quietly when its reader has had enough', async () => {
+  it('exits silently when its output pipe is closed', async () => {
     const child = spawn(process.execPath, [cli, 'trace', 'events', good, '--limit', '5000'], {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
@@ -214,12 +218,15 @@ describe('lab trace', () => {
     let stderr = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
     const code = await new Promise((resolve) => child.once('close', resolve));
-    expect({ code, stderr: stderr.replace(/^\d+ of \d+ events.*\n/, '') }).toEqual({ code: 0, stderr: '' });
+    expect({ code, stderr: stderr.replace(/^Showing \d+ of \d+ events.*\n/, '') }).toEqual({
+      code: 0,
+      stderr: '',
+    });
   });
 });
 
-describe('lab run whose nodes cannot start', () => {
-  it('leaves a folder for its disks as empty as it was', async () => {
+describe('quorum-lab run, when the nodes cannot start', () => {
+  it('leaves the disk folder empty', async () => {
     const disks = path.join(given, 'disks');
     mkdirSync(disks);
     // A folder at the path of the recorder's write-ahead log prevents the trace from being created.
@@ -235,19 +242,19 @@ describe('lab run whose nodes cannot start', () => {
       '--json',
     ]);
     expect({ code: code === 0, stdout }).toEqual({ code: false, stdout: '' });
-    expect(stderr).toMatch(/blocked\.qlab cannot be written/);
+    expect(stderr).toMatch(/Cannot write .*blocked\.qlab/);
     expect(readdirSync(disks)).toEqual([]);
     expect(readdirSync(temporary)).toEqual([]);
   });
 });
 
-describe('lab bench says what it cannot measure', () => {
+describe('quorum-lab bench rejects invalid arguments', () => {
   const wrong: [args: string, sentence: RegExp][] = [
-    ['bench speed', /no bench "speed"; there are throughput, trace, faults and split-votes/],
-    ['bench throughput --nodes 12', /--nodes must be a whole number from 1 to 9, not "12"/],
-    ['bench throughput --clients 1,none', /--clients must be a whole number from 1 to 1024, not "none"/],
-    ['bench throughput --seconds 0', /--seconds must be a whole number from 1 to 3600, not "0"/],
-    ['bench throughput --profile lightning', /no profile "lightning"; there are /],
+    ['bench speed', /Unknown benchmark "speed"\. Use throughput, trace, faults or split-votes/],
+    ['bench throughput --nodes 12', /--nodes must be an integer from 1 to 9, not "12"/],
+    ['bench throughput --clients 1,none', /--clients must be an integer from 1 to 1024, not "none"/],
+    ['bench throughput --seconds 0', /--seconds must be an integer from 1 to 3600, not "0"/],
+    ['bench throughput --profile lightning', /Unknown profile "lightning"\. Available profiles: /],
   ];
   for (const [args, sentence] of wrong) it(args, () => refuses(args.split(' '), sentence));
 });

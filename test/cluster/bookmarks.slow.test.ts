@@ -23,7 +23,7 @@ async function titlesIn(runId: string): Promise<string[]> {
   return (answer as { bookmarks: BookmarkRow[] }).bookmarks.map(({ title }) => title);
 }
 
-it('a bookmark made live is in the closed trace, one made later joins it there, and both travel with a copy of the file', async () => {
+it('stores bookmarks added during and after a run in the trace, so that a copy of the file has both', async () => {
   const { runId } = (await lab.call('startRun', { nodes: 1, profile: 'raft-paper' })) as { runId: string };
   const bookmark = { atNs: 1_000, title: 'While it ran', note: '' };
   const made = (await lab.call('addBookmark', { runId, bookmark })) as BookmarkRow;

@@ -8,7 +8,7 @@ afterAll(() => folder.remove());
 it.each([
   ['none', 0],
   ['commit-old-term', 1],
-])('lab check on a trace of etcd-io/raft with the bug "%s" exits with %i', async (bug, code) => {
+])('quorum-lab check on an etcd-io/raft trace with the bug "%s" exits with %i', async (bug, code) => {
   await folder.run('bugs/commit-old-term', ['--engine', 'simulation', '--bug', bug, '--seed', '1'], bug);
   const [lines, imported] = [`${folder.trace(bug)}.ndjson`, folder.trace(`${bug}-imported`)];
   await lab('trace', 'export', folder.trace(bug), '--format', 'etcd-ndjson', '--out', lines);

@@ -33,8 +33,8 @@ function lives(traceFile: string, node: string): { kind: string; of: number; pid
   }
 }
 
-describe('commands in quick succession', () => {
-  it('start a dead node once, however many ask for it at the same time', async () => {
+describe('concurrent commands', () => {
+  it('start a killed node only once, even if several commands restart it at the same time', async () => {
     const run = await startCluster(3);
     try {
       await run.leader();
@@ -54,7 +54,7 @@ describe('commands in quick succession', () => {
     }
   });
 
-  it('leave no node behind when the run is stopped in the middle of a restart', async () => {
+  it('leave no node running when the run is stopped during a restart', async () => {
     const run = await startCluster(3);
     try {
       await run.leader();
@@ -76,7 +76,7 @@ describe('commands in quick succession', () => {
     }
   });
 
-  it('are refused by a node that is still starting, where they would stop it before it listens', async () => {
+  it('cannot pause a node that is still starting, because it would never start listening', async () => {
     const run = await startCluster(3);
     try {
       await run.leader();
@@ -94,8 +94,8 @@ describe('commands in quick succession', () => {
   });
 });
 
-describe('a recorder and a load process that fail again and again', () => {
-  it('are given up with a sentence instead of being started for ever', async () => {
+describe('a recorder and a load process that keep failing', () => {
+  it('are reported as failed instead of being restarted forever', async () => {
     let told: string | undefined;
     const run = await startCluster(1, 1, { recordingFailed: (error) => (told = error) });
     try {
@@ -105,7 +105,7 @@ describe('a recorder and a load process that fail again and again', () => {
       rmSync(path.join(run.folder, 'spool'), { recursive: true });
       process.kill(run.cluster.loadPid ?? 0, 'SIGKILL');
       while (told === undefined) await wait(20);
-      expect(told).toMatch(/recorder of .*run\.qlab ended 6 times in a row: .*spool/);
+      expect(told).toMatch(/recorder of .*run\.qlab exited 6 times in a row: .*spool/);
       for (;;) {
         const refusal = await run.cluster.call({ call: 'get', key: 'k' }, 'lab/1/1').then(
           () => '',
@@ -115,7 +115,9 @@ describe('a recorder and a load process that fail again and again', () => {
           await wait(20);
           continue;
         }
-        expect(refusal).toMatch(/^The load process ended 6 times in a row .*spool.*Stop this run/);
+        expect(refusal).toMatch(
+          /^The load process exited 6 times in a row .*spool.*Stop it and start a new one/,
+        );
         break;
       }
     } finally {
@@ -126,16 +128,16 @@ describe('a recorder and a load process that fail again and again', () => {
 });
 
 describe('a cluster that cannot start', () => {
-  it('leaves a file that is in its way alone, and nothing of its own behind', async () => {
+  it('does not overwrite an existing file, and leaves no files behind', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
     const { options } = readProfile('raft-paper');
     const header = createRunHeader({ title: 'test', profile: 'raft-paper', options, nodes: 3, seed: 1 });
     const notes = path.join(folder, 'notes.txt');
-    writeFileSync(notes, 'not a trace, and longer than nothing');
+    writeFileSync(notes, 'a non-empty file that is not a trace');
     try {
       const start = Cluster.start({ header, options, folder, traceFile: notes, operationTimeoutMs: 2_000 });
       await expect(start).rejects.toThrow(/notes\.txt/);
-      expect(readFileSync(notes, 'utf8')).toBe('not a trace, and longer than nothing');
+      expect(readFileSync(notes, 'utf8')).toBe('a non-empty file that is not a trace');
       expect(readdirSync(folder)).toEqual(['notes.txt']);
 
       const inNoFolder = {

@@ -61,7 +61,7 @@ let turn = 0;
 /** Picks the items in rotation, using a counter that all calls share. */
 function each<T>(some: readonly T[]): T {
   const one = some[turn++ % some.length];
-  if (one === undefined) throw new Error('there is nothing to choose from');
+  if (one === undefined) throw new Error('The list is empty');
   return one;
 }
 
@@ -146,7 +146,7 @@ async function writeToOneAlone({ run, leader: first, followers: rest }: Stage) {
     const followers = [first, ...rest].filter((node) => node !== leader);
     const { lastIndex } = await run.node(leader, (state) => state.commit === state.lastIndex);
     await Promise.all(followers.map((follower) => cluster.kill(follower)));
-    const lost = put(run, 'nobody else hears of it', 3);
+    const lost = put(run, 'never replicated', 3);
     const { role } = await run.node(
       leader,
       (state) =>
@@ -217,7 +217,7 @@ export async function promoteAll(run: TestCluster): Promise<void> {
       return now?.voters.length === 3 ? true : undefined;
     }, 300);
   }
-  throw new Error('not everybody could be made a voter again');
+  throw new Error('Cannot promote all nodes back to voters');
 }
 
 async function put(run: TestCluster, value: string, times: number): Promise<void> {
@@ -255,11 +255,11 @@ async function untilDead(run: TestCluster, victim: NodeId, act: () => void | Pro
     await act();
     if (await diesWithin(run, victim, 300)) return;
   }
-  throw new Error(`${victim} did not come to the point`);
+  throw new Error(`${victim} did not reach the failpoint`);
 }
 
 async function died(run: TestCluster, node: NodeId): Promise<void> {
-  if (!(await diesWithin(run, node, 30_000))) throw new Error(`${node} did not come to the point`);
+  if (!(await diesWithin(run, node, 30_000))) throw new Error(`${node} did not reach the failpoint`);
 }
 
 async function diesWithin(run: TestCluster, node: NodeId, ms: number): Promise<boolean> {

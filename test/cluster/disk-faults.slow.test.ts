@@ -121,7 +121,7 @@ const options = {
   snapshotKeepEntries: 0,
 };
 
-describe('A disk of a running cluster', () => {
+describe('Disk faults in a running cluster', () => {
   beforeAll(async () => {
     run = await startCluster(3, 11, {}, options);
     await agree(run);
@@ -131,7 +131,7 @@ describe('A disk of a running cluster', () => {
     run.remove();
   });
 
-  it('that is slow delays what its node acknowledges, and neither the others nor heartbeats', async () => {
+  it('a slow disk delays the acknowledgements of its node, but not other nodes or heartbeats', async () => {
     const node = await follower(run);
     const id = await run.cluster.inject({ type: 'slow-disk', node, write: { kind: 'fixed', ms: 2_000 } });
     const index = await run.write('while slow', 'v');
@@ -142,16 +142,16 @@ describe('A disk of a running cluster', () => {
     // The write took longer than an election timeout, and the node kept receiving messages from the leader.
     expect(heard).toBeGreaterThan(3);
     await run.cluster.endFault(id);
-    await put(run, 'when it is not');
+    await put(run, 'no longer slow');
     await run.node(node, ({ lastSyncNs }) => (lastSyncNs ?? 0) < 2e9);
     await agree(run);
   });
 
-  it('of which a sync fails ends its node, which does not try again, and is healed by a restart', async () => {
+  it('a failed fsync stops the node without a retry, and a restart heals it', async () => {
     const node = await follower(run);
     await run.cluster.inject({ type: 'failing-sync', node, nth: 2 });
     expect(await writeUntilDown(run, node)).toMatch(
-      /log\.db: a write failed \(EIO: the sync failed.*prove nothing\), so it is unknown what is durable/,
+      /log\.db: a write failed \(EIO: fsync failed.*prove nothing\), so it is unknown which data is durable/,
     );
     expect(faultsOn(run, node)).toEqual(['failing-sync']);
     await run.cluster.restart(node);
@@ -159,11 +159,11 @@ describe('A disk of a running cluster', () => {
     await agree(run);
   });
 
-  it('that is full ends the leader with a sentence; another takes over, and with room it comes back', async () => {
+  it('a full disk stops the leader with an error, another node takes over, and the node rejoins once it has space', async () => {
     const node = await run.leader();
     await run.cluster.inject({ type: 'full-disk', node, bytesLeft: 20_000 });
     expect(await writeUntilDown(run, node, 'v'.repeat(5_000))).toMatch(
-      /log\.db: a write failed \(database or disk is full\).*Free space on that disk/,
+      /log\.db: a write failed \(database or disk is full\).*Free up space on that disk/,
     );
     expect(await run.leader()).not.toBe(node);
     const { healed, refused } = await run.cluster.heal();
@@ -171,7 +171,7 @@ describe('A disk of a running cluster', () => {
     await agree(run);
   });
 
-  it.each(['follower', 'leader'] as const)('of a %s that loses power costs nothing', async (who) => {
+  it.each(['follower', 'leader'] as const)('a power loss on a %s loses no data', async (who) => {
     for (const kept of [0, 0.37, 1]) {
       const node = who === 'leader' ? await run.leader() : await follower(run);
       await run.cluster.inject({ type: 'power-loss', node, kept, nth: 3 });
@@ -185,7 +185,7 @@ describe('A disk of a running cluster', () => {
   it.each([
     [undefined, /log\.db-wal is damaged at .*frame \d+|log\.db-wal is damaged at its header/],
     ['snapshot', /snapshot-\d+\.bin is damaged at .*: .*\. The node was stopped/],
-  ] as const)('of which a bit rots (%s) is found out', async (file, sentence) => {
+  ] as const)('bit rot (%s) is detected', async (file, sentence) => {
     const node = await follower(run);
     const operator = new ClusterOperator(run.cluster, run.live);
     const cause = run.cluster.recordOperator({ kind: 'snapshot', node }, 'test');
@@ -196,21 +196,21 @@ describe('A disk of a running cluster', () => {
     await refusesAndIsReplaced(node, sentence);
   });
 
-  it('of which an older copy is put back is found out', async () => {
+  it('a rollback to an older copy is detected', async () => {
     const node = await follower(run);
     await expect(run.cluster.inject({ type: 'stale-disk', node })).rejects.toThrow(
-      /There is no copy of the disk of n\d: make one first/,
+      /There is no copy of the disk of n\d\. Make one first/,
     );
     await run.cluster.copyDisk(node);
     await agree(run);
     await run.cluster.inject({ type: 'stale-disk', node });
     await refusesAndIsReplaced(
       node,
-      /log\.db is damaged at its last rows: .*it is an older copy.*Replace the node/,
+      /log\.db is damaged at its last rows: it is a valid but older copy.*Replace the node/,
     );
   });
 
-  it('of which the copy of this very moment is put back is taken', async () => {
+  it('a restored copy that is up to date is accepted', async () => {
     const node = await follower(run);
     const { pid } = run.cluster.node(node);
     await run.cluster.pause(node);
@@ -222,13 +222,13 @@ describe('A disk of a running cluster', () => {
     await agree(run);
   });
 
-  it('that was wiped is found out', async () => {
+  it('a wiped disk is detected', async () => {
     const node = await follower(run);
     await run.cluster.inject({ type: 'wiped-disk', node });
-    await refusesAndIsReplaced(node, /log\.db is missing or empty, though n\d has run before/);
+    await refusesAndIsReplaced(node, /log\.db is missing or empty, although n\d has run before/);
   });
 
-  it('lost, through all this, no acknowledged write, and all logs are equal', async () => {
+  it('after all these faults, no acknowledged write is lost and all logs are equal', async () => {
     await run.stop();
     const { lost, acknowledgedWrites } = await audited(run);
     expect(acknowledgedWrites).toBeGreaterThan(30);
@@ -239,8 +239,8 @@ describe('A disk of a running cluster', () => {
   });
 });
 
-describe('Disks that lie, when the power goes', () => {
-  it('lose what was acknowledged, which the audit and the checks find', async () => {
+describe('Disks that ignore fsync', () => {
+  it('lose acknowledged writes in a power loss, which the audit and the checks detect', async () => {
     const lying = await startCluster(3, 12, {}, options);
     try {
       const { cluster } = lying;

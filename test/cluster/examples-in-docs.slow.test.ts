@@ -91,8 +91,8 @@ function query(folder: string, command: string): void {
   trace.close();
 }
 
-describe('the commands of the manual', () => {
-  it.each(pages)('run as they stand in $page', async ({ text, commands }) => {
+describe('the commands in the manual', () => {
+  it.each(pages)('run as written in $page', async ({ text, commands }) => {
     const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-docs-'));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     writeFiles(folder, text, commands);

@@ -45,8 +45,8 @@ async function* chunksOf(bytes: Buffer): AsyncGenerator<Uint8Array> {
   }
 }
 
-describe('a run of real processes', () => {
-  it('comes back from our own ndjson with the same states at a hundred moments', async () => {
+describe('a run on real processes', () => {
+  it('has the same state at 100 points in time after an NDJSON export and import', async () => {
     const [a, b] = [at('A.ndjson'), at('B.qlab')];
     expect(await lab('trace', 'export', run.traceFile, '--format', 'ndjson', '--out', a)).toMatchObject({
       code: 0,
@@ -67,7 +67,7 @@ describe('a run of real processes', () => {
     }
   });
 
-  it('can be exported while it runs: the import says that it was', async () => {
+  it('can be exported while it is live, and the imported trace records this', async () => {
     const imported = await lab('trace', 'import', live, '--out', at('live.qlab'), '--json');
     expect(JSON.parse(imported.stdout)).toMatchObject({ status: 'truncated', format: 'ndjson' });
     expect(reading(at('live.qlab'), (trace) => trace.query('info', {}).statusReason)).toBe(
@@ -75,7 +75,7 @@ describe('a run of real processes', () => {
     );
   });
 
-  it('is a whole trace when it is copied while it runs, and goes on', () => {
+  it('can be copied to a valid trace while it is live, and keeps running', () => {
     const [copy, whole] = [at('copy.qlab'), run.traceFile].map((file) =>
       reading(file, (trace) => trace.query('info', {})),
     );
@@ -90,13 +90,13 @@ describe('a run of real processes', () => {
     expect(statesOf(at('copy.qlab')).at(-1)?.operations.acknowledged).toBeGreaterThanOrEqual(40);
   });
 
-  it('is written to standard output alone when that is asked for', async () => {
+  it('can be exported to stdout, with no other output', async () => {
     const { code, stdout } = await lab('trace', 'export', run.traceFile, '--format', 'jepsen', '--out', '-');
     expect(code).toBe(0);
     expect(stdout.split('\n')[0]).toMatch(/^\{:type :invoke, :process 0, :f :read/);
   });
 
-  it('is not exported over a file that is there, nor in a format that there is not, nor from a file that is no trace', async () => {
+  it('rejects an existing output file, an unknown format and an input that is not a trace', async () => {
     const out = at('mine');
     writeFileSync(out, 'mine');
     const refusals = [
@@ -111,19 +111,19 @@ describe('a run of real processes', () => {
     expect(refusals.map(({ code, stdout }) => [code, stdout])).toEqual(refusals.map(() => [2, '']));
     const said = refusals.map(({ stderr }) => stderr);
     expect(said[0]).toContain('--force');
-    expect(said[1]).toContain('it must be one of qlab, ndjson');
+    expect(said[1]).toContain('must be one of qlab, ndjson');
     expect(said[2]).toContain('is not a trace');
-    expect(said[3]).toContain('it has run, coverage, event');
-    expect(said[4]).toContain('is not a trace, nor anything that could be imported');
-    expect(said[5]).toContain('There is no such file');
-    expect(said[6]).toContain('goes to a file');
+    expect(said[3]).toContain('Available tables: run, coverage, event');
+    expect(said[4]).toContain('is not a trace or a file in a supported format');
+    expect(said[5]).toContain('The file does not exist');
+    expect(said[6]).toContain('cannot be written to standard output');
     expect(readFileSync(out, 'utf8')).toBe('mine');
     expect(readdirSync(folder)).not.toContain('x');
   });
 });
 
-describe('an errand that ends early', () => {
-  it('leaves nothing behind when it is cancelled', async () => {
+describe('an export or import', () => {
+  it('leaves no files behind when it is cancelled', async () => {
     const place = at('cancelled');
     mkdirSync(place);
     const reaper = new Reaper();
@@ -136,62 +136,59 @@ describe('an errand that ends early', () => {
       () => undefined,
     );
     exporting.cancel();
-    await expect(exporting.outcome).rejects.toThrow(/cancelled; nothing was written/);
+    await expect(exporting.outcome).rejects.toThrow(/Cancelled\. Nothing was written/);
     const importing = startImport(
       { ...asked, file: at('A.ndjson'), format: 'auto', labVersion: '0', now: new Date().toISOString() },
       reaper,
       () => importing.cancel(),
     );
-    await expect(importing.outcome).rejects.toThrow(/cancelled; nothing was written/);
+    await expect(importing.outcome).rejects.toThrow(/Cancelled\. Nothing was written/);
     expect(readdirSync(place)).toEqual([]);
     reaper.close();
   });
 });
 
-describe('an import that takes more than it may', () => {
+describe('an import that exceeds its limit', () => {
   const lines = (): string => readFileSync(at('A.ndjson'), 'utf8');
   it.each([
     [
-      'memory in its heap',
+      'heap memory',
       () => lines().replace('\n', `\n{"list":[${'{},'.repeat(5_000_000)}{}]}\n`),
       { heapMibMax: 48 },
-      'took more memory than it may',
+      'exceeded its memory limit',
     ],
-    ['memory of the system', lines, { rssBytesMax: 40 * 2 ** 20 }, 'took more than 40 MiB of memory'],
-    ['time of the processor', lines, { cpuMsMax: 20 }, 'took more than 0.02 s of the processor'],
+    ['resident memory', lines, { rssBytesMax: 40 * 2 ** 20 }, 'used more than 40 MiB of memory'],
+    ['CPU time', lines, { cpuMsMax: 20 }, 'used more than 0.02 s of CPU time'],
     ['time', lines, { wallMsMax: 20 }, 'took longer than 0.02 s'],
-  ])(
-    '%s is ended with a sentence that says so, and nothing is left of it',
-    async (what, text, limits, how) => {
-      const place = at(`too-much-${what.replaceAll(' ', '-')}`);
-      mkdirSync(place);
-      const file = at('greedy.ndjson');
-      writeFileSync(file, text());
-      const reaper = new Reaper();
-      const importing = startImport(
-        {
-          ...{ file, name: 'greedy.ndjson', format: 'auto', out: path.join(place, 'out.qlab'), force: false },
-          ...{
-            freshId: '01890a5d-ac96-774b-bcce-b302099a8059',
-            labVersion: '0',
-            now: new Date().toISOString(),
-          },
+  ])('on %s is stopped with an explanation and leaves no files behind', async (what, text, limits, how) => {
+    const place = at(`too-much-${what.replaceAll(' ', '-')}`);
+    mkdirSync(place);
+    const file = at('greedy.ndjson');
+    writeFileSync(file, text());
+    const reaper = new Reaper();
+    const importing = startImport(
+      {
+        ...{ file, name: 'greedy.ndjson', format: 'auto', out: path.join(place, 'out.qlab'), force: false },
+        ...{
+          freshId: '01890a5d-ac96-774b-bcce-b302099a8059',
+          labVersion: '0',
+          now: new Date().toISOString(),
         },
-        reaper,
-        () => undefined,
-        { ...IMPORT_LIMITS, ...limits },
-      );
-      await expect(importing.outcome).rejects.toThrow(
-        `greedy.ndjson cannot be imported: its import ${how} and was ended; nothing was written.`,
-      );
-      expect(readdirSync(place)).toEqual([]);
-      reaper.close();
-    },
-  );
+      },
+      reaper,
+      () => undefined,
+      { ...IMPORT_LIMITS, ...limits },
+    );
+    await expect(importing.outcome).rejects.toThrow(
+      `greedy.ndjson cannot be imported: the import ${how} and was stopped. Nothing was written.`,
+    );
+    expect(readdirSync(place)).toEqual([]);
+    reaper.close();
+  });
 });
 
 describe('the lab', () => {
-  it('takes in what a window sends, and hands out what a browser fetches, once', async () => {
+  it('imports an upload, and serves an export for download only once', async () => {
     const home = at('home');
     process.env['QUORUM_LAB_HOME'] = home;
     const served = createLab({ kind: 'browser', log: () => undefined });
@@ -205,7 +202,7 @@ describe('the lab', () => {
       download?.done();
       expect(served.takeDownload(answer.download)).toBeUndefined();
       await expect(served.importTrace('diary.txt', chunksOf(Buffer.from('Dear diary')))).rejects.toThrow(
-        /^diary\.txt is not a trace, nor/,
+        /^diary\.txt is not a trace or a file/,
       );
       await expect(served.call('exportTrace', { ...asked, format: '../x' })).rejects.toThrow(
         /exportTrace \(format\)/,
@@ -217,7 +214,7 @@ describe('the lab', () => {
     expect(readdirSync(home).filter((name) => /^(import|export)-/.test(name))).toEqual([]);
   });
 
-  it('makes one run of logs that come together, and one each of other files', async () => {
+  it('merges server logs that are opened together into one run, and imports other files as separate runs', async () => {
     const home = at('logs-home');
     process.env['QUORUM_LAB_HOME'] = home;
     const served = createLab({ kind: 'browser', log: () => undefined });
@@ -258,7 +255,7 @@ describe('the lab', () => {
     expect(readdirSync(home).filter((name) => /(import|upload)-/.test(name))).toEqual([]);
   });
 
-  it('makes a run of a history that a window sends, and of a folder that was dropped on it', async () => {
+  it('imports an uploaded history and a dropped folder as runs', async () => {
     process.env['QUORUM_LAB_HOME'] = at('home-of-histories');
     const stored = path.join(at('store'), 'register', '20260402T083000.000Z');
     mkdirSync(stored, { recursive: true });
@@ -276,7 +273,7 @@ describe('the lab', () => {
           [dropped, 'register/20260402T083000.000Z/history.txt (imported)'],
         ]),
       );
-      await expect(served.openFile(at('home-of-histories'))).rejects.toThrow(/holds no history/);
+      await expect(served.openFile(at('home-of-histories'))).rejects.toThrow(/contains no history/);
     } finally {
       await served.close();
       delete process.env['QUORUM_LAB_HOME'];

@@ -23,7 +23,7 @@ async function json<T>(...args: string[]): Promise<{ code: number; said: T }> {
 }
 
 describe('an exercise on real processes', () => {
-  it('is solved by its solution, and its trace says so wherever it is taken', async () => {
+  it('is solved by its solution, and a copy of its trace gets the same grade', async () => {
     const trace = folder.trace('solved');
     const run = await json<AttemptGrade>('exercise', 'run', EXERCISE, '--trace', trace);
     expect(run).toMatchObject({ code: 0, said: { solved: true, played: 'solution' } });
@@ -48,7 +48,7 @@ describe('an exercise on real processes', () => {
 
   // The verification of each bundled exercise covers this in the simulation.
   itInCampaign(
-    'is not solved by doing nothing, and every objective says why',
+    'is not solved by doing nothing, and every objective gives a reason',
     async () => {
       const { code, said } = await json<AttemptGrade>(
         ...['exercise', 'run', EXERCISE, '--play', 'nothing', '--trace', folder.trace('nothing')],
@@ -61,7 +61,7 @@ describe('an exercise on real processes', () => {
   );
 });
 
-it('a folder of traces and results is one table, without a path', async () => {
+it('grades a folder of traces and results files into one table that contains no paths', async () => {
   const own = path.join(folder.path, 'handed-in');
   mkdirSync(own);
   const trace = folder.trace('handed-in/solved');
@@ -74,7 +74,7 @@ it('a folder of traces and results is one table, without a path', async () => {
   folder.write('handed-in/other.json', '{"format": "something"}');
   const table = path.join(folder.path, 'table.csv');
   const { stderr } = await lab('exercise', 'grade', own, '--csv', table);
-  expect(stderr).toMatch(/other\.json holds no results/);
+  expect(stderr).toMatch(/other\.json is not a results file/);
   const [head, row, end] = readFileSync(table, 'utf8').split('\r\n');
   expect(head).toMatch(/^seat,name,exercise,version,solved,/);
   // The trace takes precedence over the results file.
@@ -82,13 +82,13 @@ it('a folder of traces and results is one table, without a path', async () => {
   expect(end).toBe('');
 }, 60_000);
 
-it('a trace of anything else is no attempt, and an exercise that is not there is refused', async () => {
+it('rejects a trace that is not an exercise attempt, and an unknown exercise', async () => {
   const trace = folder.trace('other');
   expect((await lab('run', 'stale-read', '--engine', 'simulation', '--trace', trace)).code).toBe(0);
   const graded = await lab('exercise', 'grade', trace);
   expect(graded).toMatchObject({ code: 2, stdout: '' });
-  expect(graded.stderr).toContain('is no attempt at an exercise');
+  expect(graded.stderr).toContain('is not an exercise attempt');
   const unknown = await lab('exercise', 'run', 'no-such');
   expect(unknown.code).toBe(2);
-  expect(unknown.stderr).toMatch(/There is no exercise "no-such"; there are see-an-election/);
+  expect(unknown.stderr).toMatch(/Unknown exercise "no-such"\. Available exercises: see-an-election/);
 }, 60_000);

@@ -32,17 +32,17 @@ afterAll(() => {
   run.remove();
 });
 
-describe('A node that dies at a point of its work', () => {
+describe('A node that crashes at a failpoint', () => {
   // `test/unit/simulation/death-points.test.ts` covers every point with the same host loop.
   it.each(FAILPOINT_NAMES.filter((_, at) => at % sized(3, 1) === 0))(
-    'comes back from %s, and the cluster agrees',
+    'recovers from %s, and the cluster converges',
     async (point) => {
       for (let round = 0; round < rounds; round++) await dieAt(point);
     },
     rounds * ROUND_MS_MAX,
   );
 
-  it('leaves, after all these deaths, the same log everywhere and every acknowledged write in it', async () => {
+  it('has the same log as the other nodes after all crashes, with every acknowledged write', async () => {
     await run.stop();
     expect(deaths).toBeGreaterThan(0);
     const nodes = path.join(run.folder, 'nodes');

@@ -11,14 +11,14 @@ import { measureDelay, measureLoss, measureOneWay, measureRate } from '../../src
 /** Caps the tolerance, so that even on a noisy machine a missing or constant delay fails the test. */
 const ALLOWED_MS_MAX = 5;
 
-describe('what faults say of themselves is measured', () => {
+describe('the measured effect of faults', () => {
   let folder: string;
   beforeEach(() => {
     folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('20 ms ± 5 ms show between sending and delivery: mean within 1 ms, deviation within 20 %, in order', async () => {
+  it('a delay of 20 ms ± 5 ms keeps messages in order, with the mean within 1 ms and the deviation within 20%', async () => {
     const { messages, meanMs, deviationMs, inOrder, timersLate } = await measureDelay(folder);
     expect(messages).toBeGreaterThan(2_500);
     expect(inOrder).toBe(true);
@@ -28,14 +28,14 @@ describe('what faults say of themselves is measured', () => {
     expect(Math.abs(deviationMs - 5)).toBeLessThan(Math.min(1 + 3 * timersLate.deviationMs, ALLOWED_MS_MAX));
   });
 
-  it('10 % of loss lose 10 % ± 1 of more than 10,000 messages, each in the name of the fault', async () => {
+  it('a loss rate of 10% drops 9% to 11% of more than 10,000 messages, and attributes each drop to the fault', async () => {
     const { messages, share, otherwise } = await measureLoss(folder);
     expect(messages).toBeGreaterThan(10_000);
     expect(otherwise).toBe(0);
     expect(Math.abs(share - 0.1)).toBeLessThan(0.01);
   });
 
-  it('a one-way partition stops one direction and leaves the other as it is', async () => {
+  it('a one-way partition blocks one direction and does not affect the other', async () => {
     const { along, back } = await measureOneWay(folder);
     expect(along.messages).toBeGreaterThan(10);
     expect(along.delivered).toBe(0);
@@ -43,7 +43,7 @@ describe('what faults say of themselves is measured', () => {
     expect(back.delivered).toBe(back.messages);
   });
 
-  it('a rate limit lets through what it says, give or take 5 %', async () => {
+  it('a rate limit is accurate to within 5%', async () => {
     const { bytesPerSecond, measuredBytesPerSecond, seconds } = await measureRate(folder);
     expect(seconds).toBeGreaterThan(1);
     expect(Math.abs(measuredBytesPerSecond / bytesPerSecond - 1)).toBeLessThan(0.05);
