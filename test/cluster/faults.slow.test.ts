@@ -1,4 +1,4 @@
-/** What faults do to real processes. */
+/** Tests the effect of faults on real processes. */
 import Database from 'better-sqlite3';
 import { afterEach, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
@@ -38,14 +38,14 @@ function write({ cluster }: TestCluster, clients: number, valueBytes = 64): void
   cluster.setWorkload({ clients, keys: 20, valueBytes, readRatio: 0 });
 }
 
-/** Every rule holds, and what clients saw is linearizable. */
+/** Asserts that no rule is violated and that the client history is linearizable. */
 async function expectSound({ traceFile }: TestCluster): Promise<void> {
   const { rules, linearizability } = await checkTrace(traceFile);
   expect(rules.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
   expect(linearizability.verdict).toBe('linearizable');
 }
 
-/** What the trace says of links and processes. */
+/** Returns one field of every event of the given kind. */
 function reasonsOf({ traceFile }: TestCluster, kind: string, field: string): string[] {
   const database = new Database(traceFile, { readonly: true });
   try {
@@ -90,7 +90,7 @@ describe('faults of connections', () => {
     const test = await start({ preVote: false });
     const leader = await test.leader();
     const [deaf = '', other = ''] = NODES.filter((node) => node !== leader);
-    // Whoever leads by then.
+    // Include both links, because leadership may have changed by now.
     await inject(test, { type: 'half-open', links: [`${leader}>${deaf}`, `${other}>${deaf}`] });
     await test.node(deaf, ({ role }) => role === 'candidate');
     await test.cluster.heal(ask(test, { kind: 'heal' }));
@@ -142,7 +142,10 @@ describe('a state machine that is slow to apply', () => {
   });
 });
 
-/** Candidacies while all faults acted: before, and once everything was to be healed, anybody may stand. */
+/**
+ * Counts the elections that a node started while all faults were active. Any node may start one before that,
+ * or after healing begins.
+ */
 function candidaciesOf({ traceFile }: TestCluster, node: string): number {
   const database = new Database(traceFile, { readonly: true });
   try {
@@ -160,7 +163,7 @@ function candidaciesOf({ traceFile }: TestCluster, node: string): number {
 }
 
 describe('the book of faults', () => {
-  /** Resolves once nothing acts and the node is up in that incarnation. */
+  /** Resolves once no fault is active and the node is running in the given incarnation. */
   async function mended(test: TestCluster, node: string, incarnation: number): Promise<void> {
     const found = await test.live.until(({ state }) => {
       const found = state.nodes.find(({ id }) => id === node);
@@ -210,7 +213,7 @@ describe('the book of faults', () => {
       healed: [],
       refused: [{ node: hung, reason: expect.stringContaining('it hangs') as string }],
     });
-    // Nobody knows yet whether it goes by them, so both are on record as acting.
+    // The node has not confirmed either change yet, so both faults are still recorded as active.
     expect(test.live.latest?.state.faults.map(({ type }) => type)).toEqual(['clog', 'slow-apply']);
     process.kill(pid, 'SIGCONT');
     await mended(test, hung, 1);

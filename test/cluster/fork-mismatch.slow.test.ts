@@ -1,4 +1,4 @@
-/** A simulated trace that this version does not reproduce is forked on real processes. */
+/** A simulated trace that this version cannot reproduce is forked on real processes instead. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,7 +32,10 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Records two seconds of one node. The trace claims to come from a scenario of `claimedMs`, and from another seed. */
+/**
+ * Records one node for two seconds, but labels the trace with a different seed and a scenario that lasts
+ * `claimedMs`.
+ */
 async function recordScenario(claimedMs: number): Promise<void> {
   const text = (ms: number): string => idleScenario('Idle', { clients: 1, perSecond: 50 }, ms);
   const { options } = readProfile('raft-paper');

@@ -1,4 +1,7 @@
-/** A cluster that is started where another one was, with its logs, terms, snapshots and dead nodes. */
+/**
+ * Tests forks of a real cluster, which start with the logs, terms, snapshots and killed nodes of the original
+ * run.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -13,14 +16,14 @@ import { fork, momentAt, reading, reaper } from './a-fork.ts';
 const workload = { clients: 4, perSecond: 100, keys: 20, valueBytes: 32, readRatio: 0 };
 let folder: string;
 let traceFile: string;
-/** Followers are paused, one node is dead, and the leader has entries that nobody else has. */
+/** The followers are paused, one node is down, and the leader has unreplicated entries. */
 let alone: ClusterState;
-/** The others go on in a later term; the first leader is dead, with entries of its own. */
+/** The first leader is down with unreplicated entries, and the other nodes continue in a later term. */
 let later: ClusterState;
 
 /**
- * Pauses everybody but the leader, and resolves once that has entries that nobody else has. It may have been replaced just before: then the
- * next one is taken.
+ * Pauses all followers and resolves once the leader has unreplicated entries. If the leader was deposed just
+ * before, retries with the next one.
  */
 async function leaveLeaderAlone(
   { cluster, live, leader }: TestCluster,
@@ -54,7 +57,7 @@ beforeAll(async () => {
   cluster.recordOperator({ kind: 'workload', ...workload }, 'test');
   cluster.setWorkload(workload);
   await run.acknowledged(40);
-  // Two, because one of them may be the leader that dies.
+  // Take snapshots on two followers, because one of them may become the leader that is killed.
   for (const id of followers.slice(0, 2)) {
     await run.node(id, ({ applied }) => applied > 0);
     cluster.operate(id, { kind: 'snapshot' }, cluster.recordOperator({ kind: 'snapshot', node: id }, 'test'));
@@ -113,7 +116,7 @@ describe('a run that is forked from a run of processes', () => {
       const down = later.nodes.filter(({ status }) => status === 'killed').map(({ id }) => id);
       expect(down).toHaveLength(2);
       for (const id of down) expect(cluster.node(id).alive).toBe(false);
-      // A dead node that is started finds its own entries, of the earlier term, and gives them up.
+      // A restarted node finds its uncommitted entries from the earlier term and discards them.
       for (const id of down) await cluster.restart(id);
       const cause = cluster.recordOperator({ kind: 'get', key: 'lamp' }, 'test');
       expect(await cluster.call({ call: 'get', key: 'lamp' }, cause)).toMatchObject({
@@ -137,7 +140,7 @@ describe('a run that is forked from a run of processes', () => {
     expect(audit.lost).toEqual([]);
     const { rules, linearizability } = await checkTrace(forked.traceFile);
     expect(rules.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
-    // The first read gave what the first run had written.
+    // The first read returned the value that the original run wrote.
     expect(linearizability.verdict).toBe('linearizable');
     expect(audit.disks.map(({ stateFlaw }) => stateFlaw)).toEqual(disks.map(() => null));
   }, 90_000);
@@ -172,7 +175,7 @@ describe('a run that is forked from a run of processes', () => {
     }
     const again = await fork(await momentAt(forked.traceFile, againNs), path.join(folder, 'again'));
     try {
-      // It never came up in the run between.
+      // The node never started in the first fork.
       expect(again.cluster.node(dead?.id ?? '').alive).toBe(false);
       await again.cluster.restart(dead?.id ?? '');
       const state = await again.node(dead?.id ?? '', ({ status }) => status === 'running');

@@ -1,4 +1,4 @@
-/** A run whose disk takes no more: that of the trace and the spools, for every process of it. */
+/** Tests a run in which the disk with the trace and the spools fills up for all processes. */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +6,10 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { cli, lab, root, type Ran } from './the-lab.ts';
 
-/** In blocks of 512 bytes; a trace needs more within seconds, the spools and disks of its nodes do not. */
+/**
+ * The file size limit, in 512-byte blocks. The trace exceeds it within seconds, but the spools and the nodes'
+ * databases do not.
+ */
 const FILE_BLOCKS_MAX = 1_200;
 
 let folder: string;
@@ -19,7 +22,10 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** No file of any of its processes may become larger: the system refuses the write, as it does on a disk that is full. */
+/**
+ * Runs the CLI with a file size limit. The operating system rejects writes beyond the limit, as it does on a
+ * full disk.
+ */
 function labOnFullDisk(...args: string[]): Promise<Ran> {
   const script = `ulimit -f ${FILE_BLOCKS_MAX}; exec "$0" "$@"`;
   return new Promise((resolve) => {
@@ -52,7 +58,7 @@ describe('lab run on a disk that is full', () => {
     expect(info).toMatchObject({ status: 'truncated', gaps: 0 });
     expect(info.statusReason).toMatch(why);
     expect(readdirSync(path.join(folder, 'home/recordings'))).toEqual([]);
-    // The end of the run was recorded last, by the lab itself.
+    // The last event is the end of the run, which the lab records itself.
     const { stdout } = await lab('trace', 'events', file, '--kind', 'run-stopped');
     expect(stdout).toMatch(/lab\/1\/\d+ +the run stops/);
     expect(existsSync(`${file}-wal`)).toBe(false);

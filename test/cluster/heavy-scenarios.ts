@@ -1,2 +1,5 @@
-/** Scenarios with up to nine nodes that die and come back all the time: beside others they wait for processors, and run out of time. */
+/**
+ * Scenarios with up to nine nodes that crash and restart constantly. They time out if they share the CPU with
+ * other scenarios.
+ */
 export const HEAVY = ['membership-crashes'];

@@ -1,4 +1,4 @@
-/** `lab run` that is ended before its scenario is done: it never says that all is well. */
+/** Checks that `quorum-lab run` never reports success when it is stopped before the scenario has finished. */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,7 +24,10 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** @param until what it says before Ctrl-C */
+/**
+ * Runs a scenario through the CLI.
+ * @param until Sends SIGINT once stderr matches this pattern.
+ */
 function lab(
   args: readonly string[],
   until?: RegExp,

@@ -1,4 +1,7 @@
-/** Commands that are killed at one moment or another, and the lab that starts next: nothing of a person is lost, and nothing else is left. */
+/**
+ * Kills commands at various stages, and checks that the next command removes all temporary files and loses no
+ * user data.
+ */
 import { spawn } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -67,7 +70,7 @@ it.each([
   killed.kill('SIGKILL');
   await ended;
 
-  // Its children may still be ending.
+  // Retry, because the children of the killed process may still be exiting.
   await vi.waitFor(
     async () => {
       await lab('trace', 'events', text);

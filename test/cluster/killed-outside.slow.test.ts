@@ -1,4 +1,4 @@
-/** A node that somebody ends who is not the lab, in the middle of a scenario. */
+/** Tests a node that is killed from outside the lab during a scenario. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

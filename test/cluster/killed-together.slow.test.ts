@@ -9,10 +9,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createLab, type Lab } from '../../src-main/lab/lab.ts';
 import type { TraceInfo } from '../../src-main/trace/model/queries.ts';
 
-/** `npm run campaign` asks for a hundred. */
+/** `npm run campaign` sets this to 100. */
 const ROUNDS = Number(process.env['QUORUM_LAB_ROUNDS'] ?? 1);
 const ROUND_MS_MAX = 60_000;
-/** The kill comes at a random moment within this time of a busy run. */
+/** The kill happens at a random time within this interval, while the run is under load. */
 const MOMENT_MS_MAX = 1_500;
 
 let home: string;
@@ -85,7 +85,10 @@ function firstLine(stream: NodeJS.ReadableStream): Promise<Doomed> {
   });
 }
 
-/** Id -> payload of every event in whole frames, read without the recorder's code. */
+/**
+ * Returns the payloads of all events in complete frames, by event id. Deliberately does not use the
+ * recorder's code.
+ */
 function readSpools(folder: string): Map<string, unknown> {
   const events = new Map<string, unknown>();
   for (const name of readdirSync(folder)) {
@@ -122,7 +125,7 @@ function missingIn(traceFile: string, spooled: ReadonlyMap<string, unknown>): st
   }
 }
 
-/** A zombie has ended: it only waits for whoever inherited it to take note. */
+/** A zombie counts as dead: it has exited and is only waiting to be reaped. */
 function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);

@@ -6,11 +6,11 @@ import Database from 'better-sqlite3';
 import { describe, expect, it } from 'vitest';
 import { startCluster } from './a-cluster.ts';
 
-/** `npm run campaign` asks for more rounds than fit into a test run. */
+/** `npm run campaign` sets more rounds than a normal test run has time for. */
 const rounds = (few: number) => Number(process.env['QUORUM_LAB_ROUNDS'] ?? few);
 const ROUND_MS_MAX = 30_000;
 
-/** A zombie has ended: it only waits for whoever inherited it to take note. */
+/** A zombie counts as dead: it has exited and is only waiting to be reaped. */
 function isAlive(pid: number): boolean {
   if (process.platform === 'linux') {
     try {
@@ -28,7 +28,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-/** For the message of a failure: what each process still does. */
+/** Describes the state of a process, for failure messages. */
 function described(pid: number): string {
   try {
     return readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(0, 4).join(' ');
@@ -80,7 +80,7 @@ describe('a busy node that is killed', () => {
         run.cluster.setWorkload({ clients: 8, keys: 50, valueBytes: 64, readRatio: 0 });
         for (let round = 0; round < 2 * rounds(3); round++) {
           await run.acknowledged((run.live.latest?.state.operations.acknowledged ?? 0) + 30);
-          // Leaders send the most, but followers' replies must be recorded too.
+          // Leaders send the most messages, but the replies of followers must be recorded too.
           const victim = round % 3 === 2 ? `n${1 + (round % 3)}` : await run.leader();
           if (!run.cluster.node(victim).alive) continue;
           await run.cluster.kill(victim);
@@ -127,7 +127,7 @@ describe('a recorder that is killed', () => {
   );
 });
 
-/** Messages that somebody received and nobody recorded sending. */
+/** Returns the ids of received messages that have no `send` event. */
 function unsentDeliveries(traceFile: string): string[] {
   const trace = new Database(traceFile, { readonly: true });
   try {
@@ -144,7 +144,7 @@ function unsentDeliveries(traceFile: string): string[] {
   }
 }
 
-/** Sources whose events are not numbered 1, 2, 3, … */
+/** Returns the sources whose events are not numbered consecutively from 1. */
 function unnumbered(traceFile: string): string[] {
   const trace = new Database(traceFile, { readonly: true });
   try {

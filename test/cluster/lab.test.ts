@@ -55,7 +55,7 @@ async function recordedTrace(): Promise<Buffer> {
   }
 }
 
-/** The trace with another run id. */
+/** Returns a copy of the trace with a different run id. */
 function renamed(trace: Buffer, runId: string): Buffer {
   const file = path.join(home, 'renamed.qlab');
   writeFileSync(file, trace);
@@ -67,7 +67,7 @@ function renamed(trace: Buffer, runId: string): Buffer {
   return bytes;
 }
 
-/** As a window sends a file: piece by piece. */
+/** Yields a file in chunks, as the window uploads it. */
 async function* sent(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += 65_536) {
     await Promise.resolve();
@@ -188,7 +188,7 @@ describe('two labs on one data root', () => {
         status: 'recording',
       });
       expect(readdirSync(path.join(home, 'runs', runId))).toContain('spool');
-      // A lab has one live run; that of another lab is none of its own.
+      // Each lab can have one live run, and the other lab's run does not count.
       const own = (await lab.call('startRun', { nodes: 1, profile: 'raft-paper' })) as { runId: string };
       await lab.call('stopRun', { runId: own.runId });
       expect(await other.call('stopRun', { runId })).toMatchObject({ status: 'complete' });

@@ -8,7 +8,10 @@ import { complaints, paced } from './a-scenario.ts';
 import { recompute, type Recomputed } from './recompute.ts';
 import { cli, lab, root, type Ran } from './the-lab.ts';
 
-/** The shipped scenario, with time for more than one election: how soon there is a leader on a busy machine is no matter of the product. */
+/**
+ * Writes a copy of the bundled scenario that allows time for several elections, because election time on a
+ * busy machine says nothing about the product.
+ */
 function patient(folder: string): string {
   const file = path.join(folder, 'leader-crash.yaml');
   const shipped = readFileSync(path.join(root, 'resources/scenarios/leader-crash.yaml'), 'utf8');
@@ -62,7 +65,7 @@ describe('the leader-crash scenario on real processes', () => {
       const counted = independent.elections[at];
       expect(election.detectionMs).toBeCloseTo(counted?.detectionMs ?? Number.NaN, 3);
       expect(election.campaignMs).toBeCloseTo(counted?.campaignMs ?? Number.NaN, 3);
-      // Who is replaced before it has committed anything has no first commit.
+      // A leader that is deposed before it commits anything has no first commit.
       if (counted?.firstCommitMs === null) expect(election.firstCommitMs).toBeNull();
       else expect(election.firstCommitMs).toBeCloseTo(counted?.firstCommitMs ?? Number.NaN, 3);
     }
@@ -77,7 +80,7 @@ describe('the leader-crash scenario on real processes', () => {
   });
 
   it('ran every node in a process of its own', () => {
-    expect(independent.pids.length).toBe(6); // five, and the killed one a second time
+    expect(independent.pids.length).toBe(6); // Five nodes, plus the restart of the killed one.
     expect(new Set(independent.pids).size).toBe(6);
     expect(independent.pids).not.toContain(process.pid);
   });

@@ -1,4 +1,4 @@
-/** Real runs whose rules are checked while they go on, with a bug that breaks them. */
+/** Tests live checking of real runs, using a planted bug to violate a rule. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -66,7 +66,7 @@ describe('a run with a bug', () => {
     expect(frozen?.frozenAt).toEqual(found[0]);
     expect(findingsIn(running.traceFile).map(({ rule }) => rule)).toContain('lease-and-read-index');
 
-    // Who freezes it in vain has not taken its place.
+    // A rejected attempt to enter step mode must not replace the finding as the reason for the freeze.
     const inVain = cluster.recordOperator({ kind: 'stepping', on: true }, 'test');
     await expect(cluster.setStepping(true, inVain)).rejects.toThrow(/step by step already/);
     await running.recorded();
@@ -113,7 +113,7 @@ steps:
     expect(result.trace).toMatchObject({ complete: true, gaps: 0 });
     expect(result.rules.find(({ id }) => id === 'lease-and-read-index')?.verdict).toBe('violated');
     expect(findingsIn(traceFile)).toEqual(result.findings);
-    // Who looks again finds the same, and does not write it twice.
+    // A second check finds the same violations and does not store duplicates.
     expect((await lab('check', traceFile, '--write')).code).toBe(1);
     expect(findingsIn(traceFile)).toEqual(result.findings);
   });

@@ -102,7 +102,7 @@ describe('the membership scenario on real processes, with every option on and un
     );
     expect(handedTo.length).toBeGreaterThan(0);
     for (const node of handedTo) expect(leaders).toContain(node);
-    // Or it was elected when n2 had gone, and led already when it was asked for.
+    // n6 may also have been elected after n2 left, and so have been the leader before the transfer.
     expect(leaders.at(-1)).toBe('n6');
   });
 
@@ -112,7 +112,8 @@ describe('the membership scenario on real processes, with every option on and un
         1,
       ]);
     }
-    // Without a lease, as between two leaders, a read takes a round of its own.
+    // Other modes can appear too: without a lease, such as during a leader change, a read needs its own
+    // heartbeat round.
     expect(ask("SELECT DISTINCT json_extract(body, '$.mode') FROM event WHERE kind = 'reads'")).toContain(
       'lease',
     );
@@ -153,7 +154,7 @@ expect:
       );
       const ran = await lab('run', file, '--trace', path.join(folder, 'run.qlab'), '--json');
       const step = 'Step 3 (add: [{ node: n4, as: learner }, { node: n5, as: voter }], remove: n3)';
-      // Where n3 led, it does not know that it is alone.
+      // If n3 was the leader, it does not know that the other nodes are down.
       const why =
         /failed: Not done within 1 s: (no leader is known|the change that n3 made is not committed)\.$/;
       const { ok, failure: told, expectations, trace } = JSON.parse(ran.stdout) as ScenarioResult;

@@ -35,7 +35,7 @@ export const calmOptions: RaftOptions = {
   maxEntriesPerMessage: 1024,
 };
 
-/** An event as a test reads it back from a spool. */
+/** An event read from a spool by a test. */
 export type SpooledPayload = EventPayload & {
   readonly seq: number;
   readonly step: number;
@@ -85,7 +85,7 @@ export class NodeCluster {
     return path.join(this.folder, id);
   }
 
-  /** What a client of the test's own proves itself with. */
+  /** Returns the identity with which a test's own client authenticates. */
   client(incarnation: number): LocalIdentity {
     return { runId: 'test-run', secret: this.#secret, id: 'load', incarnation };
   }
@@ -98,7 +98,7 @@ export class NodeCluster {
     return this.#running.get(id)?.child.pid;
   }
 
-  /** Forks a node without waiting. `failure` resolves with its sentence if it fails. */
+  /** Forks a node without waiting for it. If the node fails, `failure` resolves with its error message. */
   launch(
     id: string,
     changes: Partial<NodeStartMessage> = {},
@@ -172,7 +172,7 @@ export class NodeCluster {
     this.#load?.send(message);
   }
 
-  /** The load process ends what is under way and leaves. */
+  /** Stops the load process, which ends its operations in flight and exits. */
   async stopLoad(): Promise<void> {
     if (this.#load === undefined) return;
     const ended = once(this.#load, 'exit');
@@ -194,7 +194,7 @@ export class NodeCluster {
     return result;
   }
 
-  /** Cuts the channel to a node, as the death of its parent would. */
+  /** Closes the IPC channel to a node, as if its parent had died. */
   disconnect(id: string): void {
     this.#running.get(id)?.child.disconnect();
   }
@@ -217,7 +217,7 @@ export class NodeCluster {
     await this.#endNode(id, (child) => child.send({ kind: 'stop' } satisfies MessageToNode));
   }
 
-  /** Kills whatever runs and removes the folder. */
+  /** Kills all processes and removes the folder. */
   async dispose(): Promise<void> {
     for (const id of [...this.#running.keys()]) await this.kill(id);
     if (this.#load !== undefined) {
@@ -230,7 +230,7 @@ export class NodeCluster {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  /** Everything that a source has recorded, over all its incarnations. */
+  /** Returns all events that a source has recorded, across its incarnations. */
   events(source: string): SpooledPayload[] {
     const files = readdirSync(this.spoolFolder).filter((file) => file.startsWith(`${source}-`));
     const inOrder = files.sort((left, right) => incarnationOf(left) - incarnationOf(right));
@@ -243,7 +243,7 @@ export class NodeCluster {
     return found;
   }
 
-  /** The node that recorded leadership of the highest term, among those that run. */
+  /** Returns the running node that was elected in the highest term. */
   leader(): string | undefined {
     let best: { id: string; term: number } | undefined;
     for (const id of this.#running.keys()) {
@@ -255,12 +255,12 @@ export class NodeCluster {
     return best?.id;
   }
 
-  /** Whether the node was elected at some time. */
+  /** Returns true if the node has ever been the leader. */
   hasLed(id: string | null): boolean {
     return id !== null && this.events(id).some((event) => event.kind === 'role' && event.to === 'leader');
   }
 
-  /** A node's log as its database holds it: `[index, JSON]`. */
+  /** Reads a node's log from its database, as `[index, JSON]` pairs. */
   logOf(id: string): [number, string][] {
     const database = openDatabase(path.join(this.folderOf(id), 'log.db'), { readonly: true });
     try {
@@ -293,7 +293,7 @@ function storageOf(id: string): string {
   return `disk-of-${id}`;
 }
 
-/** Waits for a condition, looking again every few milliseconds. */
+/** Polls a condition every few milliseconds and resolves with its result. */
 export async function until<T>(
   what: string,
   look: () => T | undefined | false | Promise<T | undefined | false>,
@@ -318,7 +318,7 @@ function incarnationOf(file: string): number {
   return Number(/-(\d+)\.spool$/.exec(file)?.[1]);
 }
 
-/** A spool that is read on from where it was read to: tests look again and again. */
+/** Reads a spool incrementally and caches its events, because tests poll it repeatedly. */
 class SpoolSoFar {
   readonly #reader: SpoolReader;
   readonly #events: SpooledPayload[] = [];
