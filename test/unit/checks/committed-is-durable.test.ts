@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
 import { History } from './history.ts';
 
-/** n1 leads n2 and n3, and has an entry on its own disk. */
+/** Returns a run in which n1 leads n2 and n3 and has one entry, synced only to its own disk. */
 function entryAtTheLeader(): History {
   return new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').create('n1', 'no-op').sync('n1');
 }
@@ -92,7 +92,7 @@ describe('Committed is durable', () => {
     expect(finding.text).toBe(
       'n1, the leader of term 1, committed entry 1 of term 1, which 1 of the 3 voters had synced, and 2 make a quorum (Raft §5.3).',
     );
-    // The last word of each voter that lacks it, and the commit.
+    // The evidence is the last disk event of each voter that lacks the entry, and the commit.
     expect(finding.events).toEqual(['n2/1/3', 'n3/1/1', 'n1/1/8']);
   });
 

@@ -9,7 +9,7 @@ const joint = (outgoing: string[], voters: string[]): Configuration => ({
   outgoing,
 });
 
-/** n1 leads n2 and n3 and has committed an entry of its term. */
+/** Returns a run in which n1 leads n2 and n3 and has committed an entry in its term. */
 function leader(): History {
   return new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { History } from './history.ts';
 
-/** An operation that came twice. */
+/** Returns a run whose log contains the same operation twice. */
 function retried(): History {
   const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2');
   return run.create('n1', 'c1/1 put x a', 'c1/1 put x a').sync('n1').copy('n1', 'n2').sync('n2');

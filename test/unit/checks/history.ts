@@ -1,4 +1,7 @@
-/** Writes down a run by hand, as its nodes and clients would record it, and lets the checks judge it. */
+/**
+ * Builds the events of a Raft run step by step, as its nodes and clients would record them, and runs the
+ * checks on them.
+ */
 import { chainHash } from '../../../src-main/consensus/chain-hash.ts';
 import { createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
 import type { Configuration } from '../../../src-main/consensus/replica.ts';
@@ -36,10 +39,10 @@ interface Node extends Disk {
   configuration: Configuration;
 }
 
-/** Entries are written `c1/1 put x a` (an operation and its command), `no-op`, or given as a configuration. */
+/** An entry to append: `c1/1 put x a` (an operation id and its command), `no-op`, or a configuration. */
 export type Written = string | Configuration;
 
-/** Every event comes a millisecond after the one before, unless several are said to share one. */
+/** A scripted run. Events are 1 ms apart, except inside `atOnce`. */
 export class History {
   readonly events: TraceEvent[] = [];
   phase: StablePhase | undefined;
@@ -49,7 +52,7 @@ export class History {
   readonly #seqs = new Map<string, number>();
   #persists = 0;
 
-  /** A cluster of these voters, all of them up. */
+  /** Starts a cluster with these voters. */
   constructor(...voters: string[]) {
     this.record('lab', { kind: 'run-started', nodes: voters });
     const storage = Object.fromEntries(voters.map((id) => [id, `${id}-disk`]));
@@ -60,7 +63,7 @@ export class History {
     return this.#nowMs * MS;
   }
 
-  /** What is recorded within happens at one moment. */
+  /** Gives all events that the callback records the same timestamp. */
   atOnce(happen: () => void): this {
     this.#nowMs++;
     this.#still = true;
@@ -85,7 +88,7 @@ export class History {
     return eventId(event);
   }
 
-  /** Events that `source` numbered and nobody has. */
+  /** Records a gap of `count` events from `source`. */
   lose(source: string, count = 1): this {
     const incarnation = this.#nodes.get(source)?.incarnation ?? 1;
     const key = `${source} ${incarnation}`;
@@ -110,7 +113,7 @@ export class History {
     return this.restart(id);
   }
 
-  /** Comes up with what its disk holds. */
+  /** Restarts a node from its disk. */
   restart(id: string): this {
     const node = this.#node(id);
     Object.assign(node, copyOf(node.disk));
@@ -135,7 +138,7 @@ export class History {
     return this;
   }
 
-  /** Comes up with an empty disk, under another name of the disk unless told otherwise. */
+  /** Restarts a node with an empty disk, which by default has a new storage id. */
   wipe(id: string, storageId = `${id}-disk-2`): this {
     const node = this.#node(id);
     node.disk = emptyDisk();
@@ -144,13 +147,13 @@ export class History {
     return this.restart(id);
   }
 
-  /** Comes up without what it had applied: the machine's state was not on its disk yet. */
+  /** Resets a node's applied index, as if its state machine had not been saved to disk. */
   forgetApplied(id: string): this {
     this.#node(id).applied = 0;
     return this;
   }
 
-  /** Votes and has the vote on its disk. */
+  /** Casts a vote and syncs it to disk. */
   vote(id: string, term: number, candidate: string): this {
     const node = this.#node(id);
     node.term = term;
@@ -158,21 +161,21 @@ export class History {
     return this.sync(id);
   }
 
-  /** Sends its vote, whatever is on its disk. */
+  /** Sends a granted vote, regardless of what is on disk. */
   grant(id: string, term: number, candidate: string): this {
     const body = { granted: true };
     this.record(id, { kind: 'send', to: candidate, type: 'RequestVoteReply', term, bytes: 1, body });
     return this;
   }
 
-  /** Stands for election and wins it by the votes of these. */
+  /** Runs an election that `id` wins with the votes of `voters`. */
   elect(id: string, term: number, ...voters: string[]): this {
     this.vote(id, term, id);
     for (const voter of voters) this.vote(voter, term, id).grant(voter, term, id);
     return this.lead(id, term);
   }
 
-  /** Becomes leader, whoever voted for it. */
+  /** Makes a node the leader without recording any votes. */
   lead(id: string, term: number): this {
     this.#node(id).term = term;
     this.record(id, { kind: 'role', from: 'candidate', to: 'leader', term, reason: '' });
@@ -185,7 +188,7 @@ export class History {
     return this;
   }
 
-  /** As the leader that it is, creates entries. A configuration is adopted at once. */
+  /** Appends new entries on a leader. A configuration is adopted immediately. */
   create(id: string, ...written: Written[]): this {
     const node = this.#node(id);
     const first = node.entries.length + 1;
@@ -207,7 +210,10 @@ export class History {
     return this;
   }
 
-  /** Takes over the log of `from`, up to an entry: what conflicts is removed, what is new appended a term at a time. */
+  /**
+   * Replicates the log of `from` up to `upTo`: truncates conflicting entries, then appends the new ones one
+   * term at a time.
+   */
   copy(from: string, to: string, upTo = this.#node(from).entries.length): this {
     const wanted = this.#node(from).entries.slice(0, upTo);
     const node = this.#node(to);
@@ -231,13 +237,13 @@ export class History {
     return this;
   }
 
-  /** Loses the end of its log without a word. */
+  /** Removes the end of a node's log without recording an event. */
   drop(id: string, first: number): this {
     this.#node(id).entries.length = first - 1;
     return this;
   }
 
-  /** What these have in memory goes to their disks. */
+  /** Syncs the in-memory state of these nodes to disk. */
   sync(...ids: string[]): this {
     for (const id of ids) {
       const node = this.#node(id);
@@ -267,20 +273,23 @@ export class History {
     return this;
   }
 
-  /** Commits and applies at each of these. */
+  /** Commits and applies the entries up to `to` on each of these nodes. */
   decide(to: number, ...ids: string[]): this {
     for (const id of ids) this.commit(id, to).apply(id, to);
     return this;
   }
 
-  /** The leader creates entries, everybody has them on the disk, and the leader commits and applies them. */
+  /**
+   * Appends entries on the leader, syncs them there and on `followers`, then commits and applies them on the
+   * leader.
+   */
   write(leader: string, followers: readonly string[], ...written: Written[]): this {
     this.create(leader, ...written).sync(leader);
     for (const follower of followers) this.copy(leader, follower).sync(follower);
     return this.decide(this.#node(leader).entries.length, leader);
   }
 
-  /** Saves a snapshot and lets go of everything before it. */
+  /** Saves a snapshot at `to` and compacts the log up to it. */
   compact(id: string, to: number): this {
     const node = this.#node(id);
     const { term, hash } = node.entries[to - 1]!;
@@ -290,7 +299,7 @@ export class History {
     return this;
   }
 
-  /** Installs a snapshot of `from`, which the log of `to` gives way to. */
+  /** Replaces the log of `to` with a snapshot from `from`. */
   install(from: string, to: string, index: number): this {
     const node = this.#node(to);
     const { term, hash } = this.#node(from).entries[index - 1]!;
@@ -312,7 +321,7 @@ export class History {
     return this;
   }
 
-  /** The client is told, by `node`. */
+  /** Records that the client received the result of an operation. */
   complete(
     operation: string,
     index: number,
@@ -327,7 +336,7 @@ export class History {
     return this;
   }
 
-  /** Feeds everything to the checks, in the order of a trace. */
+  /** Runs the checks on all events, in trace order. */
   judge(clientSessions = true): Judgement {
     const checks = createChecks({ facts: { clientSessions } });
     if (this.phase !== undefined) checks.stablePhase(this.phase);
@@ -363,7 +372,7 @@ export class Judgement {
     this.#checks = checks;
   }
 
-  /** The rules that were broken, in the order of the book. */
+  /** The violated rules, in rule book order. */
   get broken(): RuleId[] {
     return this.#checks.reports.filter(({ verdict }) => verdict === 'violated').map(({ rule }) => rule);
   }
@@ -394,7 +403,7 @@ export class Judgement {
     return this.#checks.findings.filter((finding) => finding.rule === rule);
   }
 
-  /** The only finding of the rule. */
+  /** Returns the rule's finding, and throws unless there is exactly one. */
   finding(rule: RuleId): Finding {
     const [finding, ...more] = this.findings(rule);
     if (finding === undefined || more.length > 0)

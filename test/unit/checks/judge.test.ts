@@ -6,7 +6,7 @@ import type { Operation } from '../../../src-main/checks/model/linearizability/o
 
 const queue = findModel('queue') as Model;
 
-/** Whatever stands in the queue first, in any of more orders than can be tried, it is not what was taken. */
+/** A history with too many orders to search. None is valid, because the dequeued value was never enqueued. */
 const intractable: readonly Operation[] = Array.from({ length: 31 }, (_, at) => ({
   id: `o${at}`,
   process: String(at),

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { History } from './history.ts';
 
-/** x holds a from entry 1 on and b from entry 2 on; c1 has been told of both. */
+/**
+ * Returns a run in which entry 1 sets x to a and entry 2 sets it to b. Both writes are acknowledged to c1.
+ */
 function written(): History {
   const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').invoke('c1/1', 'put');
   run.write('n1', ['n2'], 'c1/1 put x a').complete('c1/1', 1).invoke('c1/2', 'put');

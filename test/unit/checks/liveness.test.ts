@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { createChecks } from '../../../src-main/checks/model/checks.ts';
 import { History, MS } from './history.ts';
 
-/** n1 leads, an entry is committed, and then the phase begins, in which n1 and n2 are healthy. */
+/**
+ * Returns a run in which n1 has committed two entries, followed by a stable phase in which n1 and n2 are
+ * healthy.
+ */
 function stable(leaderMustStay = true): History {
   const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
   run.create('n1', 'c1/1 put x a').sync('n1').copy('n1', 'n2').sync('n2').commit('n1', 2);

@@ -30,7 +30,7 @@ const change: fc.Arbitrary<Change> = fc.oneof(
   },
 );
 
-/** The same, entry by entry. */
+/** A reference model that stores the term of every entry. */
 class PlainLog {
   start = 0;
   startTerm = UNKNOWN_TERM;

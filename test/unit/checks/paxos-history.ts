@@ -1,4 +1,6 @@
-/** Writes down a run of Paxos by hand, as its nodes would record it, and lets the checks judge it. */
+/**
+ * Builds the events of a Paxos run step by step, as its nodes would record them, and runs the checks on them.
+ */
 import { createChecks } from '../../../src-main/checks/model/checks.ts';
 import type { Finding } from '../../../src-main/checks/model/finding.ts';
 import type { RuleId } from '../../../src-main/checks/model/rule-book.ts';
@@ -11,7 +13,7 @@ import { eventId, type EventPayload, type TraceEvent } from '../../../src-main/t
 const MS = 1e6;
 const CONFIGURATION = createVoterConfiguration(['n1', 'n2', 'n3']);
 
-/** Every event comes a millisecond after the one before. */
+/** A scripted Paxos run. Events are 1 ms apart. */
 export class PaxosHistory {
   readonly events: TraceEvent[] = [];
   readonly #protocol: ProtocolId;
@@ -31,7 +33,7 @@ export class PaxosHistory {
     return event;
   }
 
-  /** @param log what its disk holds */
+  /** @param log The slots on the node's disk. */
   restart(id: string, log: Extract<TraceEvent, { kind: 'node-started' }>['log'] = []): this {
     this.#incarnations.set(id, (this.#incarnations.get(id) ?? 0) + 1);
     const found = { term: 0, votedFor: null, lastIndex: log.at(-1)?.last ?? 0, applied: 0, log };
@@ -39,7 +41,7 @@ export class PaxosHistory {
     return this;
   }
 
-  /** The acceptors' promises reach the proposer of the ballot. */
+  /** Sends a promise from each acceptor to the ballot's proposer and delivers it. */
   promise(ballot: number, ...acceptors: string[]): this {
     const to = proposerOf(ballot) ?? '';
     for (const from of acceptors) {
@@ -62,7 +64,10 @@ export class PaxosHistory {
     return this;
   }
 
-  /** `node` has the slot on its disk. @param operation only where the value is proposed for the first time */
+  /**
+   * Makes `node` accept a value for the slot and write it to disk.
+   * @param operation Given only when the value is first proposed.
+   */
   accept(node: string, slot: number, ballot: number, term = ballot, operation?: string): this {
     const entries =
       operation === undefined ? undefined : [{ id: operation, data: `{"op":"get","key":"${operation}"}` }];
@@ -84,7 +89,7 @@ export class PaxosHistory {
     return this;
   }
 
-  /** What the rule found, and what it says for itself. */
+  /** Checks one rule and returns its verdict and findings. */
   judge(
     rule: RuleId,
     quorums?: Quorums,

@@ -3,7 +3,7 @@ import type { RuleId } from '../../../src-main/checks/model/rule-book.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
 import { PaxosHistory } from './paxos-history.ts';
 
-/** n1 leads ballot 1.n1 and has x chosen in slot 1 with n2. */
+/** Returns a run in which n1 leads ballot 1.n1, and n1 and n2 have chosen x for slot 1. */
 function chosen(): PaxosHistory {
   const history = new PaxosHistory().promise(101, 'n2').lead(101);
   return history.accept('n1', 1, 101, 101, 'x').accept('n2', 1, 101).commit('n1', 1);

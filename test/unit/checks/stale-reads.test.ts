@@ -3,7 +3,7 @@ import { RAFT_VOCABULARY } from '../../../src-main/trace/model/protocol-vocabula
 import { StalenessLog, describeStaleness } from '../../../src-main/checks/model/staleness.ts';
 import { History } from './history.ts';
 
-/** x holds a from entry 1 on, b from entry 2 on and c from entry 3 on. */
+/** Returns a run in which entries 1, 2 and 3 set x to a, b and c. */
 function written(): History {
   const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2');
   return run.write('n1', ['n2'], 'c1/1 put x a', 'c1/2 put x b').write('n1', ['n2'], 'c1/3 put x c');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { History } from './history.ts';
 
-/** n1 commits an entry that n2, n3 and n4 later replace. */
+/** Returns a run in which n1 commits an entry, and n2 later commits a different one at the same index. */
 function twoEntriesAtOneIndex(): History {
   const run = new History('n1', 'n2', 'n3')
     .elect('n1', 1, 'n2')
