@@ -56,8 +56,8 @@ function reasonsOf({ traceFile }: TestCluster, kind: string, field: string): str
   }
 }
 
-describe('faults of connections', () => {
-  it('flip bits, reset, slice and close slowly under writes, and no acknowledged write is the worse for it', async () => {
+describe('connection faults', () => {
+  it('lose no acknowledged write when bits are flipped and connections are reset, sliced and closed slowly', async () => {
     const test = await start();
     const links = allLinks(NODES);
     write(test, 4);
@@ -86,7 +86,7 @@ describe('faults of connections', () => {
     }
   });
 
-  it('leave a follower that hears nothing on a half-open connection to stand for election', async () => {
+  it('make a follower start an election when its connections are half-open', async () => {
     const test = await start({ preVote: false });
     const leader = await test.leader();
     const [deaf = '', other = ''] = NODES.filter((node) => node !== leader);
@@ -99,8 +99,8 @@ describe('faults of connections', () => {
   });
 });
 
-describe('a clock', () => {
-  it('that stands still keeps its node from standing for election, and one that runs fast makes it', async () => {
+describe('clock faults', () => {
+  it('a frozen clock prevents its node from starting an election, and a fast clock causes one', async () => {
     const test = await start({ preVote: false });
     const leader = await test.leader();
     const [frozen = '', fast = ''] = NODES.filter((node) => node !== leader);
@@ -114,7 +114,7 @@ describe('a clock', () => {
     expect(candidaciesOf(test, fast)).toBeGreaterThan(0);
   });
 
-  it('that jumps to and fro, and a processor that stalls, break nothing', async () => {
+  it('clock jumps and CPU stalls violate no rule', async () => {
     const test = await start();
     write(test, 4);
     for (const node of NODES) await inject(test, { type: 'clock-strobe', node, byMs: 200, everyMs: 50 });
@@ -129,8 +129,8 @@ describe('a clock', () => {
   });
 });
 
-describe('a state machine that is slow to apply', () => {
-  it('lets commit run ahead of applied until it goes on', async () => {
+describe('a slow state machine', () => {
+  it('lets the commit index run ahead of the applied index until the fault ends', async () => {
     const test = await start();
     const leader = await test.leader();
     const other = NODES.find((node) => node !== leader) ?? '';
@@ -162,7 +162,7 @@ function candidaciesOf({ traceFile }: TestCluster, node: string): number {
   }
 }
 
-describe('the book of faults', () => {
+describe('the fault manager', () => {
   /** Resolves once no fault is active and the node is running in the given incarnation. */
   async function mended(test: TestCluster, node: string, incarnation: number): Promise<void> {
     const found = await test.live.until(({ state }) => {
@@ -174,13 +174,13 @@ describe('the book of faults', () => {
     expect(test.cluster.faults).toEqual([]);
   }
 
-  it('starts a node again whose stop is over before the node has gone', async () => {
+  it('restarts a node whose stop fault expires before the process has exited', async () => {
     const test = await start();
     await test.cluster.inject({ type: 'stop', node: 'n2' }, ask(test, { kind: 'stop', node: 'n2' }), 1);
     await mended(test, 'n2', 2);
   });
 
-  it('starts a node again that was still stopping when everything was healed', async () => {
+  it('restarts a node that was still stopping when all faults were healed', async () => {
     const test = await start();
     const stopping = inject(test, { type: 'stop', node: 'n2' });
     await test.cluster.heal(ask(test, { kind: 'heal' }));
@@ -188,7 +188,7 @@ describe('the book of faults', () => {
     await mended(test, 'n2', 2);
   });
 
-  it('has no pause left over on a node that was killed from outside while it was paused', async () => {
+  it('ends the pause fault of a paused node that is killed externally', async () => {
     const test = await start();
     await inject(test, { type: 'pause', node: 'n2' });
     const { pid } = test.cluster.node('n2');
@@ -199,7 +199,7 @@ describe('the book of faults', () => {
     await mended(test, 'n2', 2);
   });
 
-  it('takes back what a node that hangs has not heard of, says so, and ends the rest when it goes on', async () => {
+  it('withdraws and reports a fault that a hung node has not acknowledged, and ends the other faults when the node resumes', async () => {
     const test = await start();
     const leader = await test.leader();
     const hung = NODES.find((node) => node !== leader) ?? '';
@@ -208,10 +208,12 @@ describe('the book of faults', () => {
     process.kill(pid, 'SIGSTOP');
     const begun = inject(test, { type: 'slow-apply', node: hung });
     const healed = test.cluster.heal(ask(test, { kind: 'heal' }));
-    await expect(begun).rejects.toThrow(`${hung} did not hear of it: no answer for 5 s, so it hangs`);
+    await expect(begun).rejects.toThrow(
+      `${hung} did not acknowledge the change: it has not responded for 5 s`,
+    );
     expect(await healed).toEqual({
       healed: [],
-      refused: [{ node: hung, reason: expect.stringContaining('it hangs') as string }],
+      refused: [{ node: hung, reason: expect.stringContaining('it has not responded') as string }],
     });
     // The node has not confirmed either change yet, so both faults are still recorded as active.
     expect(test.live.latest?.state.faults.map(({ type }) => type)).toEqual(['clog', 'slow-apply']);
@@ -219,7 +221,7 @@ describe('the book of faults', () => {
     await mended(test, hung, 1);
   });
 
-  it('does not let a fault that is over act on a node that was removed meanwhile and comes back', async () => {
+  it('does not apply a healed fault to a node that was removed and then added again', async () => {
     const test = await start();
     await inject(test, { type: 'hold', links: ['n1>n3', 'n2>n3'] });
     await test.cluster.retireNode('n3', ask(test, { kind: 'remove-node', node: 'n3' }));

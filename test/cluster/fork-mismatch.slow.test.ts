@@ -63,12 +63,12 @@ async function fork(...flags: string[]): Promise<Record<string, unknown>> {
   return report;
 }
 
-it('lab fork restores a scenario whose replay ends before the moment', async () => {
+it('quorum-lab fork restores a scenario whose replay ends before the fork point', async () => {
   await recordScenario(100);
   expect(await fork('--for', '200ms')).toMatchObject({ sameCommitted: ['n1'] });
 });
 
-it('lab fork restores a schedule with its planted bug and a node that is down, and performs the given actions on the processes', async () => {
+it('quorum-lab fork restores a schedule with its planted bug and a killed node, and performs the given actions on real processes', async () => {
   const schedule = plainSchedule({
     untilMs: 1_500,
     actions: [createFaultAction(900 * MS, { type: 'kill', node: '@1' }, 5_000 * MS)],
@@ -97,7 +97,7 @@ it('lab fork restores a schedule with its planted bug and a node that is down, a
   expect(faults).toEqual([{ type: 'kill', targets: JSON.stringify([report['leader']]) }]);
 });
 
-it('the window gets a live cluster, and the reason', async () => {
+it('the window gets a live cluster and the reason why the replay failed', async () => {
   await recordScenario(2_000);
   const lab = createLab({ kind: 'browser', log: () => undefined });
   try {
@@ -105,7 +105,7 @@ it('the window gets a live cluster, and the reason', async () => {
     const answer = (await lab.call('forkRun', { runId, atNs: 1_000 * MS })) as ForkResponse;
     expect(answer.live).toBe(true);
     expect(answer.replayMismatch).toMatch(/^The replay differs from the trace at event /);
-    expect(answer.same).toContain('the same on n1');
+    expect(answer.same).toContain('identical on n1');
   } finally {
     await lab.close();
   }

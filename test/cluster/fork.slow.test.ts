@@ -39,7 +39,8 @@ async function leaveLeaderAlone(
       if (own?.role !== 'leader') return 'replaced';
       return own.lastIndex > own.commit ? atNs : undefined;
     }, 30_000);
-    if (aloneNs === undefined) throw new Error(`${first} took in nothing while it was alone`);
+    if (aloneNs === undefined)
+      throw new Error(`${first} appended no entries while its followers were paused`);
     if (aloneNs !== 'replaced') return { first, others, aloneNs };
     for (const id of others) await cluster.resume(id);
   }
@@ -72,7 +73,7 @@ beforeAll(async () => {
     const own = leader?.log.at(-1)?.first ?? Infinity;
     return up.length === 3 && leader !== undefined && leader.commit >= own ? atNs : undefined;
   }, 30_000);
-  if (laterNs === undefined) throw new Error('nobody else came to lead');
+  if (laterNs === undefined) throw new Error('No new leader was elected');
   await run.stop();
   [alone, later] = await reading(traceFile, async (reader) => [
     await reader.query('stateAt', { atNs: aloneNs }),
@@ -86,8 +87,8 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-describe('a run that is forked from a run of processes', () => {
-  it('begins with the same logs, terms, snapshots and dead nodes, the same leader, and goes on', async () => {
+describe('a fork of a run on real processes', () => {
+  it('starts with the same logs, terms, snapshots, killed nodes and leader, and makes progress', async () => {
     const forked = await fork(await momentAt(traceFile, later.atNs), path.join(folder, 'later'));
     try {
       const { cluster } = forked;
@@ -133,7 +134,7 @@ describe('a run that is forked from a run of processes', () => {
       const { commit } = await forked.node(led.id, ({ commit: reached, lastIndex }) => reached === lastIndex);
       for (const id of down) await forked.node(id, ({ applied }) => applied >= commit);
     } finally {
-      await forked.cluster.stop('the test was over');
+      await forked.cluster.stop('the test finished');
     }
     const disks = later.nodes.map(({ id }) => path.join(forked.nodes, id));
     const audit = await auditDisks(forked.traceFile, disks, reaper);
@@ -145,7 +146,7 @@ describe('a run that is forked from a run of processes', () => {
     expect(audit.disks.map(({ stateFlaw }) => stateFlaw)).toEqual(disks.map(() => null));
   }, 90_000);
 
-  it('pauses who was paused, keeps what only the leader had, and can be forked again', async () => {
+  it("restores paused nodes and the leader's unreplicated entries, and can be forked again", async () => {
     const forked = await fork(await momentAt(traceFile, alone.atNs), path.join(folder, 'alone'));
     const first = alone.nodes.find(({ role, status }) => role === 'leader' && status === 'running');
     const paused = alone.nodes.filter(({ status }) => status === 'paused').map(({ id }) => id);
@@ -160,10 +161,10 @@ describe('a run that is forked from a run of processes', () => {
       expect(begun.lastIndex).toBe(first?.lastIndex);
       expect(begun.lastIndex).toBeGreaterThan(first?.commit ?? Infinity);
       expect(forked.restoration.notRestored.join('\n')).toContain(
-        `${leader} led term ${first?.term}. An office is not on disk`,
+        `${leader} was the leader of term ${first?.term}. Leadership is not stored on disk`,
       );
       expect(forked.restoration.notRestored.join('\n')).toMatch(
-        /client operations were under way: nobody waits/,
+        /client operations were in flight\. No client is waiting/,
       );
       for (const id of paused) await forked.cluster.resume(id);
       const next = await forked.leader();
@@ -171,7 +172,7 @@ describe('a run that is forked from a run of processes', () => {
       await forked.node(next, ({ commit }) => commit >= Math.min(last, first?.commit ?? 0));
       againNs = forked.live.latest?.atNs ?? 0;
     } finally {
-      await forked.cluster.stop('the test was over');
+      await forked.cluster.stop('the test finished');
     }
     const again = await fork(await momentAt(forked.traceFile, againNs), path.join(folder, 'again'));
     try {
@@ -182,20 +183,20 @@ describe('a run that is forked from a run of processes', () => {
       expect(state.storageId).toBe(dead?.storageId);
       await again.leader();
     } finally {
-      await again.cluster.stop('the test was over');
+      await again.cluster.stop('the test finished');
     }
     const { forkedFrom } = await reading(again.traceFile, (reader) => reader.query('info', {}));
     expect(forkedFrom).toMatchObject({ atNs: againNs });
   }, 90_000);
 
-  it('is refused with the node and the reason when its disk is not known', async () => {
+  it("is rejected with the node and the reason when a node's disk state is unknown", async () => {
     const before = await momentAt(traceFile, 1_000);
     await expect(prepareFork(before, {}, () => path.join(folder, 'none'), reaper)).rejects.toThrow(
-      /^n\d cannot be restored: at 0\.000 s it had not started; it did at \d\.\d{3} s\. Fork it there or later\.$/,
+      /^n\d cannot be restored at 0\.000 s: it did not start until \d\.\d{3} s\. Fork the run at that time or later\.$/,
     );
     const after = await momentAt(traceFile, 1e15);
     await expect(prepareFork(after, {}, () => path.join(folder, 'none'), reaper)).rejects.toThrow(
-      'there is nothing to go on from at',
+      'Cannot fork at',
     );
   });
 });

@@ -35,14 +35,12 @@ function labOnFullDisk(...args: string[]): Promise<Ran> {
   });
 }
 
-describe('lab run on a disk that is full', () => {
-  it('is told so, and the trace says why it ends and has every event once it can be written again', async () => {
+describe('quorum-lab run on a full disk', () => {
+  it('reports the error, and the trace has the reason and all events once it can be written again', async () => {
     const file = path.join(folder, 'run.qlab');
     const ran = await labOnFullDisk('run', 'leader-crash', '--trace', file, '--json');
     expect(ran).toMatchObject({ code: 1, stdout: '' });
-    const why = new RegExp(
-      `${file} cannot be written \\(.*\\); record to a folder that can be, with space left`,
-    );
+    const why = new RegExp(`Cannot write ${file} \\(.*\\); record to a writable folder with free space`);
     expect(ran.stderr).toMatch(why);
     const [waiting] = readdirSync(path.join(folder, 'home/recordings'));
     expect(waiting).toMatch(/\.json$/);
@@ -60,7 +58,7 @@ describe('lab run on a disk that is full', () => {
     expect(readdirSync(path.join(folder, 'home/recordings'))).toEqual([]);
     // The last event is the end of the run, which the lab records itself.
     const { stdout } = await lab('trace', 'events', file, '--kind', 'run-stopped');
-    expect(stdout).toMatch(/lab\/1\/\d+ +the run stops/);
+    expect(stdout).toMatch(/lab\/1\/\d+ +The run stops/);
     expect(existsSync(`${file}-wal`)).toBe(false);
   });
 });

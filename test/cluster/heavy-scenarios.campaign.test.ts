@@ -6,4 +6,4 @@ let folder: ScenarioFolder;
 beforeAll(() => (folder = new ScenarioFolder()));
 afterAll(() => folder.remove());
 
-it.each(HEAVY)('%s is as it says', (name) => folder.expectMet(name), SCENARIO_MS_MAX);
+it.each(HEAVY)('%s meets its expectations', (name) => folder.expectMet(name), SCENARIO_MS_MAX);

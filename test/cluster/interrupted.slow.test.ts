@@ -50,10 +50,10 @@ function lab(
 }
 
 it.each([
-  ['on processes, by Ctrl-C', [], /leads term/],
-  ['on processes, by --for', ['--for', '2s'], undefined],
+  ['on real processes, by Ctrl-C', [], /is the leader of term/],
+  ['on real processes, by --for', ['--for', '2s'], undefined],
   ['in the simulation, by --for', ['--engine', 'simulation', '--for', '2s'], undefined],
-] as const)('a run that is ended early has failed and says so: %s', async (_, args, until) => {
+] as const)('a run that is stopped early reports failure: %s', async (_, args, until) => {
   const { code, result } = await lab(args, until);
   expect(code).toBe(1);
   expect(result).toMatchObject({
@@ -62,7 +62,7 @@ it.each([
     failure: null,
     expectations: [
       { text: 'leader: any', met: false, judged: false, step: 1 },
-      { text: 'no finding', met: false, judged: false },
+      { text: 'no findings', met: false, judged: false },
     ],
   });
 });

@@ -17,7 +17,7 @@ steps:
   - { after: 1s, end: run }
 `;
 
-it('what came out names it, and says that nothing in the run asked for it', async () => {
+it('the result names the node and says that the run did not request the kill', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'killed-outside-'));
   try {
     const scenario = parseScenario('quiet.yaml', TEXT);
@@ -33,7 +33,7 @@ it('what came out names it, and says that nothing in the run asked for it', asyn
       { node: 'n2', how: 'kill', atMs: expect.any(Number) as number, error: null },
     ]);
     expect(formatScenarioResult(scenario, result)).toMatch(
-      /^node down {3}n2 was killed at \d+\.\d{3} s: nothing in this run asked for it$/m,
+      /^node down {3}n2 was killed at \d+\.\d{3} s: the run did not request this$/m,
     );
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -37,7 +37,7 @@ interface Doomed {
 
 describe('a lab that is killed together with its recorder', () => {
   it(
-    'leaves a trace that says it was cut off and lacks nothing that its spools hold',
+    'leaves a trace that is marked as truncated and contains every event from its spools',
     async () => {
       for (let round = 0; round < ROUNDS; round++) {
         const killed = spawn(process.execPath, [path.join(import.meta.dirname, 'doomed-recording.ts')], {
@@ -56,7 +56,7 @@ describe('a lab that is killed together with its recorder', () => {
           const runId = await lab.openFile(doomed.traceFile);
           const info = (await lab.call('query', { runId, query: 'info', params: {} })) as TraceInfo;
           expect(info).toMatchObject({ status: 'truncated', gaps: 0 });
-          expect(info.statusReason).toMatch(/^cut off/);
+          expect(info.statusReason).toMatch(/^the recorder exited without closing the trace/);
           expect(missingIn(doomed.traceFile, spooled)).toEqual([]);
           expect(existsSync(path.join(doomed.folder, 'spool'))).toBe(false);
           expect(readdirSync(path.join(home, 'recordings'))).toEqual([]);
@@ -66,7 +66,7 @@ describe('a lab that is killed together with its recorder', () => {
         }
       }
       console.log(
-        `${ROUNDS} kills of lab and recorder: each trace opened, said that it was cut off, and lacked nothing`,
+        `Killed the lab and its recorder ${ROUNDS} times: every trace opened, was marked as truncated and had all events`,
       );
     },
     ROUNDS * ROUND_MS_MAX,
@@ -81,7 +81,7 @@ function firstLine(stream: NodeJS.ReadableStream): Promise<Doomed> {
       text += chunk;
       if (text.includes('\n')) resolve(JSON.parse(text) as Doomed);
     });
-    stream.on('end', () => reject(new Error('the lab ended before it was killed')));
+    stream.on('end', () => reject(new Error('The lab exited before it was killed')));
   });
 }
 

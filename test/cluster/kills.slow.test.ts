@@ -39,7 +39,7 @@ function described(pid: number): string {
 
 describe('a lab that is killed', () => {
   it(
-    'leaves no process behind two seconds later, not even a paused node',
+    'leaves no process running after two seconds, not even a paused node',
     async () => {
       for (let round = 0; round < rounds(3); round++) {
         const lab = spawn(process.execPath, [path.join(import.meta.dirname, 'doomed-lab.ts')], {
@@ -51,7 +51,7 @@ describe('a lab that is killed', () => {
             text += chunk;
             if (text.includes('\n')) resolve(JSON.parse(text) as { pids: number[]; folder: string });
           });
-          lab.once('close', () => reject(new Error('the lab ended before it was killed')));
+          lab.once('close', () => reject(new Error('The lab exited before it was killed')));
         });
         try {
           expect(pids.length).toBe(7);
@@ -101,7 +101,7 @@ describe('a busy node that is killed', () => {
 
 describe('a recorder that is killed', () => {
   it(
-    'is started again and misses nothing',
+    'is restarted and misses no events',
     async () => {
       const run = await startCluster(3);
       try {

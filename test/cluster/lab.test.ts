@@ -77,8 +77,8 @@ async function* sent(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
 
 const runIdOf = (number: number) => `01890a5d-ac96-774b-bcce-b3020000000${number}`;
 
-describe('a lab that is closed', () => {
-  it('while a cluster is being started leaves no process and a whole trace', async () => {
+describe('closing the lab', () => {
+  it('while a cluster is starting leaves a complete trace and no processes', async () => {
     const starting = lab.call('startRun', { nodes: 3, profile: 'raft-paper' }).then(
       () => 'started',
       (error: Error) => error.message,
@@ -96,7 +96,7 @@ describe('a lab that is closed', () => {
 });
 
 describe('a live run', () => {
-  it('is the only one, refuses what makes no sense and records the refusal, and is listed when it is over', async () => {
+  it('blocks a second run, rejects and records invalid commands, and is listed after it stops', async () => {
     const { runId } = (await lab.call('startRun', { nodes: 1, profile: 'raft-paper' })) as { runId: string };
     await expect(lab.call('startRun', { nodes: 1, profile: 'raft-paper' })).rejects.toThrow(
       /is running. Stop it first/,
@@ -120,7 +120,7 @@ describe('a live run', () => {
         trace,
         "SELECT body ->> '$.refused' FROM event WHERE kind = 'operator' AND body ->> '$.refused' IS NOT NULL",
       ),
-    ).toEqual(['n1 is not paused.', 'There is no node n2 in this cluster; it has n1.']);
+    ).toEqual(['n1 is not paused.', 'There is no node n2 in this cluster. Its nodes are n1.']);
     expect(await lab.call('listRuns', {})).toMatchObject({ runs: [{ runId, status: 'complete' }] });
     await lab.call('deleteRun', { runId });
     expect(await lab.call('listRuns', {})).toEqual({ runs: [] });
@@ -130,7 +130,7 @@ describe('a live run', () => {
 });
 
 describe('saved runs', () => {
-  it('are all answered, however many are asked at the same time', async () => {
+  it('answer all queries, even when many runs are queried at once', async () => {
     const trace = await recordedTrace();
     const runIds = [1, 2, 3, 4, 5, 6, 7].map(runIdOf);
     for (const runId of runIds) {
@@ -142,30 +142,30 @@ describe('saved runs', () => {
     expect(answers.map((info) => (info as { runId: string }).runId)).toEqual([...runIds, ...runIds]);
   });
 
-  it('are not made from what is no trace, nor placed where a trace says', async () => {
+  it('are not created from a file that is not a trace, or from a trace whose run id is a path', async () => {
     const trace = await recordedTrace();
     const before = readdirSync(home, { recursive: true }).sort();
     await expect(lab.importTrace('notes.txt', sent(Buffer.from('x'.repeat(2_000))))).rejects.toThrow(
       /^notes\.txt is not a trace/,
     );
     await expect(lab.importTrace('evil.qlab', sent(renamed(trace, '../../elsewhere')))).rejects.toThrow(
-      /^evil\.qlab is damaged: the id of its run is none/,
+      /^evil\.qlab is damaged: its run id is invalid/,
     );
     expect(readdirSync(home, { recursive: true }).sort()).toEqual(
       [...new Set([...before, 'foreign'])].sort(),
     );
   });
 
-  it('that are not here cannot be renamed, and no name is kept for them', async () => {
+  it('cannot be renamed if they do not exist, and the title is not stored', async () => {
     await expect(lab.call('renameRun', { runId: runIdOf(1), title: 'Mine' })).rejects.toThrow(
-      'There is no run',
+      'was not found',
     );
     expect(readdirSync(home)).not.toContain('catalogue.json');
   });
 });
 
-describe('two labs on one data root', () => {
-  it('show each other their runs and titles, leave alone what the other records, and go on when one of them closes', async () => {
+describe('two labs that share a data folder', () => {
+  it("see each other's runs and titles, do not touch each other's recordings, and keep working when one closes", async () => {
     const trace = renamed(await recordedTrace(), runIdOf(1));
     const other = createLab({ kind: 'browser', log: (_level, text) => told.push(text) });
     const runsOf = async (asked: Lab) => {
@@ -204,35 +204,35 @@ describe('two labs on one data root', () => {
   });
 });
 
-describe('a call from a window', () => {
+describe('an API call', () => {
   it.each([
     ['nonsense', {}, 'The lab has no method "nonsense".'],
     ['__proto__', {}, 'The lab has no method "__proto__".'],
-    ['startRun', { nodes: 10, profile: 'workshop' }, 'startRun (nodes): a cluster has 1 to 9 nodes.'],
+    ['startRun', { nodes: 10, profile: 'workshop' }, 'startRun (nodes): a cluster must have 1 to 9 nodes.'],
     ['startRun', { nodes: 3, profile: 'workshop', folder: '/' }, 'startRun: Unrecognized key: "folder".'],
-    ['query', { runId: '../..', query: 'info', params: {} }, 'query (runId): a run id is a UUID.'],
+    ['query', { runId: '../..', query: 'info', params: {} }, 'query (runId): the run id must be a UUID.'],
     ['help', { name: '../../package' }, /^help \(name\): /],
     ['deleteRun', {}, /^deleteRun \(runId\): /],
-  ])('%s %j is refused by its form', async (method, params, sentence) => {
+  ])('%s %j is rejected by schema validation', async (method, params, sentence) => {
     await expect(lab.call(method, params)).rejects.toThrow(sentence);
   });
 });
 
-describe('a command that cannot be done', () => {
-  it('is answered with a sentence, recorded as refused, and the run goes on', async () => {
+describe('an invalid command', () => {
+  it('returns an error, is recorded as rejected, and does not stop the run', async () => {
     const { runId } = (await lab.call('startRun', { nodes: 3, profile: 'raft-paper' })) as { runId: string };
     const inject = (fault: object) => lab.call('execute', { runId, command: { kind: 'inject', fault } });
     await inject({ type: 'clog', links: ['n1>n2'] });
     await lab.call('execute', { runId, command: { kind: 'kill', node: 'n3' } });
     const fixed = (ms: number) => ({ kind: 'fixed', ms });
-    await expect(inject({ type: 'hold', links: ['n1>n2'] })).rejects.toThrow('contradicts the fault f1');
+    await expect(inject({ type: 'hold', links: ['n1>n2'] })).rejects.toThrow('conflicts with fault f1');
     await expect(inject({ type: 'pause', node: 'n9' })).rejects.toThrow('There is no node n9');
     await expect(inject({ type: 'clock-freeze', node: 'n3' })).rejects.toThrow('n3 is down');
     await expect(inject({ type: 'delay', links: ['n1>n2'], delay: fixed(-5) })).rejects.toThrow(
-      'not negative',
+      'must not be negative',
     );
     await expect(inject({ type: 'delay', links: ['n1>n1'], delay: fixed(5) })).rejects.toThrow(
-      'one node to another',
+      'two different nodes',
     );
     await lab.call('execute', { runId, command: { kind: 'heal' } });
     await lab.call('execute', { runId, command: { kind: 'put', key: 'k', value: 'v' } });
@@ -243,11 +243,11 @@ describe('a command that cannot be done', () => {
       `SELECT body ->> '$.refused' FROM event WHERE kind = 'operator' AND body ->> '$.refused' IS NOT NULL ORDER BY at_ns`,
     );
     expect(refused).toEqual([
-      expect.stringContaining('contradicts the fault f1'),
+      expect.stringContaining('conflicts with fault f1'),
       expect.stringContaining('There is no node n9'),
       expect.stringContaining('n3 is down'),
-      expect.stringContaining('not negative'),
-      expect.stringContaining('one node to another'),
+      expect.stringContaining('must not be negative'),
+      expect.stringContaining('two different nodes'),
     ]);
     expect(ask(file, `SELECT count(*) FROM event WHERE kind = 'fault-started'`)).toEqual([2]);
   });

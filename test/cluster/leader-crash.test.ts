@@ -35,7 +35,7 @@ describe('the leader-crash scenario on real processes', () => {
   }, 90_000);
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('meets its expectations, loses nothing and leaves no gap', () => {
+  it('meets its expectations, loses no writes and has no gaps in its trace', () => {
     expect(ran.code).toBe(0);
     expect(result).toMatchObject({
       ok: true,
@@ -51,7 +51,7 @@ describe('the leader-crash scenario on real processes', () => {
     expect(result.operations.acknowledged).toBeGreaterThan(100);
   });
 
-  it('prints nothing but one JSON object on standard output', () => {
+  it('prints only one JSON object on stdout', () => {
     expect(() => JSON.parse(ran.stdout) as unknown).not.toThrow();
   });
 
@@ -71,7 +71,7 @@ describe('the leader-crash scenario on real processes', () => {
     }
   });
 
-  it('elected one leader a term, and another than the killed one after it', () => {
+  it('elects one leader per term, and a different node after the leader is killed', () => {
     expect(result.elections.length).toBeGreaterThanOrEqual(2);
     expect(new Set(result.elections.map(({ term }) => term)).size).toBe(result.elections.length);
     const succession = recompute.succession(result.trace.file);
@@ -79,19 +79,19 @@ describe('the leader-crash scenario on real processes', () => {
     expect(succession?.next).not.toBe(succession?.killed);
   });
 
-  it('ran every node in a process of its own', () => {
+  it('runs every node in its own process', () => {
     expect(independent.pids.length).toBe(6); // Five nodes, plus the restart of the killed one.
     expect(new Set(independent.pids).size).toBe(6);
     expect(independent.pids).not.toContain(process.pid);
   });
 
-  it('delivered nothing that was not sent before', () => {
+  it('delivers only messages that were sent earlier', () => {
     expect(independent.deliveredUnsent).toBe(0);
     expect(independent.deliveredBeforeSent).toBe(0);
   });
 });
 
-describe('the leader-crash scenario with every option on', () => {
+describe('the leader-crash scenario with all options enabled', () => {
   const options = [
     'preVote=true',
     'checkQuorum=true',
@@ -101,7 +101,7 @@ describe('the leader-crash scenario with every option on', () => {
     'snapshotKeepEntries=50',
   ];
 
-  it('loses nothing, though logs are compacted, and is recorded with these options', async () => {
+  it('loses no writes despite log compaction, and records the options in the trace', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'leader-crash-'));
     try {
       const trace = path.join(folder, 'run.qlab');
@@ -132,7 +132,7 @@ describe('the leader-crash scenario with every option on', () => {
 });
 
 describe('a kill from outside the lab', () => {
-  it('is seen, recorded as such, and survived', async () => {
+  it('is detected and recorded as external, and the cluster survives it', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'outside-kill-'));
     const trace = path.join(folder, 'run.qlab');
     try {
@@ -147,7 +147,7 @@ describe('a kill from outside the lab', () => {
       child.stderr.setEncoding('utf8').on('data', (text: string) => {
         stderr += text;
         // A majority can elect a leader while another node is still starting, and killing that node would fail the start.
-        const isRunning = stderr.includes('nodes up') && stderr.includes('leads term');
+        const isRunning = stderr.includes('nodes up') && stderr.includes('is the leader of term');
         if (killed === undefined && isRunning && existsSync(trace)) {
           const follower = recompute.runningFollower(trace);
           if (follower !== undefined) {

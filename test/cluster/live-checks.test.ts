@@ -42,7 +42,7 @@ function findingsIn(traceFile: string): { rule: string; text: string }[] {
 }
 
 describe('a run with a bug', () => {
-  it('is frozen at the finding when told so, shows it, and goes on when it is let', async () => {
+  it('freezes at the finding if configured to, reports it, and can be resumed', async () => {
     const found: NewFinding[] = [];
     let freeze = (_frozen: Promise<unknown>): void => undefined;
     const stopped = new Promise<unknown>((resolve) => (freeze = resolve));
@@ -68,7 +68,7 @@ describe('a run with a bug', () => {
 
     // A rejected attempt to enter step mode must not replace the finding as the reason for the freeze.
     const inVain = cluster.recordOperator({ kind: 'stepping', on: true }, 'test');
-    await expect(cluster.setStepping(true, inVain)).rejects.toThrow(/step by step already/);
+    await expect(cluster.setStepping(true, inVain)).rejects.toThrow(/already in step mode/);
     await running.recorded();
     expect(live.latest?.checks?.frozenAt).toEqual(found[0]);
 
@@ -76,12 +76,12 @@ describe('a run with a bug', () => {
     await cluster.setStepping(false, cluster.recordOperator({ kind: 'stepping', on: false }, 'test'));
     await cluster.heal(cluster.recordOperator({ kind: 'heal' }, 'test'));
     await running.write('colour', 'green');
-    const { verdict } = await cluster.stop('the test was over');
+    const { verdict } = await cluster.stop('the test finished');
     expect(verdict?.findings).toEqual(found);
     expect(findingsIn(running.traceFile)).toEqual(found.map(({ rule, text }) => ({ rule, text })));
   });
 
-  it('ends at the first finding on the command line, with its trace closed', async () => {
+  it('stops at the first finding with --stop-at-finding, and closes its trace', async () => {
     const scenario = path.join(folder, 'stale.yaml');
     writeFileSync(
       scenario,
@@ -95,7 +95,7 @@ steps:
   - partition: { isolate: $old }
   - when: leader elected
     put: { key: colour, value: blue, node: leader, outcome: ok }
-  # Who hears nothing for a moment asks another node, and on a busy machine that happens.
+  # Repeat, because on a busy machine the client may time out and try another node.
   - repeat:
       for: 30s
       every: 100ms
@@ -109,7 +109,7 @@ steps:
     const { code, stdout } = await lab('run', scenario, ...flags);
     const result = JSON.parse(stdout) as ScenarioResult;
     expect(code).toBe(1);
-    expect(result.failure).toMatch(/^The run was stopped at a finding of /);
+    expect(result.failure).toMatch(/^The run was stopped at a violation of /);
     expect(result.trace).toMatchObject({ complete: true, gaps: 0 });
     expect(result.rules.find(({ id }) => id === 'lease-and-read-index')?.verdict).toBe('violated');
     expect(findingsIn(traceFile)).toEqual(result.findings);
@@ -119,8 +119,8 @@ steps:
   });
 });
 
-describe('the process that checks a run', () => {
-  it('may be killed: the run goes on, and the next one catches up with all of it', async () => {
+describe('the live checker process', () => {
+  it('can be killed without stopping the run, and its replacement checks all events', async () => {
     running = await startCluster(3, 1, {}, {}, { checked: true });
     const { cluster, live } = running;
     await running.leader();
@@ -132,7 +132,7 @@ describe('the process that checks a run', () => {
       ({ state }) => (state.operations.acknowledged > 200 && cluster.checkerPid !== pid) || undefined,
       WAIT_MS_MAX,
     );
-    const { verdict, gaps } = await cluster.stop('the test was over');
+    const { verdict, gaps } = await cluster.stop('the test finished');
     expect(gaps).toBe(0);
     expect(verdict?.findings).toEqual([]);
     expect(verdict?.rules.filter((rule) => rule.verdict !== 'holds')).toEqual([]);

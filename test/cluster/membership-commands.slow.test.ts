@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Command, CommandResult } from '../../src-main/trace/model/commands.ts';
 import { createLab, type Lab } from '../../src-main/lab/lab.ts';
 
-describe('a window changes the membership of a live run', () => {
+describe('membership commands on a live run', () => {
   let home: string;
   let lab: Lab;
   let runId: string;
@@ -28,40 +28,42 @@ describe('a window changes the membership of a live run', () => {
     return ((await lab.call('execute', { runId, command }, 'test')) as CommandResult).text;
   }
 
-  it('a node joins as a learner, catches up, becomes a voter and leads', async () => {
+  it('a node joins as a learner, catches up, is promoted and becomes the leader', async () => {
     expect(await execute({ kind: 'add-node', node: 'n4', as: 'learner' })).toBe(
       'n4 has joined as a learner.',
     );
     await expect(execute({ kind: 'transfer', node: 'n4' })).rejects.toThrow(
-      'n4 has no vote, so it cannot lead.',
+      'n4 is not a voter, so it cannot become the leader.',
     );
-    expect(await execute({ kind: 'promote', node: 'n4' })).toBe('n4 is a voter now.');
-    expect(await execute({ kind: 'transfer', node: 'n4' })).toBe('n4 leads now.');
-    await expect(execute({ kind: 'transfer', node: 'n4' })).rejects.toThrow('n4 leads already.');
+    expect(await execute({ kind: 'promote', node: 'n4' })).toBe('n4 is now a voter.');
+    expect(await execute({ kind: 'transfer', node: 'n4' })).toBe('n4 is now the leader.');
+    await expect(execute({ kind: 'transfer', node: 'n4' })).rejects.toThrow('n4 is already the leader.');
   });
 
-  it('a voter goes, its process with it, and it may come back only as a learner', async () => {
+  it('a removed voter is shut down and can rejoin only as a learner', async () => {
     expect(await execute({ kind: 'remove-node', node: 'n1' })).toBe('n1 was removed.');
     await expect(execute({ kind: 'kill', node: 'n1' })).rejects.toThrow(
-      'n1 was removed from this cluster; it has n2, n3, n4.',
+      'n1 was removed from this cluster. The remaining nodes are n2, n3, n4.',
     );
     await expect(execute({ kind: 'add-node', node: 'n1', as: 'voter' })).rejects.toThrow(
-      /n1 was removed and comes back on another disk/,
+      /n1 was removed and would rejoin with a new disk/,
     );
-    expect(await execute({ kind: 'heal' })).toBe('Nothing was broken.');
+    expect(await execute({ kind: 'heal' })).toBe('There was nothing to heal.');
     expect(await execute({ kind: 'add-node', node: 'n1', as: 'learner' })).toBe(
       'n1 has joined as a learner.',
     );
-    expect(await execute({ kind: 'restart', node: 'n1' })).toContain('started again');
+    expect(await execute({ kind: 'restart', node: 'n1' })).toContain('was restarted');
   });
 
-  it('a voter whose disk is replaced comes back as a learner, under another storage id', async () => {
-    expect(await execute({ kind: 'replace-node', node: 'n2' })).toMatch(/n2 is back on an empty disk/);
-    await expect(execute({ kind: 'demote', node: 'n2' })).rejects.toThrow('n2 is a learner already.');
-    expect(await execute({ kind: 'promote', node: 'n2' })).toBe('n2 is a voter now.');
+  it('a voter whose disk is replaced rejoins as a learner with a new storage id', async () => {
+    expect(await execute({ kind: 'replace-node', node: 'n2' })).toMatch(
+      /n2 has rejoined as a learner with an empty disk/,
+    );
+    await expect(execute({ kind: 'demote', node: 'n2' })).rejects.toThrow('n2 is already a learner.');
+    expect(await execute({ kind: 'promote', node: 'n2' })).toBe('n2 is now a voter.');
   });
 
-  it('several voters change at once through a joint configuration that waits to be left', async () => {
+  it('several voters change at once through a joint configuration that must be left explicitly', async () => {
     const changes = [
       { kind: 'add-learner', node: 'n3' },
       { kind: 'add-voter', node: 'n1' },
@@ -74,24 +76,26 @@ describe('a window changes the membership of a live run', () => {
       'The change is committed.',
     );
     await expect(execute({ kind: 'remove-node', node: 'n2' })).rejects.toThrow(
-      /is joint .*: leave that first/,
+      /is in a joint configuration .*: leave it before making another change/,
     );
-    expect(await execute({ kind: 'leave-joint' })).toBe('The joint configuration has been left.');
-    await expect(execute({ kind: 'leave-joint' })).rejects.toThrow('The configuration is not joint.');
+    expect(await execute({ kind: 'leave-joint' })).toBe('The cluster has left the joint configuration.');
+    await expect(execute({ kind: 'leave-joint' })).rejects.toThrow(
+      'The cluster is not in a joint configuration.',
+    );
   });
 
-  it('logs are compacted on demand, and what a replica refuses is told', async () => {
+  it("a node takes a snapshot on request, and a replica's rejections are reported", async () => {
     expect(await execute({ kind: 'snapshot', node: 'n1' })).toBe('n1 has saved a snapshot.');
     await expect(execute({ kind: 'promote', node: 'n9' })).rejects.toThrow(
       'There is no node n9 in this cluster',
     );
     await expect(execute({ kind: 'add-node', node: 'n2', as: 'learner' })).rejects.toThrow(
-      'There is a node n2 in this cluster already.',
+      'This cluster already has a node n2.',
     );
-    await expect(execute({ kind: 'campaign', node: 'n3' })).rejects.toThrow(/^n3 refused: /);
+    await expect(execute({ kind: 'campaign', node: 'n3' })).rejects.toThrow(/^n3 rejected the command: /);
   });
 
-  it('the trace tells who asked for what, what was refused, and how it ended', async () => {
+  it('the trace records the rejected commands and the final configuration', async () => {
     await lab.call('stopRun', { runId });
     const folder = path.join(home, 'runs', runId);
     const trace = new Database(path.join(folder, 'run.qlab'), { readonly: true });

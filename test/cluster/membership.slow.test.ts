@@ -8,7 +8,7 @@ import { SCENARIO_MS_MAX, ScenarioFolder, type RanScenario } from './a-scenario.
 import { recompute, type Recomputed } from './recompute.ts';
 import { lab } from './the-lab.ts';
 
-describe('the membership scenario on real processes, with every option on and under load', () => {
+describe('the membership scenario on real processes, under load and with all options enabled', () => {
   let folder: ScenarioFolder;
   let trace: Database.Database | undefined;
   let ran: RanScenario;
@@ -37,7 +37,7 @@ describe('the membership scenario on real processes, with every option on and un
       .all(...parameters) as T[];
   }
 
-  it('meets its expectations and loses nothing', () => {
+  it('meets its expectations and loses no writes', () => {
     expect(ran.stderr).not.toMatch(/failed/);
     expect(result).toMatchObject({
       ok: true,
@@ -53,7 +53,7 @@ describe('the membership scenario on real processes, with every option on and un
     expect(independent.acknowledged).toBe(result.operations.acknowledged);
   });
 
-  it('took two learners in, made voters of them, and parted from two voters through a joint configuration', () => {
+  it('adds two learners, promotes them, and removes two voters through a joint configuration', () => {
     const texts = ask<string>(
       `SELECT DISTINCT json_extract(body, '$.configuration.voters') || ' ' || json_extract(body, '$.configuration.outgoing') || ' ' ||
          json_extract(body, '$.configuration.learners') FROM event
@@ -71,7 +71,7 @@ describe('the membership scenario on real processes, with every option on and un
     ]);
   });
 
-  it('removed a leader, and stopped the removed in order only once that was committed', () => {
+  it('removes a leader, and shuts down the removed nodes gracefully only after the change is committed', () => {
     const leaders = ask<string>(
       "SELECT source FROM event WHERE kind = 'role' AND json_extract(body, '$.to') = 'leader'",
     );
@@ -93,7 +93,7 @@ describe('the membership scenario on real processes, with every option on and un
     expect(ask('SELECT count(*) FROM fault')).toEqual([0]);
   });
 
-  it('handed the leadership over to who was asked for', () => {
+  it('transfers leadership to the requested node', () => {
     const handedTo = ask<string>(
       "SELECT DISTINCT json_extract(body, '$.to') FROM event WHERE kind = 'transfer' AND json_extract(body, '$.stage') = 'timeout-now'",
     );
@@ -106,7 +106,7 @@ describe('the membership scenario on real processes, with every option on and un
     expect(leaders.at(-1)).toBe('n6');
   });
 
-  it('compacted logs, sent snapshots or entries to newcomers, and read by lease', () => {
+  it('compacts logs, sends snapshots or entries to new members, and serves lease reads', () => {
     for (const node of voters) {
       expect(ask('SELECT count(*) > 0 FROM event WHERE kind = ? AND source = ?', 'compact', node)).toEqual([
         1,
@@ -119,7 +119,7 @@ describe('the membership scenario on real processes, with every option on and un
     );
   });
 
-  it('says of every change who asked for it', () => {
+  it('records the origin of every change', () => {
     const asked = ask<string>(
       `SELECT DISTINCT json_extract(asked.body, '$.origin') FROM event asked CROSS JOIN event heard INDEXED BY event_by_cause
          ON heard.cause = asked.source || '/' || asked.incarnation || '/' || asked.seq
@@ -132,8 +132,8 @@ describe('the membership scenario on real processes, with every option on and un
   });
 });
 
-describe('a step that cannot be done', () => {
-  it('ends the run, which is judged and says which step it was and why', async () => {
+describe('a step that fails', () => {
+  it('stops the run, which is still evaluated and reports the step and the reason', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'membership-'));
     try {
       const file = path.join(folder, 'stuck.yaml');
@@ -155,8 +155,7 @@ expect:
       const ran = await lab('run', file, '--trace', path.join(folder, 'run.qlab'), '--json');
       const step = 'Step 3 (add: [{ node: n4, as: learner }, { node: n5, as: voter }], remove: n3)';
       // If n3 was the leader, it does not know that the other nodes are down.
-      const why =
-        /failed: Not done within 1 s: (no leader is known|the change that n3 made is not committed)\.$/;
+      const why = /failed: Timed out after 1 s: (no leader is known|the change on n3 is not committed)\.$/;
       const { ok, failure: told, expectations, trace } = JSON.parse(ran.stdout) as ScenarioResult;
       expect({ code: ran.code, ok }).toEqual({ code: 1, ok: false });
       expect(told).toMatch(why);

@@ -302,7 +302,8 @@ export async function until<T>(
   for (;;) {
     const found = await look();
     if (found !== undefined && found !== false) return found;
-    if (performance.now() > deadline) throw new Error(`waited ${conditionMsMax} ms in vain for: ${what}`);
+    if (performance.now() > deadline)
+      throw new Error(`Timed out after ${conditionMsMax} ms waiting for: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 15));
   }
 }
