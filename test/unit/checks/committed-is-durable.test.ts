@@ -7,14 +7,14 @@ function entryAtTheLeader(): History {
   return new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').create('n1', 'no-op').sync('n1');
 }
 
-describe('Committed is durable', () => {
-  it('holds when a quorum has synced the entry, the leader or not', () => {
+describe('Commit durability', () => {
+  it('holds if a quorum has synced the entry, even without the leader', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').create('n1', 'no-op');
     run.copy('n1', 'n2').copy('n1', 'n3').sync('n2', 'n3').commit('n1', 1);
     expect(run.judge().of('committed-is-durable')).toMatchObject({ verdict: 'holds', checked: 1 });
   });
 
-  it('holds when the follower that synced it was killed since', () => {
+  it('holds if the follower that synced the entry has since been killed', () => {
     const run = entryAtTheLeader().copy('n1', 'n2').sync('n2');
     run.record('lab', {
       kind: 'process-exited',
@@ -27,12 +27,12 @@ describe('Committed is durable', () => {
     expect(run.commit('n1', 1).judge().verdict('committed-is-durable')).toBe('holds');
   });
 
-  it('holds when the disk of the follower that synced it was wiped since', () => {
+  it('holds if the disk of the follower that synced the entry has since been wiped', () => {
     const run = entryAtTheLeader().copy('n1', 'n2').sync('n2').wipe('n2').commit('n1', 1);
     expect(run.judge().verdict('committed-is-durable')).toBe('holds');
   });
 
-  it('holds when sync and commit share a moment, in whatever order they are listed', () => {
+  it('holds if the sync and the commit have the same timestamp, in either order', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .create('n1', 'no-op')
@@ -42,7 +42,7 @@ describe('Committed is durable', () => {
     expect(run.judge().verdict('committed-is-durable')).toBe('holds');
   });
 
-  it('holds when a follower has the entry in a snapshot', () => {
+  it('holds if a follower has the entry in a snapshot', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .write('n1', ['n2'], 'no-op', 'c1/1 put x a');
@@ -51,7 +51,7 @@ describe('Committed is durable', () => {
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('holds when the disk no longer counts compacted entries', () => {
+  it('holds if the reported last index no longer counts compacted entries', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .write('n1', ['n2'], 'no-op', 'c1/1 put x a');
@@ -68,7 +68,7 @@ describe('Committed is durable', () => {
     expect(run.judge().verdict('committed-is-durable')).toBe('holds');
   });
 
-  it('holds when entries that came after the write began are not on the disk yet', () => {
+  it('does not count entries that were appended after the write started', () => {
     const run = entryAtTheLeader().copy('n1', 'n2');
     run.record('n2', { kind: 'persist-begun', ids: [5], rows: 1 });
     run.create('n1', 'c1/1 put x a').copy('n1', 'n2');
@@ -86,17 +86,17 @@ describe('Committed is durable', () => {
     expect(run.judge().verdict('committed-is-durable')).toBe('violated');
   });
 
-  it('is broken by a leader that counts a follower before its entry is synced', () => {
+  it('is violated if a leader counts a follower that has not synced the entry', () => {
     const run = entryAtTheLeader().copy('n1', 'n2').commit('n1', 1);
     const finding = run.judge().finding('committed-is-durable');
     expect(finding.text).toBe(
-      'n1, the leader of term 1, committed entry 1 of term 1, which 1 of the 3 voters had synced, and 2 make a quorum (Raft §5.3).',
+      'n1, the leader of term 1, committed entry 1 of term 1 when only 1 of the 3 voters had synced it to disk; a quorum is 2 (Raft §5.3).',
     );
     // The evidence is the last disk event of each voter that lacks the entry, and the commit.
     expect(finding.events).toEqual(['n2/1/3', 'n3/1/1', 'n1/1/8']);
   });
 
-  it('is broken when what the follower has synced there is another entry', () => {
+  it('is violated if the follower has synced a different entry at that index', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n2', 1, 'n3')
       .create('n2', 'no-op')
@@ -106,12 +106,12 @@ describe('Committed is durable', () => {
     expect(run.judge().verdict('committed-is-durable')).toBe('violated');
   });
 
-  it('is broken when a follower lost the entry from its disk before', () => {
+  it('is violated if a follower lost the entry from its disk before the commit', () => {
     const run = entryAtTheLeader().copy('n1', 'n2').sync('n2').drop('n2', 1).sync('n2').commit('n1', 1);
     expect(run.judge().verdict('committed-is-durable')).toBe('violated');
   });
 
-  it('asks both halves of a joint configuration, and learners not at all', () => {
+  it('requires both halves of a joint configuration and ignores learners', () => {
     const joint = {
       ...EMPTY_CONFIGURATION,
       voters: ['n1', 'n4'],
@@ -122,7 +122,7 @@ describe('Committed is durable', () => {
     run.join('n4', EMPTY_CONFIGURATION).join('n5', EMPTY_CONFIGURATION);
     run.create('n1', joint).sync('n1').copy('n1', 'n2').copy('n1', 'n5').sync('n2', 'n5').commit('n1', 2);
     expect(run.judge().finding('committed-is-durable').text).toContain(
-      'which 1 of the 2 voters of the incoming half had synced, and 2 make a quorum',
+      'only 1 of the 2 voters in the incoming configuration had synced it to disk; a quorum is 2',
     );
     const sound = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
     sound.join('n4', EMPTY_CONFIGURATION).create('n1', joint).sync('n1');
@@ -130,7 +130,7 @@ describe('Committed is durable', () => {
     expect(sound.judge().broken).toEqual([]);
   });
 
-  it('does not count a leader that has no vote any more', () => {
+  it('does not count a leader that is no longer a voter', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
     run
       .create('n1', createVoterConfiguration(['n2', 'n3']))
@@ -141,7 +141,7 @@ describe('Committed is durable', () => {
     expect(run.judge().finding('committed-is-durable').text).toContain('1 of the 2 voters');
   });
 
-  it('is unknown where a quorum hangs on a node whose events are missing', () => {
+  it('is unknown if the quorum depends on a node with missing events', () => {
     const run = entryAtTheLeader().lose('n2').copy('n1', 'n2').commit('n1', 1);
     expect(run.judge().verdict('committed-is-durable')).toBe('unknown');
   });

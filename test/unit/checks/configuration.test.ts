@@ -14,8 +14,8 @@ function leader(): History {
   return new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
 }
 
-describe('Configuration', () => {
-  it('holds when servers come and go one at a time, each change committed before the next', () => {
+describe('Membership change safety', () => {
+  it('holds if servers are added and removed one at a time, with each change committed before the next', () => {
     const run = leader().write('n1', ['n2', 'n3'], createVoterConfiguration(['n1', 'n2', 'n3', 'n4']));
     run.write('n1', ['n2', 'n3'], createVoterConfiguration(['n1', 'n2', 'n3', 'n4', 'n5']));
     run.write('n1', ['n2', 'n3'], createVoterConfiguration(['n1', 'n2', 'n3', 'n4']));
@@ -24,14 +24,14 @@ describe('Configuration', () => {
     expect(judged.of('configuration').checked).toBe(6);
   });
 
-  it('holds when a joint configuration replaces everybody, and is left once it is committed', () => {
+  it('holds if a joint configuration replaces every voter and is left after it is committed', () => {
     const run = leader().join('n4', EMPTY_CONFIGURATION).join('n5', EMPTY_CONFIGURATION);
     run.write('n1', ['n2', 'n4', 'n5'], joint(['n1', 'n2', 'n3'], ['n4', 'n5']));
     run.write('n1', ['n4', 'n5'], createVoterConfiguration(['n4', 'n5']));
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('holds when the leave comes in the step that commits the joint configuration', () => {
+  it('holds if the joint configuration is left in the step that commits it', () => {
     const run = leader()
       .create('n1', joint(['n1', 'n2', 'n3'], ['n1', 'n2']))
       .sync('n1')
@@ -41,7 +41,7 @@ describe('Configuration', () => {
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('holds when a follower takes over many configurations at once, or none before the first', () => {
+  it('holds if a follower adopts several configurations at once, or starts without one', () => {
     const run = leader()
       .write('n1', ['n2'], createVoterConfiguration(['n1', 'n2']))
       .write('n1', ['n2'], createVoterConfiguration(['n1', 'n2', 'n4']));
@@ -53,7 +53,7 @@ describe('Configuration', () => {
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('holds when a leader changes what its predecessor left, after an entry of its own term', () => {
+  it('holds if a new leader changes an inherited configuration after committing an entry in its own term', () => {
     const run = leader()
       .create('n1', createVoterConfiguration(['n1', 'n2', 'n3', 'n4']))
       .sync('n1')
@@ -70,18 +70,18 @@ describe('Configuration', () => {
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('is broken by a second change while the first is not committed', () => {
+  it('is violated by a second change while the first is uncommitted', () => {
     const run = leader()
       .create('n1', createVoterConfiguration(['n1', 'n2', 'n3', 'n4']))
       .create('n1', createVoterConfiguration(['n1', 'n2', 'n3']));
     const finding = run.judge().finding('configuration');
     expect(finding.text).toBe(
-      'n1, the leader of term 1, proposed the configuration of entry 3 when that of entry 2 was not committed yet, but only entry 1 (Raft dissertation §4).',
+      'n1, the leader of term 1, proposed a configuration change in entry 3 while the change in entry 2 was still uncommitted: its commit index was 1 (Raft dissertation §4).',
     );
     expect(finding.events).toHaveLength(2);
   });
 
-  it('is broken by a second change even when the first has not been adopted', () => {
+  it('is violated by a second change even if the first has not been adopted', () => {
     const change = (voters: string[]) => ({ data: JSON.stringify(createVoterConfiguration(voters)) });
     const run = leader();
     run.record('n1', {
@@ -103,33 +103,35 @@ describe('Configuration', () => {
     expect(run.judge().verdict('configuration')).toBe('violated');
   });
 
-  it('is broken by a change before an entry of the own term is committed', () => {
+  it('is violated by a change before the leader has committed an entry in its own term', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .create('n1', createVoterConfiguration(['n1', 'n2']));
     expect(run.judge().finding('configuration').text).toBe(
-      'n1, the leader of term 1, proposed the configuration of entry 1 when it had committed no entry, and so none of its own term (Raft dissertation §4).',
+      'n1, the leader of term 1, proposed a configuration change in entry 1 before committing an entry of its own term: it had committed no entries (Raft dissertation §4).',
     );
     const next = leader()
       .stepDown('n1')
       .elect('n1', 2, 'n2')
       .create('n1', createVoterConfiguration(['n1', 'n2']));
-    expect(next.judge().finding('configuration').text).toContain('no entry after 1 of term 1');
-  });
-
-  it('is broken by two servers that join at once', () => {
-    const run = leader().create('n1', createVoterConfiguration(['n1', 'n2', 'n3', 'n4', 'n5']));
-    expect(run.judge().finding('configuration').text).toBe(
-      'n1, the leader of term 1, went from the voters n1 n2 n3 to n1 n2 n3 n4 n5 at entry 2, and quorums of the two need not overlap (Raft dissertation §4).',
+    expect(next.judge().finding('configuration').text).toContain(
+      'its last committed entry was 1, from term 1',
     );
   });
 
-  it('is broken by a joint configuration whose outgoing half is not the one in force', () => {
+  it('is violated if two voters are added at once', () => {
+    const run = leader().create('n1', createVoterConfiguration(['n1', 'n2', 'n3', 'n4', 'n5']));
+    expect(run.judge().finding('configuration').text).toBe(
+      'n1, the leader of term 1, changed the voters from n1 n2 n3 to n1 n2 n3 n4 n5 in entry 2, so the old and new quorums are not guaranteed to overlap (Raft dissertation §4).',
+    );
+  });
+
+  it('is violated if the outgoing half of a joint configuration is not the active configuration', () => {
     const run = leader().create('n1', joint(['n2', 'n3'], ['n4', 'n5']));
     expect(run.judge().verdict('configuration')).toBe('violated');
   });
 
-  it('is broken by a joint configuration that is left for another than its incoming half', () => {
+  it('is violated if the configuration after a joint one is not its incoming half', () => {
     const run = leader()
       .write('n1', ['n2'], joint(['n1', 'n2', 'n3'], ['n1', 'n2']))
       .create('n1', createVoterConfiguration(['n1', 'n3']));

@@ -32,7 +32,7 @@ const outcomes = ({ standings }: RunChecks): Record<string, string> =>
   Object.fromEntries(standings.map((standing) => [standing.rule, getRuleOutcome(standing)]));
 
 describe('live checks', () => {
-  it('with full coverage keep the verdict of a rule that compared nothing, and do not count it as holding', () => {
+  it('report a rule that checked nothing as not exercised, and do not count it as holding', () => {
     const checks = liveChecks(FULL_COVERAGE);
     expect(outcomes(checks)).toMatchObject({
       'election-safety': 'holds',
@@ -49,7 +49,7 @@ describe('live checks', () => {
     expect(countOutcomes(checks.standings)).toMatchObject({ holds: 2, violated: 1, unknown: 0 });
   });
 
-  it('are unknown, and find nothing, without the evidence that a rule needs', () => {
+  it('are unknown and produce no findings if the trace lacks the evidence for a rule', () => {
     const checks = liveChecks(LOGS);
     expect(outcomes(checks)).toMatchObject({
       'election-safety': 'holds',
@@ -64,7 +64,7 @@ describe('live checks', () => {
   });
 });
 
-it('a measure of an experiment is exact, a lower bound or missing, by the coverage of its trial', () => {
+it('an experiment’s measure is exact, a lower bound or missing, depending on the coverage of its trial', () => {
   expect(supportedReading('leaderless', 40, FULL_COVERAGE)).toBe(40);
   expect(supportedReading('leaderless', 40, LOGS)).toEqual({ atLeast: 40 });
   expect(supportedReading('bytesPerElection', 0, LOGS)).toBeNull();

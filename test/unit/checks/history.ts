@@ -360,7 +360,7 @@ export class History {
 
   #node(id: string): Node {
     const node = this.#nodes.get(id);
-    if (node === undefined) throw new Error(`${id} is no node of this history`);
+    if (node === undefined) throw new Error(`${id} is not a node in this history`);
     return node;
   }
 }
@@ -391,7 +391,7 @@ export class Judgement {
 
   of(rule: RuleId): RuleReport {
     const report = this.#checks.reports.find((each) => each.rule === rule);
-    if (report === undefined) throw new Error(`${rule} is not in play`);
+    if (report === undefined) throw new Error(`${rule} does not apply to this run`);
     return report;
   }
 

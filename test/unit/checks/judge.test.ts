@@ -16,20 +16,23 @@ const intractable: readonly Operation[] = Array.from({ length: 31 }, (_, at) => 
 }));
 const limits = { msMax: 60_000, cacheBytesMax: 4 * 2 ** 20, threads: 1 };
 
-describe('the judge of histories', () => {
-  it('gives up as unknown at its deadline, and when its threads have taken their memory', async () => {
+describe('the linearizability checker', () => {
+  it('returns unknown when it reaches its time or memory limit', async () => {
     const late = await checkLinearizability(queue, intractable, {
       ...limits,
       cacheBytesMax: 2 ** 30,
       msMax: 300,
     });
-    expect(late).toMatchObject({ verdict: 'unknown', reason: 'the history was not decided within 0.3 s' });
+    expect(late).toMatchObject({
+      verdict: 'unknown',
+      reason: 'checking the history did not finish within 0.3 s',
+    });
     const full = await checkLinearizability(queue, intractable, limits);
     expect(full.verdict).toBe('unknown');
-    expect(full.reason).toBe('the history has more orders to try than 4 MiB can remember');
+    expect(full.reason).toBe('checking the history needs more than the memory limit of 4 MiB');
   });
 
-  it('judges the objects of a history apart, and lets one without an order decide', async () => {
+  it('checks each key separately, so that one violation decides the verdict', async () => {
     const taken = { id: 'taken', process: 'p', key: 'a', call: 'dequeue', invoked: 0, completed: 1 };
     const wrong = await checkLinearizability(queue, [...intractable, { ...taken, result: 7 }], limits);
     expect(wrong).toMatchObject({ verdict: 'not-linearizable', keys: 2, telling: { key: 'a' } });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { History } from './history.ts';
 
 describe('Leader completeness', () => {
-  it('holds when the next leader has what was committed, synced or not', () => {
+  it('holds if the next leader has every committed entry, even if it is not synced', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .write('n1', ['n2'], 'no-op', 'c1/1 put x a');
@@ -10,13 +10,13 @@ describe('Leader completeness', () => {
     expect(run.judge().of('leader-completeness')).toMatchObject({ verdict: 'holds', checked: 1 });
   });
 
-  it('holds when a candidate wins a term after a leader of the next one has committed', () => {
+  it('holds if a candidate wins a term after the leader of a later term has committed', () => {
     const run = new History('n1', 'n2', 'n3', 'n4', 'n5').elect('n1', 3, 'n2', 'n3');
     run.write('n1', ['n2', 'n3'], 'no-op').lead('n4', 2);
     expect(run.judge().verdict('leader-completeness')).toBe('holds');
   });
 
-  it('holds when the committed entry is in the part that a leader has compacted', () => {
+  it('holds if the leader has compacted the committed entry', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .write('n1', ['n2', 'n3'], 'no-op', 'c1/1 put x a');
@@ -26,7 +26,7 @@ describe('Leader completeness', () => {
     expect(judged.of('leader-completeness').checked).toBe(1);
   });
 
-  it('holds when a leader holds a committed entry by a snapshot it was sent', () => {
+  it('holds if the leader has the committed entry in an installed snapshot', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .write('n1', ['n2'], 'no-op', 'c1/1 put x a');
@@ -34,7 +34,7 @@ describe('Leader completeness', () => {
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('is not asked of what a follower commits, nor of uncommitted entries', () => {
+  it('does not apply to uncommitted entries', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .create('n1', 'no-op')
@@ -43,7 +43,7 @@ describe('Leader completeness', () => {
     expect(run.judge().of('leader-completeness')).toMatchObject({ verdict: 'holds', checked: 0 });
   });
 
-  it('is broken by a leader elected with a log that ends before what was committed', () => {
+  it('is violated if a new leader’s log ends before a committed entry', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .write('n1', ['n2'], 'no-op', 'c1/1 put x a');
@@ -54,7 +54,7 @@ describe('Leader completeness', () => {
     expect(finding.events).toHaveLength(2);
   });
 
-  it('is broken by Figure 8: an entry of an old term committed by counting, then missing in the next leader', () => {
+  it('is violated in Figure 8: an entry from an old term is committed by counting replicas, and the next leader lacks it', () => {
     const run = new History('n1', 'n2', 'n3', 'n4', 'n5')
       .elect('n1', 2, 'n2')
       .create('n1', 'c1/1 put x a')
@@ -64,17 +64,17 @@ describe('Leader completeness', () => {
     run.elect('n5', 5, 'n2', 'n3', 'n4');
     const [finding] = run.judge().findings('leader-completeness');
     expect(finding?.text).toContain(
-      'n5 was elected leader of term 5 with one of term 3 there, but entry 1 of term 2',
+      'n5 was elected leader of term 5 with an entry of term 3 at index 1, but entry 1 of term 2',
     );
   });
 
-  it('is broken by a commit of a leader that does not know it was replaced, of what its successor lacks', () => {
+  it('is violated if a deposed leader commits an entry that its successor lacks', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').create('n1', 'no-op').sync('n1');
     const judged = run.elect('n3', 2, 'n2').commit('n1', 1).judge();
     expect(judged.finding('leader-completeness').events).toHaveLength(2);
   });
 
-  it('is broken by a leader whose disk had lost the entry in its crash', () => {
+  it('is violated if the new leader lost the entry in a crash', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .create('n1', 'no-op')
@@ -84,7 +84,7 @@ describe('Leader completeness', () => {
     expect(run.judge().broken).toContain('leader-completeness');
   });
 
-  it('is unknown of a leader whose log nobody recorded', () => {
+  it('is unknown if the leader’s log was not recorded', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .write('n1', ['n2'], 'no-op')

@@ -11,14 +11,14 @@ function written(): History {
 }
 
 describe('Lease and ReadIndex', () => {
-  it('holds when a read is served at the newest entry acknowledged, or a later one', () => {
+  it('holds if a read is served at or after the latest acknowledged entry', () => {
     const run = written().invoke('c2/1', 'get').complete('c2/1', 2, { read: 'read-index', value: 'b' });
     run.invoke('c2/2', 'get', 'y').complete('c2/2', 2, { read: 'lease', value: null });
     run.invoke('c2/3', 'get').write('n1', ['n2'], 'c2/3 get x').complete('c2/3', 3, { value: 'b' });
     expect(run.judge().of('lease-and-read-index')).toMatchObject({ verdict: 'holds', checked: 3 });
   });
 
-  it('holds when what was acknowledged while the read was under way is not in it', () => {
+  it('holds if a read misses a write that was acknowledged while the read was in flight', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .write('n1', ['n2'], 'c1/1 put x a')
@@ -28,7 +28,7 @@ describe('Lease and ReadIndex', () => {
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('asks nothing of stale reads, and takes none for a promise to others', () => {
+  it('ignores stale reads, which also place no constraint on later reads', () => {
     const run = written().write('n1', ['n2'], 'c1/3 put x c').invoke('c2/1', 'get', 'x', { stale: true });
     run
       .complete('c2/1', 1, { read: 'stale', value: 'a' })
@@ -38,19 +38,19 @@ describe('Lease and ReadIndex', () => {
     expect(run.judge().of('lease-and-read-index')).toMatchObject({ verdict: 'holds', checked: 1 });
   });
 
-  it('holds when a retried read through the log gives what it gave the first time', () => {
+  it('holds if a retried read through the log returns its original result', () => {
     const run = written().invoke('c2/1', 'get').write('n1', ['n2'], 'c2/1 get x', 'c1/3 put x c');
     run.create('n1', 'c2/1 get x').sync('n1').copy('n1', 'n2').sync('n2').commit('n1', 5).apply('n1', 5, 5);
     expect(run.complete('c2/1', 5, { value: 'b' }).judge().broken).toEqual([]);
   });
 
-  it('holds when whoever applied a retry died before saying that it skipped it', () => {
+  it('holds if a committed retry was never recorded as skipped, as after a crash', () => {
     const run = written().create('n1', 'c1/1 put x a').sync('n1').copy('n1', 'n2').sync('n2').commit('n1', 3);
     run.invoke('c2/1', 'get').complete('c2/1', 3, { read: 'read-index', value: 'b' });
     expect(run.judge().broken).toEqual([]);
   });
 
-  it('holds where what the key held is not known', () => {
+  it('holds if the value of the key is unknown', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2');
     run.record('n1', { kind: 'append', first: 1, last: 1, term: 1, hash: 5 });
     run.record('n1', { kind: 'commit', from: 0, to: 1, hash: 5 });
@@ -58,18 +58,18 @@ describe('Lease and ReadIndex', () => {
     expect(run.judge().findings('lease-and-read-index')).toEqual([]);
   });
 
-  it('is broken by a read of a state older than a write acknowledged before', () => {
+  it('is violated if a read misses a write that was acknowledged before it', () => {
     const run = written()
       .invoke('c2/1', 'get')
       .complete('c2/1', 1, { read: 'read-index', value: 'a', node: 'n3' });
     const finding = run.judge().finding('lease-and-read-index');
     expect(finding.text).toBe(
-      'read c2/1 of x by ReadIndex at n3 returned the state of entry 1, though entry 2 had been acknowledged before it was invoked (Raft dissertation §6.4).',
+      'Read c2/1 of x, served by ReadIndex on n3, returned the state at entry 1, but entry 2 had been acknowledged before the read was invoked (Raft dissertation §6.4).',
     );
     expect(finding.events).toHaveLength(3);
   });
 
-  it('is broken by a read of a state older than one that was read before', () => {
+  it('is violated if a read returns older state than an earlier read', () => {
     const run = written().write('n1', ['n2'], 'c1/3 put x c').invoke('c2/1', 'get');
     run
       .complete('c2/1', 3, { read: 'lease', value: 'c' })
@@ -78,14 +78,14 @@ describe('Lease and ReadIndex', () => {
     expect(run.judge().verdict('lease-and-read-index')).toBe('violated');
   });
 
-  it('is broken by a value that the committed sequence does not have there', () => {
+  it('is violated if a value differs from the committed state at its index', () => {
     const run = written().invoke('c2/1', 'get').complete('c2/1', 2, { read: 'lease', value: 'a' });
     expect(run.judge().finding('lease-and-read-index').text).toBe(
-      'read c2/1 of x by lease returned "a" at entry 2, where the committed sequence has "b" (Raft dissertation §6.4).',
+      'Read c2/1 of x, served under a lease, returned "a" at entry 2, but the committed state at that point has "b" (Raft dissertation §6.4).',
     );
   });
 
-  it('follows compare-and-set, deletion and entries of earlier terms', () => {
+  it('takes compare-and-set and delete into account', () => {
     const run = written();
     const cas = (expected: string, value: string) => JSON.stringify({ op: 'cas', key: 'x', expected, value });
     const entries = [
@@ -98,7 +98,7 @@ describe('Lease and ReadIndex', () => {
     run.invoke('c2/1', 'get').complete('c2/1', 5, { read: 'lease', value: 'right' });
     run.invoke('c2/2', 'get', 'y').complete('c2/2', 5, { read: 'lease', value: 'there' });
     expect(run.judge().finding('lease-and-read-index').text).toContain(
-      'read c2/2 of y by lease returned "there"',
+      'Read c2/2 of y, served under a lease, returned "there"',
     );
   });
 });

@@ -14,12 +14,12 @@ function stable(leaderMustStay = true): History {
 }
 
 describe('Liveness', () => {
-  it('holds when something new is committed within the bound and the leader stays', () => {
+  it('holds if a new entry is committed within the time limit and the leader then stays', () => {
     const run = stable().wait(50).elect('n2', 2, 'n1').write('n2', ['n1'], 'no-op').wait(400);
     expect(run.judge().of('liveness')).toMatchObject({ verdict: 'holds', checked: 1 });
   });
 
-  it('holds when the leader is none of the healthy, but they commit', () => {
+  it('holds if the healthy nodes commit under a leader that is not one of them', () => {
     const run = stable()
       .copy('n1', 'n3')
       .elect('n3', 2, 'n1')
@@ -29,44 +29,44 @@ describe('Liveness', () => {
     expect(run.judge().verdict('liveness')).toBe('holds');
   });
 
-  it('holds when leaders change within the bound', () => {
+  it('holds if the leader changes within the time limit', () => {
     const run = stable().write('n1', ['n2'], 'c1/2 put x b').elect('n2', 2, 'n1').wait(400);
     expect(run.judge().verdict('liveness')).toBe('holds');
   });
 
-  it('holds when leaders change later where nothing forbids it', () => {
+  it('holds if the leader changes later and the phase allows it', () => {
     const run = stable(false).write('n1', ['n2'], 'c1/2 put x b').wait(200).elect('n2', 2, 'n1');
     expect(run.judge().verdict('liveness')).toBe('holds');
   });
 
-  it('is broken by nothing but the commit of what was committed before', () => {
+  it('is violated if the nodes commit only previously committed entries', () => {
     const run = stable().commit('n2', 2).wait(400);
     const finding = run.judge().finding('liveness');
     expect(finding.text).toBe(
-      'the healthy majority n1 n2 committed nothing, but must have within 100 ms of the stable phase (Raft §5.6).',
+      'The healthy majority (n1, n2) committed nothing in the stable phase, but must make progress within 100 ms (Raft §5.6).',
     );
   });
 
-  it('is broken by a commit that comes after the bound', () => {
+  it('is violated if the first commit comes after the time limit', () => {
     const run = stable().wait(150).write('n1', ['n2'], 'c1/2 put x b');
     expect(run.judge().finding('liveness').text).toMatch(
-      /committed something only 15\d ms into it, but must have/,
+      /committed its first new entry after 15\d ms in the stable phase, but must make progress/,
     );
   });
 
-  it('is broken by a commit of nobody who is healthy', () => {
+  it('is violated if only unhealthy nodes commit', () => {
     const run = stable().elect('n3', 2).create('n3', 'no-op').sync('n3').commit('n3', 1).wait(400);
     expect(run.judge().verdict('liveness')).toBe('violated');
   });
 
-  it('is broken by a leader that rises after the bound', () => {
+  it('is violated if a new leader is elected after the time limit', () => {
     const run = stable().write('n1', ['n2'], 'c1/2 put x b').wait(200).elect('n2', 2, 'n1');
     expect(run.judge().finding('liveness').text).toMatch(
-      /^n2 became leader of term 2 2\d\d ms into the stable phase, in which the leader had to stay after 100 ms/,
+      /^n2 became leader of term 2 at 2\d\d ms into the stable phase, but the leader must not change after 100 ms/,
     );
   });
 
-  it('is named by an operator as well, and lasts as long as he says', () => {
+  it('checks a phase that an operator command declares, for the given duration', () => {
     const command = { kind: 'stable-phase', healthy: ['n1', 'n2'], boundMs: 100, calmMs: 300 };
     const named = (): History => {
       const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
@@ -77,7 +77,7 @@ describe('Liveness', () => {
     expect(named().wait(200).elect('n2', 2, 'n1').judge().verdict('liveness')).toBe('violated');
   });
 
-  it('is watched to the end of the run, also while nothing happens in it', () => {
+  it('is checked until the end of the run, even if nothing happens', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2');
     const command = { kind: 'stable-phase', healthy: ['n1', 'n2'], boundMs: 100 };
     run.record('lab', { kind: 'operator', command, origin: 'scenario' });
@@ -88,7 +88,7 @@ describe('Liveness', () => {
     expect(checks.reports.find(({ rule }) => rule === 'liveness')?.verdict).toBe('violated');
   });
 
-  it('ends when the next one begins, which wants a commit of its own', () => {
+  it('ends a phase when the next one starts, and requires a new commit in that one', () => {
     const command = { kind: 'stable-phase', healthy: ['n1', 'n2'], boundMs: 100 };
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
     run.record('lab', { kind: 'operator', command, origin: 'scenario' });
@@ -98,7 +98,7 @@ describe('Liveness', () => {
     expect(run.wait(200).judge().of('liveness')).toMatchObject({ verdict: 'violated', violations: 1 });
   });
 
-  it('is out of play where the run was forked in the phase, and is judged by what is named after that', () => {
+  it('ignores a phase in which the run was forked, and checks a phase declared afterwards', () => {
     const command = { kind: 'stable-phase', healthy: ['n1', 'n2'], boundMs: 100, calmMs: 300 };
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
     run.record('lab', { kind: 'operator', command, origin: 'scenario' });
@@ -108,11 +108,11 @@ describe('Liveness', () => {
     expect(run.wait(200).judge().verdict('liveness')).toBe('violated');
   });
 
-  it('is unknown when the run ends within the bound', () => {
+  it('is unknown if the run ends before the time limit', () => {
     expect(stable().wait(20).judge().verdict('liveness')).toBe('unknown');
   });
 
-  it('is out of play while no stable phase is named', () => {
+  it('does not apply unless a stable phase is declared', () => {
     expect(new History('n1').judge().rules).not.toContain('liveness');
   });
 });

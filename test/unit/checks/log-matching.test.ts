@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { History } from './history.ts';
 
 describe('Log matching', () => {
-  it('holds when logs differ in term where they differ', () => {
+  it('holds if diverging entries have different terms', () => {
     const run = new History('n1', 'n2', 'n3')
       .elect('n1', 1, 'n2')
       .write('n1', ['n2'], 'no-op', 'c1/1 put x a');
@@ -13,7 +13,7 @@ describe('Log matching', () => {
     expect(judged.of('log-matching').checked).toBeGreaterThan(10);
   });
 
-  it('is broken by two entries of one index and term, even when one of them is long gone', () => {
+  it('is violated by two different entries with the same index and term, even if one was removed earlier', () => {
     const run = new History('n1', 'n2', 'n3')
       .lead('n1', 1)
       .create('n1', 'c1/1 put x a')
@@ -21,12 +21,12 @@ describe('Log matching', () => {
       .truncate('n1', 1);
     const finding = run.lead('n2', 1).create('n2', 'c1/2 put x b').judge().finding('log-matching');
     expect(finding.text).toMatch(
-      /^at entry 1 of term 1 the log of n2 has the chain hash \d+, that of n1 \d+ \(Raft §5\.3\)\.$/,
+      /^n2 and n1 both have entry 1 of term 1, but their logs up to that entry differ \(Raft §5\.3\)\.$/,
     );
     expect(finding.events).toEqual(['n1/1/3', 'n2/1/3']);
   });
 
-  it('goes by the terms of the logs where nobody told a hash', () => {
+  it('compares terms if the trace has no hashes', () => {
     const run = new History('n1', 'n2', 'n3');
     const append = (node: string, first: number, term: number): void => {
       run.record(node, { kind: 'append', first, last: first, term, hash: 0 });
@@ -39,17 +39,17 @@ describe('Log matching', () => {
     append('n3', 1, 2);
     append('n3', 2, 3);
     expect(run.judge().finding('log-matching').text).toBe(
-      'n3 and n1 have the same entry 2 of term 3, but before it entry 1 of term 2 and of term 1 (Raft §5.3).',
+      'n3 and n1 both have entry 2 of term 3, but their logs differ at entry 1, which has term 2 on n3 and term 1 on n1 (Raft §5.3).',
     );
   });
 
-  it('is broken by a snapshot of another prefix', () => {
+  it('is violated by a snapshot of a different prefix', () => {
     const run = new History('n1', 'n2').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
     run.record('n2', { kind: 'snapshot', stage: 'installed', index: 1, term: 1, hash: 7 });
     expect(run.judge().broken).toContain('log-matching');
   });
 
-  it('is broken by what a node applied of a log that seemed the same', () => {
+  it('is violated if an apply event shows that two logs with the same terms differ', () => {
     const run = new History('n1', 'n2').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op').commit('n2', 1);
     run.record('n2', { kind: 'apply', from: 1, to: 1, hash: 7 });
     expect(run.judge().broken).toEqual(['log-matching', 'state-machine-safety']);

@@ -73,8 +73,8 @@ function run(log: LogRuns, plain: PlainLog, changes: readonly Change[]): void {
   }
 }
 
-describe('a log as runs of terms', () => {
-  it('says of every entry what a list of entries would, and so does its copy', () => {
+describe('a log stored as runs of terms', () => {
+  it('matches the reference model at every index, and so does its copy', () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 30 }), (changes) => {
         const log = new LogRuns();
@@ -90,7 +90,7 @@ describe('a log as runs of terms', () => {
     );
   });
 
-  it('finds the first entry that differs between two logs, where both know it', () => {
+  it('finds the first index at which two logs have different known terms', () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 20 }), fc.array(change, { maxLength: 20 }), (one, other) => {
         const [left, right] = [new LogRuns(), new LogRuns()];
@@ -107,7 +107,7 @@ describe('a log as runs of terms', () => {
     );
   });
 
-  it('calls entries unknown that it was never told of', () => {
+  it('reports unrecorded entries as unknown', () => {
     const log = new LogRuns();
     log.append(4, 5, 2);
     expect([1, 3, 4, 6].map((index) => log.termAt(index))).toEqual([UNKNOWN_TERM, UNKNOWN_TERM, 2, NO_ENTRY]);

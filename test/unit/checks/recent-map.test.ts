@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { RecentMap } from '../../../src-main/checks/model/recent-map.ts';
 
-describe('a map of what came last', () => {
-  it('remembers as many as it promises, and tells of everything it drops once', () => {
+describe('RecentMap', () => {
+  it('keeps at least its capacity and reports each evicted value once', () => {
     const dropped: number[] = [];
     const map = new RecentMap<number, number>((value) => dropped.push(value), 10);
     for (let key = 1; key <= 100; key++) {

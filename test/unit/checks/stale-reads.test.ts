@@ -15,7 +15,7 @@ const read = (run: History, index: number, value: string | null, key = 'x'): His
     .complete('c2/1', index, { read: 'stale', value, node: 'n3' });
 
 describe('Stale reads', () => {
-  it('hold however old the state is, if there was such a state', () => {
+  it('may return any committed state, however old', () => {
     for (const [index, value] of [
       [0, null],
       [1, 'a'],
@@ -28,17 +28,17 @@ describe('Stale reads', () => {
       });
   });
 
-  it('are broken by a value that nobody ever wrote, and by one of another entry', () => {
+  it('must not return a value that was never written or that belongs to another entry', () => {
     const finding = read(written(), 2, 'z').judge().finding('stale-reads');
     expect(finding.text).toBe(
-      'stale read c2/1 of x at n3 returned "z" at entry 2, where the committed sequence has "b" (Raft §5.4.3).',
+      'Stale read c2/1 of x on n3 returned "z" at entry 2, but the committed state at that point has "b" (Raft §5.4.3).',
     );
     expect(finding.events).toHaveLength(2);
     expect(read(written(), 1, 'c').judge().broken).toEqual(['stale-reads']);
     expect(read(written(), 3, 'c', 'y').judge().broken).toEqual(['stale-reads']);
   });
 
-  it('are measured by how long and by how many entries their answers were behind', () => {
+  it('have their lag measured in time and in entries', () => {
     const run = written();
     const committedNs = run.events.findLast(({ kind }) => kind === 'commit')?.atNs ?? 0;
     run.wait(5).record('n3', { kind: 'answer', operation: 'c2/1', outcome: 'ok', index: 2, read: 'stale' });
@@ -55,16 +55,16 @@ describe('Stale reads', () => {
     expect(written().judge().staleness).toBeNull();
   });
 
-  it('are told in a sentence, however many there were', () => {
+  it('are summarised in one sentence, however many there are', () => {
     const log = new StalenessLog();
     log.add(3e6, 1);
     const text = () => log.staleness && describeStaleness(log.staleness, RAFT_VOCABULARY);
-    expect(text()).toBe('The only answer was 3.0 ms and 1 entry behind the newest commit.');
+    expect(text()).toBe('The only stale read was 3.0 ms and 1 entry behind the latest commit.');
     for (let at = 0; at < 200_000; at++) log.add(at * 1e3, at);
     expect(log.staleness).toMatchObject({ answers: 200_001, worstMs: 199.999, worstEntries: 199_999 });
     expect(log.staleness?.medianEntries).toBeCloseTo(100_000, -2);
     expect(text()).toMatch(
-      /^Half of 200001 answers were at most 100\.0 ms and \d+ entries behind .*, the worst/,
+      /^Half of the 200001 stale reads were at most 100\.0 ms and \d+ entries behind .*; the worst/,
     );
   });
 });

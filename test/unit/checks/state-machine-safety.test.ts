@@ -12,7 +12,7 @@ function twoEntriesAtOneIndex(): History {
 }
 
 describe('State machine safety', () => {
-  it('holds when nodes apply the same entries in ranges of their own, across restarts and compactions', () => {
+  it('holds if nodes apply the same entries in different batches, across restarts and compactions', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2');
     run.write('n1', ['n2', 'n3'], 'no-op', 'c1/1 put x a', 'c1/2 put x b');
     run.decide(1, 'n2').decide(3, 'n2').decide(3, 'n3').compact('n3', 3).sync('n3');
@@ -22,23 +22,23 @@ describe('State machine safety', () => {
     expect(judged.of('state-machine-safety').checked).toBeGreaterThan(10);
   });
 
-  it('is broken by two hashes at one applied index', () => {
+  it('is violated by two different hashes at the same applied index', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
     run.record('n2', { kind: 'apply', from: 1, to: 1, hash: 7 });
     const finding = run.judge().finding('state-machine-safety');
     expect(finding.text).toMatch(
-      /^n2 and n1 have decided different things up to entry 1: their logs have the chain hashes 7 and \d+ \(Raft §5\.4\.3\)\.$/,
+      /^n2 and n1 committed different entries at or before entry 1 \(Raft §5\.4\.3\)\.$/,
     );
     expect(finding.events).toHaveLength(2);
   });
 
-  it('is broken by terms that differ where no two nodes said a hash of the same index', () => {
+  it('is violated by different terms if no two nodes recorded a hash for the same index', () => {
     expect(twoEntriesAtOneIndex().judge().finding('state-machine-safety').text).toBe(
-      'n2 committed entry 1 of term 2, n1 the one of term 1 (Raft §5.4.3).',
+      'n2 committed entry 1 from term 2, but n1 committed entry 1 from term 1 (Raft §5.4.3).',
     );
   });
 
-  it('is broken by a snapshot of another state', () => {
+  it('is violated by a snapshot of a different state', () => {
     const run = new History('n1', 'n2').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op').decide(1, 'n2');
     run.record('n2', { kind: 'snapshot', stage: 'saved', index: 1, term: 1, hash: 7 });
     expect(run.judge().broken).toContain('state-machine-safety');
