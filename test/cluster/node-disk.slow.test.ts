@@ -52,7 +52,7 @@ describe('a node that was killed and started again', () => {
       const found = last('node-started', 2);
       expect(found.term).toBe(durable.term);
       expect(found.votedFor).toBe(durable.votedFor);
-      // A write may have reached the disk without the process living to say so.
+      // A write may have reached the disk just before the kill, without being recorded.
       expect(found.lastIndex).toBeGreaterThanOrEqual(durable.lastIndex);
       expect(found.lastIndex).toBeGreaterThan(30);
     } finally {

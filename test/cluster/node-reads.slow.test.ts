@@ -21,7 +21,7 @@ async function lit(
   return { nodes, leader: node ?? '', put: operation };
 }
 
-/** Operations that somebody took into its log. */
+/** Returns the ids of the operations that any node appended to its log. */
 function logged(nodes: NodeCluster): (string | undefined)[] {
   return nodes.members
     .flatMap(({ id }) => nodes.events(id))
@@ -53,7 +53,7 @@ describe('Reads that want no entry of their own', () => {
   it('are served by the follower that is asked, and by the log if the call says so', async () => {
     const { nodes, leader } = await lit('read-index');
     const follower = nodes.members.map(({ id }) => id).find((id) => id !== leader) ?? '';
-    // A client that waits too long for it asks another node.
+    // Retry, because a client that times out tries another node.
     await until('the follower answers', async () => {
       const read = await nodes.call(get, follower);
       expect(read).toMatchObject({ outcome: 'ok', value: 'on' });

@@ -25,7 +25,7 @@ interface Ended extends OperationCompletion {
 
 type Call = (id: string, call: ClientCall) => Promise<Ended>;
 
-/** Three nodes, and a client that reaches them through the proxy. */
+/** Starts three nodes and a client that connects to them through the proxy. */
 async function behindProxy(): Promise<{ nodes: NodeCluster; wire: ClientProxy; call: Call }> {
   const nodes = (cluster = await NodeCluster.of(3));
   await nodes.startAll();
@@ -51,7 +51,9 @@ async function behindProxy(): Promise<{ nodes: NodeCluster; wire: ClientProxy; c
 
 const swap: ClientCall = { call: 'cas', key: 'turn', expected: 'first', value: 'second' };
 
-/** Entries of the operation in the log, and how many of them changed nothing when they were applied. */
+/**
+ * Counts the operation's entries in the log, and how many of them were skipped as duplicates when applied.
+ */
 function applied(nodes: NodeCluster, node: string, operation: string): { entries: number; skipped: number } {
   const at = nodes.logOf(node).flatMap(([index, json]) => {
     return (JSON.parse(json) as { id?: string }).id === operation ? [index] : [];
@@ -77,7 +79,7 @@ describe('An operation whose answer is lost', () => {
     const ended = call('c1/2', swap);
     await until('a node has answered', () => answersOf(nodes, 'c1/2') > 0 && wire.lostBytes > 0);
     wire.losing = false;
-    // Applied twice, the second attempt would find "second" and fail.
+    // If the operation were applied twice, the second attempt would find "second" and fail.
     const { outcome, attempts, node } = await ended;
     expect(outcome).toBe('ok');
     expect(attempts).toBeGreaterThan(1);

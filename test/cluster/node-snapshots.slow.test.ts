@@ -39,7 +39,7 @@ async function compactingCluster(options: RaftOptions = compacting): Promise<Nod
   return cluster;
 }
 
-/** Calls under ids of the test's own choice. */
+/** Starts a client and returns a function that sends operations with ids chosen by the test. */
 async function clientOf(
   nodes: NodeCluster,
 ): Promise<(id: string, call: ClientCall) => Promise<OperationCompletion>> {
@@ -63,7 +63,7 @@ function compactedTo(node: string): number {
   return Math.max(0, ...eventsOf(node, 'compact').map(({ to }) => to));
 }
 
-/** Since its last start, before which it may have lost what it had applied. */
+/** Returns the node's applied index since its last start, because a restart may lose applied state. */
 function appliedTo(node: string): number {
   const events = cluster?.events(node) ?? [];
   const now = events.slice(events.findLastIndex(({ kind }) => kind === 'node-started'));
@@ -75,12 +75,12 @@ function appliedTo(node: string): number {
   return Math.max(0, ...reached);
 }
 
-/** Writes under load until the leader's log begins behind `index`. */
+/** Waits until the leader has compacted its log beyond `index`. A workload must be running. */
 async function compactBeyond(nodes: NodeCluster, index: number): Promise<void> {
   await until(`a log that begins behind entry ${index}`, () => compactedTo(nodes.leader() ?? '') > index);
 }
 
-/** Both states and applied indexes agree once the load has ended. */
+/** Waits until all nodes have the same applied index. Call it after the workload has stopped. */
 async function agreeing(nodes: NodeCluster): Promise<void> {
   await until('everybody applied as much', () => {
     const ends = nodes.members.map(({ id }) => appliedTo(id));
@@ -111,7 +111,8 @@ describe('A follower that was away while the log was compacted', () => {
     expect(received.length).toBeGreaterThan(3);
     expect(received.at(-1)?.bytes).toBe(received.at(-1)?.total);
     expect(eventsOf(away, 'restore')[0]).toMatchObject({ index: installed?.index, bytes: installed?.bytes });
-    // Nobody but the one that was away needs to be asked: it alone has to know what was applied before the snapshot.
+    // Make the restored follower the leader, so that it alone must know which operations were applied before
+    // the snapshot.
     nodes.operate(away, { kind: 'campaign' });
     await until('it leads', () => nodes.leader() === away);
     expect(await call('mine/2', swap)).toMatchObject({ outcome: 'ok', value: 'second' });
@@ -122,7 +123,7 @@ describe('A follower that was away while the log was compacted', () => {
   });
 
   it('goes on with another leader when the first is killed in the middle', async () => {
-    // One part a round trip, and small ones: the transfer lasts long enough to be interrupted.
+    // Each chunk takes one round trip, so small chunks make the transfer long enough to interrupt.
     const nodes = await compactingCluster({ ...compacting, snapshotChunkBytes: 16 });
     const leader = (await nodes.call({ call: 'put', key: 'turn', value: 'first' })).node ?? '';
     const away = nodes.members.map(({ id }) => id).find((id) => id !== leader) ?? '';
@@ -153,7 +154,7 @@ describe('A follower that was away while the log was compacted', () => {
 });
 
 describe('A node whose log begins behind a snapshot', () => {
-  /** A cluster that has compacted and was stopped, and one of its nodes. */
+  /** Starts a cluster, waits for it to compact its logs, and then stops or kills the leader. */
   async function stoppedNode(
     how: 'stop' | 'kill',
   ): Promise<{ nodes: NodeCluster; id: string; index: number }> {

@@ -69,7 +69,7 @@ describe('Three node processes', () => {
       const ends = nodes.events('load').filter((event) => event.kind === 'complete');
       return ends.find(({ operation }) => operation === read.operation);
     });
-    // Whoever was a follower may have been elected since.
+    // The follower may have become the leader in the meantime.
     expect(attempts).toBeGreaterThan(read.node === follower ? 0 : 1);
   });
 
@@ -93,7 +93,7 @@ describe('Three node processes', () => {
     });
     for (const { id } of nodes.members) await nodes.stop(id);
 
-    // The nodes are stopped one after the other, so those that are left may elect once more.
+    // The nodes are stopped one at a time, so the remaining ones may hold another election.
     const [first, ...others] = nodes.members.map(({ id }) =>
       nodes.logOf(id).filter(([index]) => index <= end),
     );
@@ -111,7 +111,7 @@ describe('Three node processes', () => {
     await until('100 acknowledged writes', () => acknowledgedPuts(nodes).length > 100);
     await nodes.kill(nodes.leader() ?? '');
     const ids = nodes.members.map(({ id }) => id);
-    // Two of them go on meanwhile: what was received is read first.
+    // Two nodes are still running, so read the received messages before the sent ones.
     const received = ids.flatMap((id) =>
       nodes.events(id).flatMap((event) => (event.kind === 'arrive' ? [event.message] : [])),
     );
@@ -161,7 +161,7 @@ describe('A node process', () => {
     const { node, index } = await nodes.call({ call: 'put', key: 'lamp', value: 'on' });
     const leader = node ?? '';
     const durable = () => nodes.events(leader).filter((event) => event.kind === 'persist-completed');
-    // The two others are enough for an answer.
+    // The two followers alone form a quorum, so the reply can come before the leader's own write is durable.
     await until('its own disk has the entry', () =>
       durable().some(({ lastIndex }) => lastIndex >= (index ?? Infinity)),
     );
@@ -176,7 +176,7 @@ describe('A node process', () => {
       votedFor: last?.votedFor,
       lastIndex: last?.lastIndex,
     });
-    // One term, unless somebody else was elected first.
+    // The log spans one term, unless another node was elected first.
     expect(started[1]?.log[0]?.first).toBe(1);
     expect(started[1]?.log.at(-1)).toMatchObject({ last: last?.lastIndex, term: appended.at(-1)?.term });
   });

@@ -1,4 +1,4 @@
-/** A lab that was started by npm, which somebody ends from outside. */
+/** Tests a lab that was started through npm, when npm is killed. */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +6,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, it } from 'vitest';
 import { root } from './the-lab.ts';
 
-/** Longer than any test may take. */
+/** A scenario that lasts longer than any test timeout. */
 const SCENARIO = `format: quorum-lab/scenario
 version: 1
 title: Long
@@ -30,7 +30,7 @@ it.each(['SIGTERM', 'SIGKILL'] as const)('the lab ends with its npm: %s', async 
     env: { ...process.env, QUORUM_LAB_HOME: home },
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  // Everybody who may write there has ended.
+  // The pipe closes once every process that inherited it has exited.
   const ended = new Promise((resolve) => npm.stderr.on('close', resolve));
   await new Promise<void>((resolve) => {
     npm.stderr.on('data', (text: Buffer) => {

@@ -1,4 +1,4 @@
-/** A cluster of either kind of Paxos that is started where another one was. */
+/** Tests forks of real clusters for both variants of Paxos. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -26,9 +26,11 @@ describe.each(['paxos', 'basic-paxos'] as const)(
     const isLed = protocol === 'paxos';
     const own = path.join(folder, protocol);
     let run: TestCluster;
-    /** Clients write, and a node is dead: the first leader, where anybody leads. */
+    /**
+     * A time when clients are writing and one node is down: the first leader, if the protocol has leaders.
+     */
     let busyNs: number;
-    /** Nobody writes, and all is on disk. */
+    /** A time when no client is writing and everything is on disk. */
     let calmNs: number;
 
     beforeAll(async () => {
@@ -47,7 +49,8 @@ describe.each(['paxos', 'basic-paxos'] as const)(
       );
       await run.node(follower, ({ compacted }) => compacted > 0);
       await cluster.kill(first);
-      // What it acknowledged may still be told after its death: only what comes under the next leader counts.
+      // Acknowledgements from the killed node may be recorded after the kill, so count only those under the
+      // next leader.
       let before: number | undefined;
       const busy = await live.until((seen) => {
         const leader = findLeader(seen);
@@ -60,7 +63,7 @@ describe.each(['paxos', 'basic-paxos'] as const)(
       if (busy === undefined) throw new Error(`nobody took over from ${first}`);
       busyNs = busy;
       cluster.setWorkload({ ...workload, clients: 0 });
-      // The clients' process hears of that before it makes this call.
+      // The load process receives the workload change before this call.
       const last = await run.write('lamp', 'on');
       const calm = await live.until(({ atNs, state: { nodes, operations } }) => {
         const { invoked, acknowledged, failed, unknown } = operations;
@@ -72,7 +75,7 @@ describe.each(['paxos', 'basic-paxos'] as const)(
       }, 30_000);
       if (calm === undefined) throw new Error('the nodes did not come to rest');
       calmNs = calm;
-      // At once: whoever outlived the leader for long would write a promise.
+      // Kill all nodes at once, because a node that outlived the leader for long would write a promise.
       await Promise.all(cluster.nodes.filter(({ alive }) => alive).map(({ id }) => cluster.kill(id)));
       await run.recorded();
       await run.stop();
@@ -157,7 +160,7 @@ describe.each(['paxos', 'basic-paxos'] as const)(
       );
       const dead = (nodes: readonly RestoredNode[]): RestoredNode | undefined =>
         nodes.find(({ status }) => status === 'down');
-      // It never came up in the run between.
+      // The node had not started in the first fork at that time.
       expect(dead(again.fork.restoration.nodes)).toEqual(dead(forked.restoration.nodes));
     }, 90_000);
   },

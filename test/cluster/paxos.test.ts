@@ -1,4 +1,7 @@
-/** Paxos on real processes: the same scenarios, disks and traces as Raft's, and sentences for what it does not have. */
+/**
+ * Tests Paxos on real processes. It shares Raft's scenarios, disks and traces, and reports an error for
+ * unsupported features.
+ */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import { explainPauseUnsupported } from '../../src-main/runtime/platform.ts';

@@ -19,13 +19,13 @@ let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'planted-bugs-'))));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A scenario of a bug as it runs with one protocol. */
+/** The scenario of a planted bug, combined with one protocol. */
 interface BugRun {
   readonly name: string;
   readonly protocol: ProtocolId;
   readonly scenario: Scenario;
   readonly text: string;
-  /** The one that tells of the bug. */
+  /** The rule that detects the bug. */
   readonly rule: string;
 }
 
@@ -41,7 +41,10 @@ const traceOf = ({ bug }: Scenario, protocol: ProtocolId): string =>
 
 type Engine = (run: ScenarioRun) => Promise<ScenarioResult>;
 
-/** As `lab run` does it, without a process of its own. What came of it, as far as it matters here. */
+/**
+ * Runs a scenario as `quorum-lab run` does, but in this process. Returns the parts of the result that these
+ * tests check.
+ */
 async function run(engine: Engine, scenario: Scenario, { protocol, text, rule }: BugRun): Promise<object> {
   const { options } = resolveClusterSetup(scenario, { protocol });
   const { profile, nodes } = scenario.cluster;
@@ -64,7 +67,7 @@ async function run(engine: Engine, scenario: Scenario, { protocol, text, rule }:
   return { ok, failure, unmet, found: found.includes(rule) ? 'the bug' : found };
 }
 
-/** The same steps side by side. */
+/** Runs the same steps concurrently with and without the bug. */
 function withAndWithout(engine: Engine, bug: BugRun): Promise<object[]> {
   return Promise.all([run(engine, bug.scenario, bug), run(engine, withBug(bug.scenario, 'none'), bug)]);
 }
@@ -73,8 +76,9 @@ const sound = { ok: true, failure: null, unmet: [], found: [] };
 const broken = { ...sound, found: 'the bug' };
 
 /**
- * Some of the bugs that the simulation finds as well: one that needs a disk, one that stops progress, one of reads, and one of the messages of Paxos. The
- * suite runs the first, and `npm run campaign:scenarios` runs every bug on processes.
+ * A sample of the bugs that the simulation also finds: one that needs a disk, one that stops progress, one in
+ * reads, and one in Paxos messages. The suite runs the first, and `npm run campaign:scenarios` runs every bug
+ * on real processes.
  */
 const ON_PROCESSES_TOO: readonly (readonly [string, ProtocolId])[] = [
   ['bugs/vote-not-durable', 'raft'],
@@ -90,7 +94,7 @@ describe('The scenario of a planted bug on real processes', () => {
     expect(rules.filter(({ verdict }) => verdict === 'violated').map(({ id }) => id)).toContain(rule);
   };
 
-  // That nothing is found without the bug is seen below, in the simulation of the same steps.
+  // The simulated tests below check that the same steps find nothing without the bug.
   it.each(ON_PROCESSES_TOO.slice(0, sized(1, Infinity)))(
     '%s of %s breaks its rule, also in the saved trace',
     async (name, protocol) => {
@@ -101,7 +105,8 @@ describe('The scenario of a planted bug on real processes', () => {
     },
   );
 
-  // The scenario for basic Paxos takes as long as the others together. The simulation's schedules find its bug as well.
+  // The basic Paxos scenario takes as long as all the others together, and simulated schedules also find its
+  // bug.
   it.each(bugs.filter((bug) => !isSimulated(bug) && (isFullSize || bug.protocol !== 'basic-paxos')))(
     '$name of $protocol breaks $rule, also in the saved trace, and nothing without the bug',
     async (bug) => {

@@ -22,7 +22,7 @@ describe('a process that gives way', () => {
   });
 });
 
-/** Field 41 of `/proc/<pid>/stat` is the scheduling policy, of which 5 is SCHED_IDLE (proc(5)). */
+/** Field 41 of `/proc/<pid>/stat` is the scheduling policy, and 5 means SCHED_IDLE. See proc(5). */
 function isLow(pid: number): boolean {
   if (getPriority(pid) > 0) return true;
   const file = `/proc/${pid}/stat`;

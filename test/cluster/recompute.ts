@@ -1,6 +1,6 @@
 /**
- * An independent reckoning of a run, in SQL over the trace's events and the nodes' own databases. It uses nothing of the
- * product's reducer, recorder tables or reader, so that an error in those shows as a disagreement.
+ * Recomputes the results of a run with SQL over the trace's events and the nodes' databases. It does not use
+ * the product's reducer, derived tables or reader, so a bug in those shows up as a mismatch.
  */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import { sqlIn } from '../golden/docs/sql.ts';
 
 export interface Recomputed {
   leaders: { term: number; leader: string }[];
-  /** `firstCommitMs`: null where the leader lost its office before. */
+  /** `firstCommitMs` is null if the leader was deposed before its first commit. */
   elections: { detectionMs: number; campaignMs: number; firstCommitMs: number | null }[];
   sent: number;
   delivered: number;
@@ -20,7 +20,10 @@ export interface Recomputed {
   pids: number[];
 }
 
-/** `voters` are the nodes of which a majority must hold every acknowledged write; all that there are unless said otherwise. */
+/**
+ * Recomputes the results of a run.
+ * @param voters A majority of these nodes must store every acknowledged write. Defaults to all nodes.
+ */
 export function recompute(
   traceFile: string,
   nodesFolder: string,
@@ -64,7 +67,10 @@ export function recompute(
   }
 }
 
-/** By the SQL of the trace format's description, which reads the events alone. */
+/**
+ * Computes the election phases with the SQL from the trace format's documentation, which reads only the
+ * events.
+ */
 function phases(trace: Database.Database): Recomputed['elections'] {
   trace.exec(sqlIn('who-could-commit'));
   trace.exec(sqlIn('elections'));
@@ -82,8 +88,8 @@ interface Acknowledged {
 }
 
 /**
- * Acknowledged writes minus what the nodes' databases hold on a majority of them: as an entry, or where the log begins later, as
- * a key that holds what this write, or one after it, put there.
+ * Returns the acknowledged writes that are not stored on a majority of the nodes. A node stores a write if
+ * its log has the entry or, after compaction, if the key has the value of this write or a later one.
  */
 function lostWrites(trace: Database.Database, nodesFolder: string, nodes: readonly string[]): string[] {
   const written = new Map(
@@ -125,7 +131,7 @@ function lostWrites(trace: Database.Database, nodesFolder: string, nodes: readon
     const state = new Database(path.join(nodesFolder, node, 'state.db'));
     const pairs = new Map(state.prepare('SELECT key, value FROM pair').raw().all() as [string, string][]);
     state.close();
-    // A written value is the operation's id, filled up with dots.
+    // A written value is the operation's id, padded with dots.
     const holds = ({ id, key, index }: Acknowledged) =>
       entries.has(id) ||
       (index < first && (appendedAt.get((pairs.get(key) ?? '').replace(/\.+$/, '')) ?? 0) >= index);
@@ -135,7 +141,7 @@ function lostWrites(trace: Database.Database, nodesFolder: string, nodes: readon
   return acknowledged.map(({ id }) => id).filter((id) => (holders.get(id) ?? 0) * 2 <= nodes.length);
 }
 
-/** Pid of a running node that is not the leader, while the trace is being recorded. */
+/** Returns the pid of a node that has not been the leader, from a trace that is still being recorded. */
 recompute.runningFollower = (traceFile: string): number | undefined => {
   const trace = new Database(traceFile, { readonly: true });
   try {
@@ -153,7 +159,7 @@ recompute.runningFollower = (traceFile: string): number | undefined => {
   }
 };
 
-/** Who was killed first, and who was the next to be elected. */
+/** Returns the first node that was killed and the next node that was elected. */
 recompute.succession = (traceFile: string): { killed: string; next: string } | undefined => {
   const trace = new Database(traceFile, { readonly: true });
   try {
@@ -169,7 +175,7 @@ recompute.succession = (traceFile: string): { killed: string; next: string } | u
   }
 };
 
-/** Pids that died by a signal the lab had not sent. */
+/** Returns the pids of the nodes that were killed from outside the lab. */
 recompute.outsideKills = (traceFile: string): number[] => {
   const trace = new Database(traceFile, { readonly: true });
   try {
@@ -186,7 +192,7 @@ recompute.outsideKills = (traceFile: string): number[] => {
   }
 };
 
-/** The options that the trace says its run had. */
+/** Returns the protocol options recorded in the trace. */
 recompute.runOptions = (traceFile: string): unknown => {
   const trace = new Database(traceFile, { readonly: true });
   try {
@@ -196,7 +202,7 @@ recompute.runOptions = (traceFile: string): unknown => {
   }
 };
 
-/** The kinds of events in the trace. */
+/** Returns the distinct event kinds in the trace. */
 recompute.kinds = (traceFile: string): string[] => {
   const trace = new Database(traceFile, { readonly: true });
   try {

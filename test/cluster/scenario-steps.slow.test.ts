@@ -1,4 +1,4 @@
-/** What the steps of a scenario do, on processes and in the simulation. */
+/** Tests scenario steps on real processes and in the simulation. */
 import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -191,7 +191,8 @@ steps:
     expect(complaints(result)).toEqual([]);
   });
 
-  // Eight may still be under way when the majority has gone; many more are not in the recording by then.
+  // Up to eight operations may be in flight when the majority is lost, and many more may not have been
+  // recorded yet.
   const writes = `format: quorum-lab/scenario
 version: 1
 title: Nobody writes any more
@@ -220,7 +221,7 @@ describe('a run written down as a scenario', () => {
     expect(written.code).toBe(0);
     const { steps } = parseScenario(out, readFileSync(out, 'utf8'));
     expect(steps).toMatchObject([
-      // Who led first; then what the scenario says.
+      // A transfer to the original first leader, followed by the steps of the scenario.
       { transfer: expect.stringMatching(/^n[1-5]$/) as string },
       { workload: { clients: 4 } },
       { transfer: 'n3' },

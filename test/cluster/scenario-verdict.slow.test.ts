@@ -1,4 +1,4 @@
-/** A window is told the verdict of `lab run` once a scenario is over. */
+/** Checks that the window receives the same verdict as `quorum-lab run` when a scenario ends. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -34,7 +34,7 @@ expect:
   return runId;
 }
 
-/** Resolves once the list of runs has it. */
+/** Resolves with the run's verdict once it appears in the list of runs. */
 function verdictOf(runId: string): Promise<RunSummary['verdict']> {
   return new Promise((resolve) => {
     const push = (snapshot: unknown): Promise<void> => {

@@ -1,6 +1,6 @@
 /**
- * Shipped scenarios on real processes. The unit tests run them all in the simulation, so the suite runs only those that the simulation cannot,
- * and a sample of the others.
+ * Runs bundled scenarios on real processes. The unit tests run all of them in the simulation, so the suite
+ * runs only those that the simulation does not support, and a sample of the others.
  */
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { shippedScenarios } from '../../src-main/scenarios/scenario.ts';
@@ -12,7 +12,7 @@ let folder: ScenarioFolder;
 beforeAll(() => (folder = new ScenarioFolder()));
 afterAll(() => folder.remove());
 
-/** Other files run these. */
+/** Other test files run these scenarios. */
 const ELSEWHERE = ['leader-crash', 'membership', ...HEAVY];
 /** Together they cover held messages, partitions and restarts. `examples-in-docs.slow.test.ts` covers the nemesis. */
 const SAMPLE = ['figure-8', 'partition-and-heal'];

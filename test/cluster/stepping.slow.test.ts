@@ -1,4 +1,7 @@
-/** Holding messages back on real processes, letting them go one by one, and the whole cluster a message at a time. */
+/**
+ * Tests holding and releasing messages on real processes, and step mode, in which the cluster advances one
+ * message at a time.
+ */
 import Database from 'better-sqlite3';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { RecordedCommand } from '../../src-main/trace/model/commands.ts';
@@ -26,7 +29,7 @@ async function inject(test: TestCluster, fault: Fault): Promise<string> {
   return test.cluster.inject(fault, ask(test, { kind: 'inject', fault }));
 }
 
-/** What `startCluster` gives an operation. */
+/** The operation timeout that `startCluster` sets. */
 const OPERATION_NS_MAX = 2e9;
 
 interface Row {
@@ -47,7 +50,7 @@ function eventsOf(test: TestCluster, ...kinds: string[]): Row[] {
   }
 }
 
-/** Resolves with the messages that a node holds, once there are so many. */
+/** Resolves with the messages held for a node once there are at least `count`. */
 async function held({ live }: TestCluster, node: string, count: number) {
   const seen = await live.until(({ state }) => {
     const { held } = state.nodes.find(({ id }) => id === node) ?? { held: [] };
@@ -101,7 +104,7 @@ describe('a cluster that goes step by step', () => {
   it('stands still, elects whom it is told to a message at a time, and then goes on', async () => {
     const test = await start();
     const { cluster, live } = test;
-    // Nobody votes for whom the last entry has not reached.
+    // Wait until every node has the last entry, because a candidate without it gets no votes.
     const index = await test.write('colour', 'red');
     for (const { id } of cluster.nodes) await test.node(id, ({ durableIndex }) => durableIndex >= index);
     const leader = await test.leader();
@@ -109,7 +112,7 @@ describe('a cluster that goes step by step', () => {
     await cluster.setStepping(true, ask(test, { kind: 'stepping', on: true }));
     expect(cluster.stepping).toBe(true);
     await expect(cluster.setStepping(true)).rejects.toThrow('step by step already');
-    // Whoever comes back is as still as the others.
+    // A restarted node is frozen like the others.
     await cluster.restart(leader, ask(test, { kind: 'restart', node: leader }));
     const steps = async (): Promise<number> => {
       for (let count = 0; ; count++) {
@@ -121,15 +124,15 @@ describe('a cluster that goes step by step', () => {
         }
       }
     };
-    // An answer may come a moment after the message that it answers.
+    // A reply may arrive shortly after its request was delivered.
     do await test.recorded();
     while ((await steps()) > 0);
-    // One of those that were left may have been elected before they stood still.
+    // One of the surviving nodes may have been elected before the freeze.
     const left = ['n1', 'n2', 'n3'].filter((node) => node !== leader);
     const candidate = left.find((node) => live.node(node)?.role !== 'leader') ?? '';
     const before = await test.node(candidate, () => true);
     cluster.operate(candidate, { kind: 'campaign' }, ask(test, { kind: 'campaign', node: candidate }));
-    // Its requests arrive at the others, and wait there.
+    // The candidate's vote requests arrive at the other nodes and are held there.
     const other = left.find((node) => node !== candidate) ?? '';
     await held(test, other, 1);
     const lastMs = performance.now() + 60_000;
@@ -188,7 +191,7 @@ describe('a cluster that goes step by step', () => {
     }
     expect(outcome).toBe('ok');
 
-    // Mended one by one, the clocks go on, and with them that of the clients.
+    // Healing the faults one by one restarts the clocks, including the clients' clock.
     for (const { id } of cluster.faults) await cluster.endFault(id);
     expect(cluster.stepping).toBe(false);
     cluster.setWorkload({ clients: 1, keys: 5, valueBytes: 16, readRatio: 0 });

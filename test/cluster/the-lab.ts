@@ -1,9 +1,12 @@
-/** The command line as people use it, for tests. */
+/** Runs the CLI from tests, as a user does. */
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 
 export const root = path.resolve(import.meta.dirname, '../..');
-/** The build that the stage needs anyway starts in half the time; the unit tests start the sources. */
+/**
+ * Use the build if there is one: this test stage needs it anyway, and it starts in half the time. The unit
+ * tests run the sources.
+ */
 const built = process.env['QUORUM_LAB_CHILDREN'];
 export const cli = built ? path.join(built, 'cli.js') : path.join(root, 'src-main/cli/main.ts');
 
@@ -13,15 +16,18 @@ export interface Ran {
   stderr: string;
 }
 
-/** Less than a test may take, so that none leaves a run behind that goes on beside the next. */
+/** Shorter than the test timeout, so that no test leaves a run that continues during the next test. */
 const LAB_MS_MAX = 110_000;
 
-/** Runs `lab` in the checkout to its end. Rejects with what it said when it has to be killed, and its children with it. */
+/**
+ * Runs `quorum-lab` in the checkout and waits for it to exit. On timeout, kills it along with its children
+ * and rejects with its stderr.
+ */
 export function lab(...args: string[]): Promise<Ran> {
   return labFor(LAB_MS_MAX, ...args);
 }
 
-/** The same for a test that has its own time. */
+/** Like {@link lab}, with a custom timeout in milliseconds. */
 export function labFor(timeout: number, ...args: string[]): Promise<Ran> {
   const options = { cwd: root, maxBuffer: 2 ** 24, timeout, killSignal: 'SIGKILL' } as const;
   return new Promise((resolve, reject) => {

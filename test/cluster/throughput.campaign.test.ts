@@ -25,7 +25,7 @@ describe('measuring throughput', () => {
       for (const level of [...result.traced, ...result.untraced]) {
         const { opsPerSecond, acknowledged, p50Ms, p99Ms } = level;
         expect(acknowledged).toBeGreaterThan(0);
-        // The window is a second long, and some more where a timer is late.
+        // The measurement window is one second, or slightly longer if a timer is late.
         expect(opsPerSecond).toBeLessThanOrEqual(acknowledged * 1.01);
         expect(p50Ms).toBeGreaterThan(0);
         expect(p99Ms).toBeGreaterThanOrEqual(p50Ms ?? Infinity);
@@ -34,7 +34,7 @@ describe('measuring throughput', () => {
         [1, 0],
         [4, 0],
       ]);
-      // An operation makes four events of its own, whatever it shares with others.
+      // Each operation produces four events of its own, in addition to those it shares with other operations.
       for (const { events, acknowledged } of result.traced) expect(events).toBeGreaterThan(4 * acknowledged);
       expect(readdirSync(folder)).toEqual([]);
     } finally {

@@ -1,4 +1,4 @@
-/** The bench of the trace, over a trace that is far too small to tell anything but that it measures. */
+/** Smoke test of the trace benchmark. The trace is far too small for meaningful results. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,7 @@
-/** Checks that windows ask for: one process a run, ended when nobody looks any more, its answer kept while the trace is unchanged. */
+/**
+ * Tests the checks that windows request. Each run gets one checker process, which exits when its last watcher
+ * leaves. The result is cached until the trace changes.
+ */
 import { appendFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -26,7 +29,7 @@ const found =
   (): Promise<CheckableTrace> =>
     Promise.resolve({ file: of, name: 'a trace', foreign: false });
 
-/** Resolves with what the check says. */
+/** Resolves with the result of the check. */
 function answer(checks: TraceChecks, find = found(), initial?: string): Promise<TraceCheck> {
   return new Promise((resolve, reject) => {
     const watcher = {
@@ -57,7 +60,7 @@ describe('a check that a window asks for', () => {
     const checks = new TraceChecks(reaper);
     const first = await answer(checks);
     expect(await answer(checks)).toBe(first);
-    // Bytes behind the last page change the file, not what it says.
+    // Appending bytes after the last page changes the file but not the trace's contents.
     appendFileSync(file, Buffer.alloc(4_096));
     expect(await answer(checks)).not.toBe(first);
   });
