@@ -1,4 +1,4 @@
-/** The operations that etcd's robustness tests write, typed by hand. */
+/** Tests the operation format of etcd's robustness tests, using synthetic samples. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -11,7 +11,7 @@ afterAll(() => folder.remove());
 
 interface Done {
   readonly client?: number;
-  /** Call and return. */
+  /** The call and return times. */
   readonly at: readonly [number, number];
   readonly input: object;
   readonly output: object;
@@ -46,7 +46,7 @@ const found = (Revision: number, pairs: Readonly<Record<string, string>>) => ({
   Revision,
 });
 
-/** As the tests write them: objects that go on for several lines, one behind the other. */
+/** Formats operations as etcd's tests do: a sequence of multi-line JSON objects. */
 function text(operations: readonly Done[]): string {
   return operations
     .map(({ client = 1, at: [Call, Return], input, output }) =>

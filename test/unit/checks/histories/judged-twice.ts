@@ -1,4 +1,4 @@
-/** What is said of a history that stands in a file, whichever way it is taken. */
+/** Checks a history file both directly and as an imported trace. */
 import { expect } from 'vitest';
 import type { ModelOptions } from '../../../../src-main/checks/histories/interpret.ts';
 import { checkHistoryCalls } from '../../../../src-main/checks/histories/judge-history.ts';
@@ -16,7 +16,9 @@ export interface Told {
   readonly missingInitial: string | undefined;
 }
 
-/** Judges the file, or a folder, and the trace that an import makes of it: both must say the same. */
+/**
+ * Checks a history file or folder and the trace imported from it, and asserts that both give the same result.
+ */
 export async function judgedTwice(folder: Folder, file: string, asked: ModelOptions = {}): Promise<Told> {
   const judging = { limits: DEFAULT_SEARCH_LIMITS, moment: String };
   const ofFile = await checkHistoryCalls(readHistory(file), asked, judging);

@@ -100,7 +100,7 @@ describe('a foreign history', () => {
       ['0', 3],
       ['1', undefined],
     ]);
-    // One register may hold pairs as well; whoever reads it names no key.
+    // A single register can also hold pairs. In that case, reads specify no key.
     const pairs = read(log(...ops('write [0 1]'), '7 :invoke :read nil', '7 :ok :read [0 1]'), 'jepsen');
     expect(keysOf(pairs)).toEqual([
       [undefined, '[0 1]'],
@@ -121,7 +121,7 @@ describe('a foreign history', () => {
     expect(verdictOf(read(`[${lines.join('\n')}]`))).toBe('linearizable');
     const logged = log('0 :invoke :write 1', '0 :ok :write 1', '1 :invoke :cas [1 2]', '1 :fail :cas [1 2]');
     expect(verdictOf(read(logged, 'jepsen'))).toBe('not-linearizable');
-    // Not even a timeout makes it uncertain.
+    // Even a timeout error does not make a :fail uncertain.
     const write = '{:process 0, :f :write, :value 1, ';
     expect(read(`${write} :type :invoke}\n${write} :type :fail, :error :timeout}`)).toEqual([]);
   });

@@ -16,7 +16,10 @@ function judged(text: string, asked: ModelOptions = {}): Promise<Told> {
   return judgedTwice(folder, folder.write(text.startsWith('{') ? 'edn' : 'txt', text), asked);
 }
 
-/** Calls one after the other: `add 3`, or `read nil -> [3]` for one that is given something else than it asked with. */
+/**
+ * Builds an EDN history of sequential calls. Write `add 3`, or `read nil -> [3]` if the result differs from
+ * the argument.
+ */
 function edn(...calls: readonly string[]): string {
   return calls
     .flatMap((call, process) => {

@@ -1,4 +1,4 @@
-/** One history in all the ways in which test tools write it. */
+/** Tests one history in every format that test tools write. */
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -17,7 +17,7 @@ interface Op {
   readonly time: number;
 }
 
-/** The last read is given what nobody wrote; without it there is an order. */
+/** The last read returns a value that was never written. Without it, the history is linearizable. */
 const OPS: readonly Op[] = [
   { process: 0, type: 'invoke', f: 'write', value: 3, time: 1_000_000 },
   { process: 'nemesis', type: 'info', f: 'start', value: null, time: 1_500_000 },

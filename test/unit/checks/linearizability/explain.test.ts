@@ -21,7 +21,10 @@ function model(name: string): Model {
   return found;
 }
 
-/** `c1 write 1 2-3` with what it gave behind it; `2-` never returned. */
+/**
+ * Creates an operation. `times` is `2-3` for a call at 2 and a return at 3, or `2-` if the operation never
+ * returned.
+ */
 function op(process: string, call: string, times: string, fields: Partial<Operation> = {}): Operation {
   const [invoked, completed] = times.split('-').map((time) => (time === '' ? null : Number(time)));
   const result: Value | undefined = completed === null ? undefined : null;
@@ -41,7 +44,10 @@ function explained(name: string, history: readonly Operation[]): Explanation {
   );
 }
 
-/** Every way to leave operations out, or to keep only their effect, up to so many. */
+/**
+ * Yields every subset of at most `sizeMax` operations, with each operation either in full or reduced to its
+ * effect.
+ */
 function* subsets(
   of: Model,
   history: readonly Operation[],
@@ -108,7 +114,7 @@ describe('the explanation of a history without an order', () => {
   });
 
   it('fails with the return that leaves no order, not with the one that looks odd', () => {
-    // Whoever reads 2 first makes the other's 1 impossible, and that shows when the second returns.
+    // c3's read of 2 makes c4's later read of 1 impossible, which becomes apparent only when c4 returns.
     const { stuckAt, contradiction } = explained('kv', [
       op('c1', 'write', '1-2', { value: 1 }),
       op('c2', 'write', '3-20', { value: 2 }),
@@ -140,7 +146,7 @@ describe('the explanation of a history without an order', () => {
   it('of a lock names the last two who held it, not all who did before', () => {
     const turns = Array.from({ length: 6 }, (_, turn) => {
       const [from, next] = [10 * turn, 10 * turn + 10];
-      // Everybody waits for the lock while the one before gives it back.
+      // Each process waits for the lock while the previous holder releases it.
       return [
         op(`p${turn % 3}`, 'acquire', `${from}-${from + 4}`),
         op(`p${turn % 3}`, 'release', `${next + 1}-${next + 2}`),

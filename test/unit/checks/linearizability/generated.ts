@@ -1,17 +1,17 @@
-/** Histories of a sound object, made by running one; and ways to spoil them. */
+/** Generates linearizable histories by running a correct object, and corrupts them. */
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
 
 export interface HistoryShape {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** Small: the same values come again and again, and orders are hard to find. */
+  /** The number of distinct values. With few values, they repeat often and an order is harder to find. */
   readonly values: number;
-  /** Share that never returns. */
+  /** The fraction of operations that never return. */
   readonly open: number;
 }
 
-/** Uniform on [0, 1), the same for the same seed (mulberry32). */
+/** Returns a seeded generator that is uniform on [0, 1) (mulberry32). */
 export function randomOf(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
@@ -27,12 +27,15 @@ export interface Draft {
   takesEffect: number;
 }
 
-/** Each operation takes effect at one moment between its invocation and its return: the history has an order. */
+/**
+ * Generates a linearizable history: each operation takes effect at one instant between its invocation and its
+ * return.
+ */
 export function soundHistory(shape: HistoryShape, random: () => number): Operation[] {
   return soundCourse(shape, random).map(({ operation }) => operation);
 }
 
-/** The same with the moments at which they took effect. */
+/** Generates a linearizable history, with the time at which each operation took effect. */
 export function soundCourse(shape: HistoryShape, random: () => number): Draft[] {
   const freeAt = Array.from({ length: shape.clients }, () => random() * 10);
   const drafts: Draft[] = Array.from({ length: shape.operations }, (_, number) => {
@@ -72,7 +75,10 @@ function run(drafts: Draft[]): void {
   }
 }
 
-/** Swaps what two reads gave, leaves out a write, or moves a return before the others. May leave the history sound. */
+/**
+ * Swaps the results of two reads, removes a write, or moves an operation earlier. The history may remain
+ * linearizable.
+ */
 export function spoiled(history: readonly Operation[], random: () => number): Operation[] {
   const pick = (of: readonly Operation[]): Operation | undefined => of[Math.floor(random() * of.length)];
   const reads = history.filter(({ call }) => call === 'read');
@@ -106,12 +112,15 @@ interface Times {
   readonly number: number;
   readonly client: number;
   readonly invoked: number;
-  /** When it takes effect. */
+  /** The time at which the operation takes effect. */
   readonly at: number;
   readonly completed: number;
 }
 
-/** Each client does one thing after the other. `draw` adds to each what is done; they come in the order in which they take effect. */
+/**
+ * Schedules sequential operations for each client and returns them in the order in which they take effect.
+ * `draw` supplies the details of each.
+ */
 function scheduled<T>(
   operations: number,
   clients: number,
@@ -130,7 +139,7 @@ function scheduled<T>(
   return drafts.sort((a, b) => a.at - b.at);
 }
 
-/** Clients that append to one text, and read it. */
+/** Generates a history of clients that append to one string and read it. */
 export function textHistory(operations: number, clients: number, random: () => number): Operation[] {
   let text = '';
   return scheduled(operations, clients, random, () => ({ isRead: random() < 0.5 })).map(
@@ -143,10 +152,10 @@ export function textHistory(operations: number, clients: number, random: () => n
   );
 }
 
-/** What a call makes of an object, and what it gives; `state` is its own to change. */
+/** Performs a random call on an object and returns the call and its result. It may modify `state`. */
 type Act<State> = (state: State, random: () => number) => Pick<Operation, 'call' | 'value' | 'result'>;
 
-/** A small history of any object, which has an order; one in ten operations never returns. */
+/** Generates a small linearizable history of any object. About one in ten operations never returns. */
 export function smallHistory<State>(state: State, act: Act<State>, random: () => number): Operation[] {
   return scheduled(7, 3, random, () => ({ returns: random() < 0.9 })).flatMap(
     ({ invoked, completed, number, client, returns }): Operation[] => {
@@ -158,7 +167,7 @@ export function smallHistory<State>(state: State, act: Act<State>, random: () =>
   );
 }
 
-/** Whoever finds it held, or free, is told so. */
+/** Acquiring a held lock or releasing a free one returns false. */
 export const useLock: Act<{ isHeld: boolean }> = (lock, random) => {
   const call = random() < 0.5 ? 'acquire' : 'release';
   const isDone = lock.isHeld === (call === 'release');
@@ -166,7 +175,7 @@ export const useLock: Act<{ isHeld: boolean }> = (lock, random) => {
   return { call, result: isDone ? null : false };
 };
 
-/** Parts that cannot always be told from each other. */
+/** The appended strings overlap, so a read cannot always be split into its parts unambiguously. */
 export const useText: Act<{ text: string }> = (held, random) => {
   const value = ['a', 'b', 'ab', ''][Math.floor(random() * 4)] ?? '';
   const drawn = random();
@@ -182,7 +191,10 @@ export const useQueue: Act<Value[]> = (items, random) => {
   return { call: 'enqueue', value, result: null };
 };
 
-/** One operation is left out, or gives what another gave, or returned long before. May leave the history sound. */
+/**
+ * Removes an operation, gives it another operation's result, or moves it earlier. The history may remain
+ * linearizable.
+ */
 export function spoiledSmall(history: readonly Operation[], random: () => number): Operation[] {
   const one = history[Math.floor(random() * history.length)];
   const other = history[Math.floor(random() * history.length)];

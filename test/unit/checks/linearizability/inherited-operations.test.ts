@@ -6,7 +6,7 @@ import { chainHash, EMPTY_LOG_HASH } from '../../../../src-main/consensus/chain-
 
 const put = (value: string) => encodeCommand({ op: 'put', key: 'k', value });
 
-/** A trace that begins with these entries of term 1, committed up to `committed`. */
+/** Creates a trace that inherits these entries from term 1, committed up to `committed`. */
 function forked(
   entries: readonly { id: string; data: string }[],
   committed: number,
@@ -33,7 +33,7 @@ describe('what the clients of a forked run found there', () => {
   const entries = [
     { id: 'c1/1', data: put('a') },
     { id: 'c2/1', data: put('b') },
-    // The first again, because its answer was lost.
+    // A retry of the first operation, whose reply was lost.
     { id: 'c1/1', data: put('a') },
   ];
 

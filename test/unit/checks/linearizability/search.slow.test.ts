@@ -28,7 +28,7 @@ function model(name: string): Model {
 const cas = model('cas-register');
 
 let operations = 0;
-/** `[invoked, completed]`; null: it never returned. */
+/** Creates an operation with the times `[invoked, completed]`. `completed` is null if it never returned. */
 function op(
   call: string,
   [invoked, completed]: readonly [number, number | null],
@@ -38,7 +38,7 @@ function op(
   return { id: `o${++operations}`, process: 'p', call, invoked, completed, ...fields, result };
 }
 
-/** Every order that real time allows, one after the other: slow, and obviously right. */
+/** The reference checker: tries every order that real time allows. It is slow but obviously correct. */
 function hasOrder(of: Model, left: readonly Operation[], state: unknown = of.initial): boolean {
   if (left.every(({ completed }) => completed === null)) return true;
   const firstReturn = Math.min(...left.map(({ completed }) => completed ?? Infinity));
@@ -102,7 +102,7 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
   });
 
   it('is over as unknown when its time or memory is', () => {
-    // Whatever stands in the queue first, in any of more orders than can be tried, it is not that.
+    // There are too many orders to search. None is valid, because the dequeued value was never enqueued.
     const enqueued = Array.from({ length: 30 }, (_, value) => op('enqueue', [value, 100 + value], { value }));
     const history = [...enqueued, op('dequeue', [200, 201], { result: 'none of these' })];
     const late = findLinearization(model('queue'), history, { ...patient, isOver: () => true });
@@ -182,7 +182,7 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
   });
 });
 
-/** What was known when that operation returned. */
+/** Returns the history as it was known when operation `at` returned. */
 function knownAt(history: readonly Operation[], at: number | undefined): Operation[] {
   const until = history[at ?? -1]?.completed ?? -Infinity;
   return history
@@ -190,7 +190,9 @@ function knownAt(history: readonly Operation[], at: number | undefined): Operati
     .map((operation) => ((operation.completed ?? 0) > until ? { ...operation, completed: null } : operation));
 }
 
-/** Every operation that returned stands in the order, which keeps to real time and gives every result. */
+/**
+ * Asserts that the order contains every completed operation, respects real time and produces every result.
+ */
 function expectProof(of: Model, history: readonly Operation[], order: readonly number[]): void {
   const returned = [...history.keys()].filter((at) => history[at]?.completed !== null);
   const placedAt = new Set(order);

@@ -20,7 +20,7 @@ function model(name: string): Model {
   return found;
 }
 
-/** The verdict of the search that works for any object. */
+/** Returns the verdict of the generic search, without the model's specialised algorithm. */
 function searched({ search: _, ...plain }: Model, operations: readonly Operation[]): string {
   return findLinearization(plain, operations, BUDGET).verdict;
 }
@@ -34,7 +34,7 @@ interface Drawn {
   readonly spoiled: number;
 }
 
-/** Calls that overlap at random, and what they would do. */
+/** Random overlapping calls, with the random choices that determine what each does. */
 const drawn = fc.array(
   fc.record<Drawn>({
     invoked: fc.integer({ min: 0, max: 12 }),
@@ -47,7 +47,10 @@ const drawn = fc.array(
   { minLength: 2, maxLength: 7 },
 );
 
-/** Calls as they come, each done at some moment while it is under way: there is an order, but for what is spoiled. */
+/**
+ * Sorts calls by the midpoint of their intervals. Executing them in this order gives a linearizable history,
+ * unless a result is corrupted.
+ */
 function inOrder(calls: readonly Drawn[]): readonly (Drawn & { readonly at: number })[] {
   return calls
     .map((call, at) => ({ ...call, at }))
