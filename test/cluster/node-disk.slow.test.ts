@@ -29,8 +29,8 @@ function flip(file: string, offset: number): void {
   closeSync(descriptor);
 }
 
-describe('a node that was killed and started again', () => {
-  it('finds the term, vote and log that it had made durable', async () => {
+describe('a node that is killed and restarted', () => {
+  it('recovers its durable term, vote and log', async () => {
     const { cluster, leader, traceFile, node } = await writtenCluster();
     const victim = await leader();
     await cluster.kill(victim);
@@ -62,7 +62,7 @@ describe('a node that was killed and started again', () => {
 });
 
 describe('a node whose disk is damaged', () => {
-  it('stops with the file, the place and the remedy when a byte in the middle of its WAL is flipped', async () => {
+  it('fails with the file, the position and a remedy when a bit in the middle of its WAL is flipped', async () => {
     const { cluster, folder } = await writtenCluster();
     await cluster.kill('n2');
     const wal = path.join(folder, 'nodes/n2/log.db-wal');
@@ -73,7 +73,7 @@ describe('a node whose disk is damaged', () => {
     expect(cluster.node('n2').error).toContain('log.db-wal');
   });
 
-  it('stops with the file, the place and the remedy when a byte of its log is flipped', async () => {
+  it('fails with the file, the position and a remedy when a bit in its log is flipped', async () => {
     const { cluster, folder } = await writtenCluster();
     await cluster.stopNode('n3');
     const log = path.join(folder, 'nodes/n3/log.db');
@@ -94,7 +94,7 @@ describe('a node whose disk is damaged', () => {
     expect(cluster.node('n3').alive).toBe(false);
   });
 
-  it('leaves the others at work', async () => {
+  it('does not stop the other nodes from making progress', async () => {
     const { cluster, folder, live, acknowledged } = await writtenCluster();
     await cluster.kill('n1');
     const wal = path.join(folder, 'nodes/n1/log.db-wal');

@@ -29,9 +29,9 @@ function logged(nodes: NodeCluster): (string | undefined)[] {
     .map(({ id }) => id);
 }
 
-describe('Reads that want no entry of their own', () => {
+describe('Reads that bypass the log', () => {
   it.each(['read-index', 'lease'] as const)(
-    'by %s are answered by the leader, labelled in the trace, and leave nothing in the log',
+    'in %s mode are served by the leader, labelled in the trace, and add no log entry',
     async (reads) => {
       const { nodes, put } = await lit(reads);
       for (let time = 0; time < 5; time++) {
@@ -43,18 +43,18 @@ describe('Reads that want no entry of their own', () => {
         expect(logged(nodes)).not.toContain(read.operation);
       }
       expect(logged(nodes)).toContain(put);
-      await until('the ends are on record', () => {
+      await until('the completions are recorded', () => {
         const ends = nodes.events('load').filter((event) => event.kind === 'complete');
         return ends.filter(({ read }) => read === reads).length === 5;
       });
     },
   );
 
-  it('are served by the follower that is asked, and by the log if the call says so', async () => {
+  it('are served by the follower that receives them, or through the log if the call requests it', async () => {
     const { nodes, leader } = await lit('read-index');
     const follower = nodes.members.map(({ id }) => id).find((id) => id !== leader) ?? '';
     // Retry, because a client that times out tries another node.
-    await until('the follower answers', async () => {
+    await until('the follower replies', async () => {
       const read = await nodes.call(get, follower);
       expect(read).toMatchObject({ outcome: 'ok', value: 'on' });
       return read.node === follower;
@@ -65,7 +65,7 @@ describe('Reads that want no entry of their own', () => {
     expect(logged(nodes)).toContain(byLog.operation);
   });
 
-  it('go on when the leader is killed, and never show an older value than was acknowledged', async () => {
+  it('continue after the leader is killed, and never return a value older than an acknowledged write', async () => {
     const { nodes, leader } = await lit('lease');
     await nodes.kill(leader);
     expect(await nodes.call(get)).toMatchObject({ outcome: 'ok', value: 'on' });

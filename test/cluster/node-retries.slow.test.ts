@@ -71,13 +71,13 @@ function answersOf(nodes: NodeCluster, operation: string): number {
     .filter((event) => event.kind === 'answer' && event.operation === operation).length;
 }
 
-describe('An operation whose answer is lost', () => {
-  it('is sent again under its own id and takes effect once', async () => {
+describe('An operation whose reply is lost', () => {
+  it('is retried with the same id and takes effect once', async () => {
     const { nodes, wire, call } = await behindProxy();
     expect(await call('c1/1', { call: 'put', key: 'turn', value: 'first' })).toMatchObject({ outcome: 'ok' });
     wire.losing = true;
     const ended = call('c1/2', swap);
-    await until('a node has answered', () => answersOf(nodes, 'c1/2') > 0 && wire.lostBytes > 0);
+    await until('a node has replied', () => answersOf(nodes, 'c1/2') > 0 && wire.lostBytes > 0);
     wire.losing = false;
     // If the operation were applied twice, the second attempt would find "second" and fail.
     const { outcome, attempts, node } = await ended;
@@ -88,12 +88,12 @@ describe('An operation whose answer is lost', () => {
     expect(skipped).toBe(entries - 1);
   });
 
-  it('with its connection is sent again over a new one, and takes effect once', async () => {
+  it('together with its connection is retried over a new connection and takes effect once', async () => {
     const { nodes, wire, call } = await behindProxy();
     expect(await call('c1/1', { call: 'put', key: 'turn', value: 'first' })).toMatchObject({ outcome: 'ok' });
     wire.losing = true;
     const ended = call('c1/2', swap);
-    await until('a node has answered', () => answersOf(nodes, 'c1/2') > 0 && wire.lostBytes > 0);
+    await until('a node has replied', () => answersOf(nodes, 'c1/2') > 0 && wire.lostBytes > 0);
     wire.reset();
     wire.losing = false;
     expect(await ended).toMatchObject({ outcome: 'ok' });
@@ -101,8 +101,8 @@ describe('An operation whose answer is lost', () => {
   });
 });
 
-describe('Clients that may repeat operations', () => {
-  it('come through a paused leader long before their time is over, with no outcome unknown', async () => {
+describe('Clients with retries enabled', () => {
+  it('fail over from a paused leader well before their timeout, with no unknown outcomes', async () => {
     const nodes = (cluster = await NodeCluster.of(3, calmOptions));
     await nodes.startAll();
     nodes.tellLoad({ kind: 'workload', clients: 8, keys: 20, valueBytes: 32, readRatio: 0.2 });
@@ -117,16 +117,16 @@ describe('Clients that may repeat operations', () => {
     });
     expect(elected).toBe(true);
     const before = ended().length;
-    await until('200 more without it', () => ended().length > before + 200);
+    await until('200 more operations while the old leader is paused', () => ended().length > before + 200);
     nodes.signal(paused, 'SIGCONT');
     const then = ended().length;
-    await until('200 more with it', () => ended().length > then + 200);
+    await until('200 more operations after it resumes', () => ended().length > then + 200);
     await nodes.stopLoad();
     expect(ended().filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
     expect(Math.max(...ended().map(({ attempts }) => attempts))).toBeGreaterThan(1);
   });
 
-  it('come through the kill of a leader with no outcome unknown, and nothing is applied twice', async () => {
+  it('survive a leader crash with no unknown outcomes, and no operation is applied twice', async () => {
     const nodes = (cluster = await NodeCluster.of(3));
     await nodes.startAll();
     nodes.tellLoad({ kind: 'workload', clients: 8, keys: 20, valueBytes: 32, readRatio: 0.2 });
@@ -135,7 +135,7 @@ describe('Clients that may repeat operations', () => {
     const killed = nodes.leader() ?? '';
     await nodes.kill(killed);
     const before = ended().length;
-    await until('200 more without it', () => ended().length > before + 200);
+    await until('200 more operations after the kill', () => ended().length > before + 200);
     await nodes.stopLoad();
     expect(ended().filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
     const [node = ''] = nodes.members.map(({ id }) => id).filter((id) => id !== killed);
@@ -146,7 +146,7 @@ describe('Clients that may repeat operations', () => {
     }
     const repeats = [...seen.values()].reduce((sum, times) => sum + times - 1, 0);
     const lastIndex = Math.max(...nodes.logOf(node).map(([index]) => index));
-    const skipped = await until('everything applied', () => {
+    const skipped = await until('all entries are applied', () => {
       const applies = nodes.events(node).filter((event) => event.kind === 'apply');
       if (!applies.some(({ to }) => to >= lastIndex)) return undefined;
       return applies.flatMap((event) => event.skipped ?? []);

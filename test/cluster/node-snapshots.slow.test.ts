@@ -77,12 +77,12 @@ function appliedTo(node: string): number {
 
 /** Waits until the leader has compacted its log beyond `index`. A workload must be running. */
 async function compactBeyond(nodes: NodeCluster, index: number): Promise<void> {
-  await until(`a log that begins behind entry ${index}`, () => compactedTo(nodes.leader() ?? '') > index);
+  await until(`the log is compacted beyond entry ${index}`, () => compactedTo(nodes.leader() ?? '') > index);
 }
 
 /** Waits until all nodes have the same applied index. Call it after the workload has stopped. */
 async function agreeing(nodes: NodeCluster): Promise<void> {
-  await until('everybody applied as much', () => {
+  await until('all nodes have the same applied index', () => {
     const ends = nodes.members.map(({ id }) => appliedTo(id));
     return ends.every((end) => end === Math.max(...ends));
   });
@@ -90,8 +90,8 @@ async function agreeing(nodes: NodeCluster): Promise<void> {
 
 const swap: ClientCall = { call: 'cas', key: 'turn', expected: 'first', value: 'second' };
 
-describe('A follower that was away while the log was compacted', () => {
-  it('is brought up to date by a snapshot in several parts, and knows the sessions', async () => {
+describe('A follower that was down while the log was compacted', () => {
+  it('catches up from a snapshot sent in several chunks, including the client sessions', async () => {
     const nodes = await compactingCluster();
     const call = await clientOf(nodes);
     await call('mine/1', { call: 'put', key: 'turn', value: 'first' });
@@ -101,7 +101,7 @@ describe('A follower that was away while the log was compacted', () => {
     nodes.tellLoad({ kind: 'workload', clients: 8, keys: 40, valueBytes: 64, readRatio: 0 });
     await compactBeyond(nodes, appliedTo(away) + 100);
     await nodes.start(away);
-    await until('the snapshot is restored there', () => eventsOf(away, 'restore').length > 0);
+    await until('the follower has restored the snapshot', () => eventsOf(away, 'restore').length > 0);
     await nodes.stopLoad();
     await agreeing(nodes);
 
@@ -114,7 +114,7 @@ describe('A follower that was away while the log was compacted', () => {
     // Make the restored follower the leader, so that it alone must know which operations were applied before
     // the snapshot.
     nodes.operate(away, { kind: 'campaign' });
-    await until('it leads', () => nodes.leader() === away);
+    await until('the follower becomes the leader', () => nodes.leader() === away);
     expect(await call('mine/2', swap)).toMatchObject({ outcome: 'ok', value: 'second' });
     expect(await call('mine/3', swap)).toMatchObject({ outcome: 'fail', value: 'second' });
     for (const { id } of nodes.members) await nodes.stop(id);
@@ -122,7 +122,7 @@ describe('A follower that was away while the log was compacted', () => {
     for (const other of others) expect(other).toEqual(pairs);
   });
 
-  it('goes on with another leader when the first is killed in the middle', async () => {
+  it('gets the snapshot from the next leader if the first is killed during the transfer', async () => {
     // Each chunk takes one round trip, so small chunks make the transfer long enough to interrupt.
     const nodes = await compactingCluster({ ...compacting, snapshotChunkBytes: 16 });
     const leader = (await nodes.call({ call: 'put', key: 'turn', value: 'first' })).node ?? '';
@@ -133,11 +133,11 @@ describe('A follower that was away while the log was compacted', () => {
     await nodes.stopLoad();
     await nodes.start(away);
     const receiving = () => eventsOf(away, 'snapshot').filter(({ stage }) => stage === 'receiving');
-    await until('some parts have arrived', () => receiving().length > 20);
+    await until('some chunks have arrived', () => receiving().length > 20);
     const sender = receiving().at(-1)?.peer ?? '';
     await nodes.kill(sender);
     expect(eventsOf(away, 'restore')).toEqual([]);
-    await until('the snapshot is restored there', () => eventsOf(away, 'restore').length > 0);
+    await until('the follower has restored the snapshot', () => eventsOf(away, 'restore').length > 0);
     const [installed] = eventsOf(away, 'snapshot').filter(({ stage }) => stage === 'installed');
     expect(installed?.peer).not.toBe(sender);
     await nodes.start(sender);
@@ -153,7 +153,7 @@ describe('A follower that was away while the log was compacted', () => {
   });
 });
 
-describe('A node whose log begins behind a snapshot', () => {
+describe('A node with a compacted log', () => {
   /** Starts a cluster, waits for it to compact its logs, and then stops or kills the leader. */
   async function stoppedNode(
     how: 'stop' | 'kill',
@@ -170,7 +170,7 @@ describe('A node whose log begins behind a snapshot', () => {
     return { nodes, id, index: saved.at(-1)?.index ?? 0 };
   }
 
-  it('comes back after a kill with the snapshot, the entries behind it and what it had applied', async () => {
+  it('recovers its snapshot, the later entries and its applied state after a kill', async () => {
     const { nodes, id, index } = await stoppedNode('kill');
     await nodes.start(id);
     const started = eventsOf(id, 'node-started').at(-1);
@@ -180,23 +180,23 @@ describe('A node whose log begins behind a snapshot', () => {
     expect(started?.storageId).toBe(`disk-of-${id}`);
     expect(started?.configuration?.voters).toEqual(['n1', 'n2', 'n3']);
     const end = Math.max(...nodes.members.map((member) => appliedTo(member.id)));
-    await until('it has caught up', () => appliedTo(id) >= end);
+    await until('the node has caught up', () => appliedTo(id) >= end);
   });
 
-  it('rebuilds a lost state from its snapshot and its log', async () => {
+  it('rebuilds a lost state database from its snapshot and log', async () => {
     const { nodes, id } = await stoppedNode('kill');
     for (const suffix of ['', '-wal', '-shm'])
       rmSync(path.join(nodes.folderOf(id), `state.db${suffix}`), { force: true });
     await nodes.start(id);
     const end = Math.max(...nodes.members.map((member) => appliedTo(member.id)));
-    await until('it has caught up', () => appliedTo(id) >= end);
+    await until('the node has caught up', () => appliedTo(id) >= end);
     await agreeing(nodes);
     for (const member of nodes.members) await nodes.stop(member.id);
     const [pairs, ...others] = nodes.members.map((member) => nodes.pairsOf(member.id));
     for (const other of others) expect(other).toEqual(pairs);
   });
 
-  it('does not start on a damaged or missing snapshot, and names file, place and remedy', async () => {
+  it('does not start with a damaged or missing snapshot, and reports the file, the position and a remedy', async () => {
     const { nodes, id, index } = await stoppedNode('stop');
     const file = path.join(nodes.folderOf(id), `snapshot-${index}.bin`);
     const bytes = readFileSync(file);
@@ -219,14 +219,14 @@ describe('A node whose log begins behind a snapshot', () => {
 });
 
 describe('A node whose folder was deleted', () => {
-  it('does not come back under its old storage id, and says how it may come back', async () => {
+  it('does not restart with its old storage id, and explains how it can rejoin', async () => {
     const nodes = await compactingCluster();
     await nodes.call({ call: 'put', key: 'lamp', value: 'on' });
     const id = nodes.members.map((member) => member.id).find((each) => each !== nodes.leader()) ?? '';
     await nodes.kill(id);
     rmSync(nodes.folderOf(id), { recursive: true });
     expect(await nodes.launch(id).failure).toMatch(
-      /new storage id n\d comes back as a learner.*log\.db is missing or empty, though n\d has run before on the disk/,
+      /n\d rejoins as a learner with a new storage id.*log\.db is missing or empty, although n\d has run before with disk/,
     );
     const replaced = nodes.launch(id, { storageId: 'another-disk', emptyDisk: true });
     expect(await Promise.race([replaced.ready, replaced.failure])).toBeUndefined();

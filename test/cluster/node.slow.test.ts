@@ -32,7 +32,7 @@ function acknowledgedPuts(
 }
 
 describe('Three node processes', () => {
-  it('elect a leader, and a client finds it, writes, reads, swaps and deletes', async () => {
+  it('elect a leader, which a client finds and uses for put, get, compare-and-swap and delete', async () => {
     const nodes = await runningCluster(3);
     expect(await nodes.call({ call: 'put', key: 'lamp', value: 'on' })).toMatchObject({
       outcome: 'ok',
@@ -53,7 +53,7 @@ describe('Three node processes', () => {
     });
   });
 
-  it('answer a stale read from the node asked, and redirect an ordinary read from it', async () => {
+  it('serve a stale read on a follower, and redirect a normal read to the leader', async () => {
     const nodes = await runningCluster(3);
     const { node: leader } = await nodes.call({ call: 'put', key: 'lamp', value: 'on' });
     const follower = nodes.members.map(({ id }) => id).find((id) => id !== leader) ?? '';
@@ -65,7 +65,7 @@ describe('Three node processes', () => {
     const read = await nodes.call({ call: 'get', key: 'lamp' }, follower);
     expect(read).toMatchObject({ outcome: 'ok', value: 'on' });
     expect(nodes.hasLed(read.node)).toBe(true);
-    const { attempts } = await until('its end is on record', () => {
+    const { attempts } = await until('the completion is recorded', () => {
       const ends = nodes.events('load').filter((event) => event.kind === 'complete');
       return ends.find(({ operation }) => operation === read.operation);
     });
@@ -73,20 +73,20 @@ describe('Three node processes', () => {
     expect(attempts).toBeGreaterThan(read.node === follower ? 0 : 1);
   });
 
-  it('lose no acknowledged write when their leader is killed under load, and agree after it is back', async () => {
+  it('lose no acknowledged write when the leader is killed under load, and converge after it restarts', async () => {
     const nodes = await runningCluster(3);
     nodes.tellLoad({ kind: 'workload', clients: 8, keys: 50, valueBytes: 32, readRatio: 0.1 });
     await until('200 acknowledged writes', () => acknowledgedPuts(nodes).length > 200);
     const leader = nodes.leader() ?? '';
     await nodes.kill(leader);
     const before = acknowledgedPuts(nodes).length;
-    await until('200 more with a new leader', () => acknowledgedPuts(nodes).length > before + 200);
+    await until('200 more writes with a new leader', () => acknowledgedPuts(nodes).length > before + 200);
     expect(nodes.leader()).not.toBe(leader);
     await nodes.start(leader);
-    await until('200 more with all three', () => acknowledgedPuts(nodes).length > before + 400);
+    await until('200 more writes with all three nodes', () => acknowledgedPuts(nodes).length > before + 400);
     await nodes.stopLoad();
     const end = Math.max(...acknowledgedPuts(nodes).map(({ index }) => index));
-    await until('everything applied everywhere', () => {
+    await until('all nodes have applied all writes', () => {
       return nodes.members.every(({ id }) =>
         nodes.events(id).some((event) => event.kind === 'apply' && event.to >= end),
       );
@@ -105,7 +105,7 @@ describe('Three node processes', () => {
     for (const other of otherPairs) expect(other).toEqual(pairs);
   });
 
-  it('have recorded the sending of every message that another one received', async () => {
+  it('record a send event for every received message', async () => {
     const nodes = await runningCluster(3);
     nodes.tellLoad({ kind: 'workload', clients: 8, keys: 50, valueBytes: 32, readRatio: 0 });
     await until('100 acknowledged writes', () => acknowledgedPuts(nodes).length > 100);
@@ -130,7 +130,7 @@ describe('Three node processes', () => {
     expect(requested.filter((operation) => !invoked.has(operation))).toEqual([]);
   });
 
-  it('number their events without gaps and name causes that exist', async () => {
+  it('number their events without gaps and refer only to causes that exist', async () => {
     const nodes = await runningCluster(3);
     await nodes.call({ call: 'put', key: 'lamp', value: 'on' });
     await nodes.stopLoad();
@@ -156,13 +156,13 @@ describe('Three node processes', () => {
 });
 
 describe('A node process', () => {
-  it('keeps its term, vote and log through a kill', async () => {
+  it('keeps its term, vote and log across a kill', async () => {
     const nodes = await runningCluster(3);
     const { node, index } = await nodes.call({ call: 'put', key: 'lamp', value: 'on' });
     const leader = node ?? '';
     const durable = () => nodes.events(leader).filter((event) => event.kind === 'persist-completed');
     // The two followers alone form a quorum, so the reply can come before the leader's own write is durable.
-    await until('its own disk has the entry', () =>
+    await until("the entry is on the leader's disk", () =>
       durable().some(({ lastIndex }) => lastIndex >= (index ?? Infinity)),
     );
     await nodes.kill(leader);
@@ -182,7 +182,7 @@ describe('A node process', () => {
   });
 
   it.each(['log.db', 'log.db-wal'])(
-    'does not start on a flipped byte in its %s, and names file, place and remedy',
+    'does not start with a flipped bit in its %s, and reports the file, the position and a remedy',
     async (file) => {
       const nodes = await runningCluster(1);
       for (let number = 1; number <= 40; number++)
@@ -203,22 +203,22 @@ describe('A node process', () => {
     },
   );
 
-  it('fails with one sentence when its port is taken', async () => {
+  it('fails with a clear error when its port is in use', async () => {
     const nodes = await runningCluster(1);
     const [member] = nodes.members;
     const clash = { id: 'n2', port: member?.port ?? 0 };
     const { failure } = nodes.launch('n2', { members: [clash], folder: nodes.folderOf('n2') });
     expect(await failure).toContain(
-      `n2 cannot listen on port ${clash.port} of 127.0.0.1: another process uses it`,
+      `n2 cannot listen on port ${clash.port} of 127.0.0.1: another process is using it`,
     );
   });
 
-  it('leaves when the process that forked it is gone', async () => {
+  it('exits when its parent process is gone', async () => {
     const nodes = await runningCluster(1);
     const pid = nodes.pidOf('n1') ?? 0;
     nodes.disconnect('n1');
-    await until('the node has left', () => !isAlive(pid));
-    expect(nodes.events('n1').at(-1)).toMatchObject({ kind: 'node-stopped', reason: 'the lab is gone' });
+    await until('the node has exited', () => !isAlive(pid));
+    expect(nodes.events('n1').at(-1)).toMatchObject({ kind: 'node-stopped', reason: 'the lab has exited' });
     expect(readdirSync(nodes.folderOf('n1')).filter((name) => name.endsWith('-wal'))).toEqual([]);
   });
 });

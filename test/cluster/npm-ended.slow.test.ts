@@ -24,7 +24,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-it.each(['SIGTERM', 'SIGKILL'] as const)('the lab ends with its npm: %s', async (signal) => {
+it.each(['SIGTERM', 'SIGKILL'] as const)('the lab exits when its npm parent receives %s', async (signal) => {
   const npm = spawn('npm', ['run', '-s', 'lab', '--', 'run', scenario], {
     cwd: root,
     env: { ...process.env, QUORUM_LAB_HOME: home },

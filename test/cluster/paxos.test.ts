@@ -33,7 +33,7 @@ ${COPY_DISK}
   - staleDisk: n3
     as: stale
   - heal: stale
-    refused: it is an older copy
+    refused: valid but older copy
   - replace: n3
   - wait: { caughtUp: n3 }
   - wipedDisk: n3
@@ -47,7 +47,7 @@ expect:
   - gaps: 0
 `;
 
-describe('a cluster of Paxos nodes', () => {
+describe('a Paxos cluster', () => {
   const folder = new ScenarioFolder();
   let ran: RanScenario;
   beforeAll(async () => {
@@ -55,13 +55,13 @@ describe('a cluster of Paxos nodes', () => {
   }, 90_000);
   afterAll(() => folder.remove());
 
-  it('loses nothing to a power loss, and finds out disks that are older or empty', () => {
+  it('loses no writes in a power loss, and detects stale and wiped disks', () => {
     expect(complaints(ran.result)).toEqual([]);
     expect(ran.result).toMatchObject({ protocol: 'paxos', operations: { lost: 0 }, trace: { gaps: 0 } });
-    expect(ran.stderr).toContain('Left out, because Paxos does not have it: preVote');
+    expect(ran.stderr).toContain('Options ignored because Paxos does not have them: preVote');
   });
 
-  it('leaves a trace that tells in which ballot each entry was accepted', () => {
+  it('records the ballot in which each entry was accepted', () => {
     const trace = openTrace(folder.trace());
     const { protocol, durationNs } = trace.query('info', {});
     expect(protocol).toBe('paxos');
@@ -74,17 +74,23 @@ describe('a cluster of Paxos nodes', () => {
   });
 
   it.each([
-    [['membership', '--protocol', 'paxos'], 'who takes part in Paxos is settled when the cluster begins'],
-    [['leader-crash', '--protocol', 'paxos', '--option', 'preVote=true'], 'preVote is no option of Paxos'],
+    [['membership', '--protocol', 'paxos'], 'Paxos membership is fixed when the cluster starts'],
+    [
+      ['leader-crash', '--protocol', 'paxos', '--option', 'preVote=true'],
+      'preVote is not an option of Paxos',
+    ],
     [['leader-crash', '--protocol', 'paxos', '--option', 'reads=lease'], 'but checkQuorum is off'],
     [
       ['leader-crash', '--protocol', 'paxos', '--option', 'quorums.prepare=2'],
-      'quorums is unsafe: 2 of 5 voters could promise without any of the 3 that accepted',
+      'quorums is unsafe: 2 of 5 voters could promise without including any of the 3 that accepted',
     ],
-    [['leader-crash', '--protocol', 'paxos', '--bug', 'commit-old-term'], 'Paxos cannot have the bug'],
-    [['leader-crash', '--bug', 'ballot-reused'], 'Raft cannot have the bug ballot-reused'],
-    [['leader-crash', '--protocol', 'zab'], 'there is no such protocol; there are raft and paxos'],
-  ])('is not asked for what it does not have: %j', async (args, why) => {
+    [
+      ['leader-crash', '--protocol', 'paxos', '--bug', 'commit-old-term'],
+      'Paxos does not support the planted bug',
+    ],
+    [['leader-crash', '--bug', 'ballot-reused'], 'Raft does not support the planted bug ballot-reused'],
+    [['leader-crash', '--protocol', 'zab'], 'unknown protocol. Available protocols: raft, paxos'],
+  ])('rejects unsupported arguments: %j', async (args, why) => {
     const { code, stdout, stderr } = await lab('run', ...args, '--json');
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toContain(why);

@@ -96,10 +96,10 @@ describe('The scenario of a planted bug on real processes', () => {
 
   // The simulated tests below check that the same steps find nothing without the bug.
   it.each(ON_PROCESSES_TOO.slice(0, sized(1, Infinity)))(
-    '%s of %s breaks its rule, also in the saved trace',
+    '%s with %s violates its rule, both live and in the saved trace',
     async (name, protocol) => {
       const bug = bugs.find((one) => one.name === name && one.protocol === protocol);
-      if (bug === undefined) throw new Error(`there is no scenario ${name} of ${protocol}`);
+      if (bug === undefined) throw new Error(`There is no scenario ${name} for ${protocol}`);
       expect(await run(runScenario, bug.scenario, bug)).toEqual(broken);
       await check(bug);
     },
@@ -108,14 +108,14 @@ describe('The scenario of a planted bug on real processes', () => {
   // The basic Paxos scenario takes as long as all the others together, and simulated schedules also find its
   // bug.
   it.each(bugs.filter((bug) => !isSimulated(bug) && (isFullSize || bug.protocol !== 'basic-paxos')))(
-    '$name of $protocol breaks $rule, also in the saved trace, and nothing without the bug',
+    '$name with $protocol violates $rule, both live and in the saved trace, and no rule without the bug',
     async (bug) => {
       expect(await withAndWithout(runScenario, bug)).toEqual([broken, sound]);
       await check(bug);
     },
   );
 
-  it('is run by name, with the bug and without, and its trace is refused', async () => {
+  it('can be run by name with or without the bug, and only the trace with the bug fails the check', async () => {
     const trace = path.join(folder, 'by-name.qlab');
     const flags = ['run', 'bugs/stale-read', '--engine', 'simulation', '--trace', trace];
     expect((await lab(...flags)).code).toBe(0);
@@ -132,7 +132,7 @@ describe('The scenario of a planted bug on real processes', () => {
 
 describe('The scenario of a planted bug in the simulation', () => {
   it.each(bugs.filter(isSimulated))(
-    '$name of $protocol breaks $rule, and nothing without the bug',
+    '$name with $protocol violates $rule, and no rule without the bug',
     async (bug) => {
       expect(await withAndWithout(runSimulated, bug)).toEqual([broken, sound]);
     },

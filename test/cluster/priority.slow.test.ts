@@ -7,8 +7,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { setIdlePriority } from '../../src-main/cluster/priority.ts';
 
-describe('a process that gives way', () => {
-  it('is left what the others do not want', async () => {
+describe('setIdlePriority', () => {
+  it('lowers the priority of the given process only', async () => {
     const child = fork(path.join(import.meta.dirname, 'idler.ts'), { execArgv: [] });
     try {
       await once(child, 'message');

@@ -39,13 +39,15 @@ expect:
   - noFinding: true
 `;
 
-  it('takes no scenario that needs real disks, says so and starts nothing', async () => {
+  it('rejects a scenario that needs real disks, and starts nothing', async () => {
     const ran = await lab('run', 'full-disk', '--engine', 'simulation');
     expect(ran.code).toBe(2);
-    expect(ran.stderr).toContain('runs on process only');
+    expect(ran.stderr).toContain(
+      'needs features that the simulation engine lacks. Run it with --engine process',
+    );
   });
 
-  it('gives the same trace for the same seed, and another one for another', async () => {
+  it('produces the same trace for the same seed, and a different trace for a different seed', async () => {
     const file = folder.write('short.yaml', short);
     const traceOf = async (seed: string): Promise<{ events: number; hash: string }> => {
       await folder.run(file, ['--engine', 'simulation', '--seed', seed]);
@@ -61,7 +63,7 @@ expect:
   });
 });
 
-describe('what is refused', () => {
+describe('rejected steps', () => {
   const bad = `format: quorum-lab/scenario
 version: 1
 title: Refused
@@ -74,48 +76,52 @@ steps:
     refused: n2 is down
   - clog: { on: n1>n3 }
   - hold: { on: n1>n3 }
-    refused: contradicts
+    refused: conflicts with
 `;
 
   it.each(['process', 'simulation'])(
-    'is recorded, and the run goes on where the step says so (%s)',
+    'are recorded, and the run continues if the step expects the rejection (%s)',
     async (engine) => {
       const file = folder.write('refused.yaml', `${bad}  - end: run\n`);
       const { code, result } = await folder.run(file, ['--engine', engine]);
       expect(complaints(result)).toEqual([]);
       expect(code).toBe(0);
       expect(asked(REFUSED)).toEqual([
-        expect.stringMatching(/^There is no node n9 in this cluster; it has n1, n2, n3/) as string,
-        expect.stringMatching(/^n2 is down; pause needs a node that runs/) as string,
-        expect.stringMatching(/^hold on n1>n3 contradicts the fault f\d+, clog/) as string,
+        expect.stringMatching(/^There is no node n9 in this cluster\. Its nodes are n1, n2, n3/) as string,
+        expect.stringMatching(/^n2 is down, and pause needs a running node/) as string,
+        expect.stringMatching(
+          /^Cannot inject hold on n1>n3: it conflicts with fault f\d+ \(clog\)/,
+        ) as string,
       ]);
       expect(result.trace).toMatchObject({ complete: true, gaps: 0 });
     },
   );
 
-  it('ends the run in order where it does not', async () => {
+  it('stop the run gracefully if the step does not expect the rejection', async () => {
     const file = folder.write('refused.yaml', `${bad}  - pause: n2\n  - end: run\n`);
     const { code, result, stderr } = await folder.run(file, ['--engine', 'simulation']);
     expect(code).toBe(1);
-    expect(result.failure).toMatch(/^Step 6 \(pause: n2\) failed: n2 is down; pause needs a node that runs/);
+    expect(result.failure).toMatch(
+      /^Step 6 \(pause: n2\) failed: n2 is down, and pause needs a running node/,
+    );
     expect(stderr).toContain('Step 6');
     expect(result.trace).toMatchObject({ complete: true, gaps: 0 });
   });
 
   it.each(['process', 'simulation'])(
-    'of a file that makes no sense is said with line and column, and nothing starts (%s)',
+    'in an invalid file are reported with line and column, and nothing starts (%s)',
     async (engine) => {
       const file = folder.write('negative.yaml', `${bad}  - delay: { on: n1>n3, by: -5ms }\n  - end: run\n`);
       const ran = await lab('run', file, '--engine', engine, '--trace', folder.trace('never'));
       expect(ran).toMatchObject({ code: 2, stdout: '' });
       expect(ran.stderr).toMatch(
-        /negative\.yaml:14:29: "-5ms" is negative, and a duration is not in steps\.5\.delay\.by/,
+        /negative\.yaml:14:29: "-5ms" is negative; a duration must be zero or more in steps\.5\.delay\.by/,
       );
       expect(existsSync(folder.trace('never'))).toBe(false);
     },
   );
 
-  it('is a node that does not start on its disk, and who had not expected it fails', async () => {
+  it('include restarting a node with a wiped disk, which fails the run unless the step expects it', async () => {
     const file = folder.write('damaged.yaml', damaged);
     const { code, result } = await folder.run(file);
     expect(code).toBe(1);
@@ -123,7 +129,9 @@ steps:
       [true, expect.stringContaining('restart') as string],
       [true, expect.stringContaining('heal') as string],
     ]);
-    expect(result.failure).toMatch(/^Step 4 \(heal: all\) failed: n2 is not mended: .*missing or empty/);
+    expect(result.failure).toMatch(
+      /^Step 4 \(heal: all\) failed: n2 could not be healed: .*missing or empty/,
+    );
     expect(asked(REFUSED)).toHaveLength(3);
     expect(result.trace).toMatchObject({ complete: true, gaps: 0 });
   });
@@ -138,7 +146,7 @@ steps:
   - restart: n2
     refused: missing or empty
   - heal: all
-    refused: n2 is not mended
+    refused: n2 could not be healed
   - heal: all
   - end: run
 `;
@@ -147,14 +155,14 @@ describe('stepping', () => {
   const text = `format: quorum-lab/scenario
 version: 1
 title: Stepping
-# Who has no leader when the clocks stop will never have one.
+# A cluster that has no leader when the clocks freeze can never elect one.
 cluster: { nodes: 3, profile: raft-paper, options: { electionTimeoutMs: { min: 600, max: 1200 } } }
 steps:
   - stepping: on
   - put: { key: x, value: 1, awaited: false }
   - step: 2
   - stepping: on
-    refused: step by step already
+    refused: already in step mode
   - stepping: off
   - wait: entry 2 committed everywhere
   - end: run
@@ -162,7 +170,7 @@ expect:
   - acknowledgedWritesLost: 0
 `;
 
-  it.each(['process', 'simulation'])('lets in one message after the other (%s)', async (engine) => {
+  it.each(['process', 'simulation'])('delivers one message at a time (%s)', async (engine) => {
     const { result } = await folder.run(folder.write('stepping.yaml', text), ['--engine', engine]);
     expect(complaints(result)).toEqual([]);
     expect(
@@ -171,10 +179,10 @@ expect:
   });
 });
 
-describe('what a step waits for', () => {
+describe('a wait condition', () => {
   const text = `format: quorum-lab/scenario
 version: 1
-title: Over already
+title: Already elected
 cluster: { nodes: 5, profile: raft-paper }
 steps:
   - let: { $old: leader }
@@ -186,7 +194,7 @@ steps:
     end: run
 `;
 
-  it('may have happened before a call that nobody waited for', async () => {
+  it('can be met by an event from before a call that was not awaited', async () => {
     const { result } = await folder.run(folder.write('over.yaml', text), ['--engine', 'simulation']);
     expect(complaints(result)).toEqual([]);
   });
@@ -195,7 +203,7 @@ steps:
   // recorded yet.
   const writes = `format: quorum-lab/scenario
 version: 1
-title: Nobody writes any more
+title: No quorum for writes
 cluster: { nodes: 3, profile: raft-paper }
 workload: { clients: 8 }
 steps:
@@ -207,14 +215,14 @@ steps:
   - end: run
 `;
 
-  it('are operations that are acknowledged from then on, not those recorded late', async () => {
+  it('counts only operations acknowledged after the wait began, not earlier ones that are recorded late', async () => {
     const { result } = await folder.run(folder.write('writes.yaml', writes));
-    expect(result.failure).toContain('"9 operations acknowledged" did not come about within 1 s');
+    expect(result.failure).toContain('Timed out after 1 s waiting until 9 operations are acknowledged');
   });
 });
 
-describe('a run written down as a scenario', () => {
-  it('does again what was done, on the other engine as well', async () => {
+describe('a run converted to a scenario', () => {
+  it('reproduces the steps of the run', async () => {
     await folder.runPaced('joint-partition', ['--engine', 'simulation', '--seed', '3']);
     const out = path.join(folder.path, 'again.yaml');
     const written = await lab('trace', 'scenario', folder.trace('joint-partition'), '--out', out, '--force');

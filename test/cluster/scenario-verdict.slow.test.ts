@@ -22,7 +22,7 @@ afterAll(async () => {
 async function start(steps: string): Promise<string> {
   const text = `format: quorum-lab/scenario
 version: 1
-title: Told
+title: Verdict
 cluster: { nodes: 1, profile: raft-paper }
 steps:
 ${steps}
@@ -57,16 +57,16 @@ it.each([
       firstUnmet: { text: 'get a gives "2"', atNs: expect.any(Number) as number },
     },
   ],
-])('a scenario that is through is %s', async (_, value, verdict) => {
+])('a finished scenario is reported %s', async (_, value, verdict) => {
   const runId = await start(`  - put: { key: a, value: 1 }\n  - get: { key: a, value: ${value} }`);
   expect(await verdictOf(runId)).toEqual(verdict);
 });
 
-it('a scenario that somebody stops is not as expected, and what was not judged is named', async () => {
+it('a scenario that the user stops fails, and lists the expectations that were not evaluated', async () => {
   const runId = await start('  - { after: 10m, get: { key: a, value: 1 } }');
   const { verdict } = (await lab.call('stopRun', { runId })) as RunSummary;
   expect(verdict).toEqual({
     ok: false,
-    text: 'It was ended before its steps were done. Not judged: get: { key: a, value: 1 }; no finding.',
+    text: 'The run was stopped before all steps had finished. Not evaluated: get: { key: a, value: 1 }; no findings.',
   });
 });

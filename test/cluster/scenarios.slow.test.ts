@@ -24,6 +24,6 @@ const names = shippedScenarios()
   )
   .map(({ name }) => name);
 
-describe('shipped scenarios on real processes', () => {
+describe('bundled scenarios on real processes', () => {
   it.concurrent.each(names)('%s meets its expectations', (name) => folder.expectMet(name), SCENARIO_MS_MAX);
 });

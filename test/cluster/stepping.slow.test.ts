@@ -61,7 +61,7 @@ async function held({ live }: TestCluster, node: string, count: number) {
 }
 
 describe('a held link', () => {
-  it('keeps messages in sight until each is delivered, dropped or doubled, and the rest passes when it ends', async () => {
+  it('holds each message until it is delivered, dropped or duplicated, and releases the rest when the fault ends', async () => {
     const test = await start();
     const leader = await test.leader();
     const [one = '', other = ''] = ['n1', 'n2', 'n3'].filter((node) => node !== leader);
@@ -87,7 +87,7 @@ describe('a held link', () => {
     });
     expect(fates).toEqual([
       `deliver ${second?.id}`,
-      `drop ${first?.id}: dropped by hand while held (${fault})`,
+      `drop ${first?.id}: dropped manually while held (${fault})`,
       `deliver ${third?.id}`,
       `deliver ${third?.id}`,
     ]);
@@ -100,8 +100,8 @@ describe('a held link', () => {
   });
 });
 
-describe('a cluster that goes step by step', () => {
-  it('stands still, elects whom it is told to a message at a time, and then goes on', async () => {
+describe('a cluster in step mode', () => {
+  it('freezes, elects the chosen node one message at a time, and then resumes', async () => {
     const test = await start();
     const { cluster, live } = test;
     // Wait until every node has the last entry, because a candidate without it gets no votes.
@@ -111,7 +111,7 @@ describe('a cluster that goes step by step', () => {
     await cluster.kill(leader, ask(test, { kind: 'kill', node: leader }));
     await cluster.setStepping(true, ask(test, { kind: 'stepping', on: true }));
     expect(cluster.stepping).toBe(true);
-    await expect(cluster.setStepping(true)).rejects.toThrow('step by step already');
+    await expect(cluster.setStepping(true)).rejects.toThrow('already in step mode');
     // A restarted node is frozen like the others.
     await cluster.restart(leader, ask(test, { kind: 'restart', node: leader }));
     const steps = async (): Promise<number> => {
@@ -119,7 +119,7 @@ describe('a cluster that goes step by step', () => {
         try {
           await cluster.step(ask(test, { kind: 'step' }));
         } catch (error) {
-          expect((error as Error).message).toBe('No message is held anywhere.');
+          expect((error as Error).message).toBe('There are no held messages.');
           return count;
         }
       }
@@ -154,7 +154,7 @@ describe('a cluster that goes step by step', () => {
     await test.acknowledged(20);
   });
 
-  it('takes in a node that joins, and is over when everything is mended', async () => {
+  it('freezes a node that joins, and leaves step mode when all faults are healed', async () => {
     const test = await start();
     const { cluster } = test;
     await cluster.setStepping(true, ask(test, { kind: 'stepping', on: true }));
@@ -164,12 +164,12 @@ describe('a cluster that goes step by step', () => {
     expect(acting.some((fault) => fault.type === 'hold' && fault.links.includes('n1>n4'))).toBe(true);
     await cluster.heal(ask(test, { kind: 'heal' }));
     expect(cluster.stepping).toBe(false);
-    await expect(cluster.setStepping(false)).rejects.toThrow('does not go step by step');
+    await expect(cluster.setStepping(false)).rejects.toThrow('is not in step mode');
     cluster.setWorkload({ clients: 2, keys: 5, valueBytes: 16, readRatio: 0 });
     await test.acknowledged(20);
   });
 
-  it('has clients wait for as long as it stands still, whatever time an operation has', async () => {
+  it('keeps clients waiting while it is frozen, regardless of the operation timeout', async () => {
     running = await startCluster(3, 1, {}, {}, { freezeClientsWhileStepping: true });
     const test = running;
     const { cluster } = test;
@@ -185,7 +185,7 @@ describe('a cluster that goes step by step', () => {
     expect(outcome).toBeUndefined();
     while (outcome === undefined && cluster.nowNs < begunNs + 60e9) {
       await cluster.step(ask(test, { kind: 'step' })).catch((error: Error) => {
-        expect(error.message).toBe('No message is held anywhere.');
+        expect(error.message).toBe('There are no held messages.');
       });
       await test.recorded();
     }

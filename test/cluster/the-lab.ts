@@ -33,7 +33,7 @@ export function labFor(timeout: number, ...args: string[]): Promise<Ran> {
   return new Promise((resolve, reject) => {
     execFile(process.execPath, [cli, ...args], options, (error, stdout, stderr) => {
       if (error?.killed === true)
-        reject(new Error(`lab ${args.join(' ')} was killed after ${timeout / 1000} s. ${stderr}`));
+        reject(new Error(`quorum-lab ${args.join(' ')} was killed after ${timeout / 1000} s. ${stderr}`));
       else resolve({ code: typeof error?.code === 'number' ? error.code : error ? -1 : 0, stdout, stderr });
     });
   });

@@ -8,7 +8,7 @@ import { measureThroughput, type TracingMode } from '../../src-main/bench/throug
 const plan = { nodes: 3, clients: [1, 4], seconds: 1, warmUpSeconds: 0.1, profile: 'raft-paper' };
 
 describe('measuring throughput', () => {
-  it('measures real clusters with every number of clients, traced and not, and leaves nothing behind', async () => {
+  it('measures real clusters for each number of clients, with and without tracing, and leaves no files behind', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-throughput-'));
     try {
       const told: [TracingMode, number][] = [];
@@ -42,7 +42,7 @@ describe('measuring throughput', () => {
     }
   });
 
-  it('ends when asked to, in order', async () => {
+  it('shuts down gracefully when aborted', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-throughput-'));
     try {
       const ended = new AbortController();

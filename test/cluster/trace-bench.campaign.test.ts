@@ -15,8 +15,8 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-describe('lab bench trace', () => {
-  it('records a simulated run of so many events, asks it at eight zooms, verifies it, and leaves the trace where it is told to', async () => {
+describe('quorum-lab bench trace', () => {
+  it('records a simulated run with the given number of events, queries it at eight zoom levels, verifies it, and keeps the trace at the given path', async () => {
     const file = path.join(folder, 'kept.qlab');
     const ran = await lab('bench', 'trace', '--events', '20000', '--keep', file, '--json');
     expect(ran).toMatchObject({ code: 0 });
@@ -35,7 +35,7 @@ describe('lab bench trace', () => {
     trace.close();
   });
 
-  it('refuses a number of events that is none', async () => {
+  it('rejects an invalid number of events', async () => {
     const ran = await lab('bench', 'trace', '--events', 'many');
     expect(ran).toMatchObject({ code: 2, stderr: expect.stringContaining('--events must be') as string });
   });

@@ -44,8 +44,8 @@ function answer(checks: TraceChecks, find = found(), initial?: string): Promise<
   });
 }
 
-describe('a check that a window asks for', () => {
-  it('finds what was broken, and ties the contradiction to operations of the trace', async () => {
+describe('a check requested by a window', () => {
+  it('finds the violated rule, and links the contradiction to operations in the trace', async () => {
     const checks = new TraceChecks(reaper);
     const { rules, linearizability } = await answer(checks);
     const broken = rules.find(({ id }) => id === 'lease-and-read-index');
@@ -56,7 +56,7 @@ describe('a check that a window asks for', () => {
     for (const { id } of contradiction) expect(id).toMatch(/^c\d+\/\d+$/);
   });
 
-  it('is answered again from what is known, until the trace is another one', async () => {
+  it('is served from the cache until the trace changes', async () => {
     const checks = new TraceChecks(reaper);
     const first = await answer(checks);
     expect(await answer(checks)).toBe(first);
@@ -65,7 +65,7 @@ describe('a check that a window asks for', () => {
     expect(await answer(checks)).not.toBe(first);
   });
 
-  it('can be told the value that an imported history began with', async () => {
+  it('accepts the initial value of an imported history', async () => {
     const folder = new Folder();
     const read = (type: string, value: string) => `{:process 0, :type :${type}, :f :read, :value ${value}}`;
     const text = `${read('invoke', 'nil')}\n${read('ok', '0')}`;
@@ -78,7 +78,7 @@ describe('a check that a window asks for', () => {
     folder.remove();
   });
 
-  it('ends with the last one who looks, and tells the others why it came to nothing', async () => {
+  it('stops when its last watcher leaves, and reports a failure to the remaining watchers', async () => {
     const checks = new TraceChecks(reaper);
     const told: string[] = [];
     const watcher = { update: () => undefined, failed: (reason: string) => told.push(reason) };
@@ -86,7 +86,7 @@ describe('a check that a window asks for', () => {
     leave();
     checks.watch(RUN, found(), watcher);
     checks.drop(RUN);
-    expect(told).toEqual(['The run ended while it was checked.']);
+    expect(told).toEqual(['The run ended while it was being checked.']);
     await expect(answer(checks, found('/no such trace'))).rejects.toThrow(/a trace/);
   });
 });
