@@ -31,8 +31,8 @@ async function check(text: string, ...flags: string[]): Promise<{ exit: number |
   return { exit, said };
 }
 
-describe('lab check-history', () => {
-  it('ends with 0 for a history that has an order, and counts every call', async () => {
+describe('quorum-lab check-history', () => {
+  it('exits with 0 for a linearizable history and counts every call', async () => {
     const unknown = ['2 :invoke :read nil', '2 :fail :read :timed-out', '3 :invoke :cas [1 2]'];
     const { exit, said } = await check(log(...SOUND, ...unknown, '3 :fail :cas [1 2] :refused'), '--json');
     expect(exit).toBe(0);
@@ -47,22 +47,22 @@ describe('lab check-history', () => {
     });
   });
 
-  it('shows control characters of a value, which would clear the terminal', async () => {
+  it('escapes control characters in a value, which could otherwise clear the terminal', async () => {
     const { said } = await check(log('1 :invoke :read nil', String.raw`1 :ok :read "\u001b[2Jé\u009b"`));
     expect(said).toContain(String.raw`read \u001b[2Jé\u009b (process 1)`);
     expect(said).not.toMatch(/(?!\n)\p{Cc}/u);
   });
 
-  it('says how a first value is typed, and refuses one that makes no sense', async () => {
+  it('suggests a correctly quoted initial value and rejects an invalid one', async () => {
     const { said } = await check(log('1 :invoke :read nil', '1 :ok :read "1"'));
-    expect(said).toContain(`Say so with --initial '"1"'.`);
+    expect(said).toContain(`Specify it with --initial '"1"'.`);
     const counted = log('1 :invoke :add 1', '1 :ok :add 1');
     await expect(check(counted, '--model', 'counter', '--initial', 'x')).rejects.toThrow(
-      'A counter begins with a whole number, not with x.',
+      'The initial value of a counter must be an integer, not x.',
     );
   });
 
-  it('ends with 1 for one that has none, and names the lines that show it', async () => {
+  it('exits with 1 for a non-linearizable history and names the relevant lines', async () => {
     const wrong = log(...SOUND, '1 :invoke :read nil', '1 :ok :read 4');
     const { exit, said } = await check(wrong, '--json');
     expect(exit).toBe(1);
@@ -74,7 +74,7 @@ describe('lab check-history', () => {
     expect((await check(wrong)).said).toContain('called at line 6, returned at line 7');
   });
 
-  it('ends with 1 for one that nobody can judge in time', async () => {
+  it('exits with 1 if the check does not finish in time', async () => {
     const calls = Array.from({ length: 30 }, (_, at) => `${at} :invoke :enqueue ${at}`);
     const returns = calls.map((call) => call.replace('invoke', 'ok'));
     const never = ['30 :invoke :dequeue nil', '30 :ok :dequeue :none-of-these'];
@@ -82,35 +82,39 @@ describe('lab check-history', () => {
     vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     const { exit, said } = await check(log(...calls, ...returns, ...never), ...flags);
     expect(exit).toBe(1);
-    const reason = 'the history was not decided within 1 s';
+    const reason = 'checking the history did not finish within 1 s';
     expect(JSON.parse(said)).toMatchObject({ verdict: 'unknown', reason });
   });
 
-  it('finds the model by itself, and then names it', async () => {
+  it('infers the model and reports it', async () => {
     const calls = ['0 :invoke :add 3', '0 :ok :add 3', '1 :invoke :read nil', '1 :ok :read #{3}'];
     const { exit, said } = await check(log(...calls), '--model', 'auto', '--json');
     expect(exit).toBe(0);
     expect(JSON.parse(said)).toMatchObject({ verdict: 'linearizable', model: 'set' });
   });
 
-  it('takes the value that a register began with', async () => {
+  it('accepts the initial value of a register', async () => {
     const calls = log('0 :invoke :read nil', '0 :ok :read 0');
     const without = await check(calls);
     expect(without.exit).toBe(1);
-    expect(without.said).toContain('Say so with --initial 0.');
+    expect(without.said).toContain('Specify it with --initial 0.');
     expect((await check(calls, '--initial', '0')).exit).toBe(0);
     const lock = check(log('0 :invoke :acquire nil'), '--model', 'mutex', '--initial', '0');
-    await expect(lock).rejects.toThrow(/A mutex always begins in the same way/);
+    await expect(lock).rejects.toThrow(/The mutex model has a fixed initial state/);
   });
 
-  it('refuses a call that the model asked for does not know, with its line', async () => {
+  it('rejects a call that the requested model does not support, with its line', async () => {
     const refusal = check(log(...SOUND, '4 :invoke :push 3'));
-    await expect(refusal).rejects.toThrow(/history, line 6: calls push, which a cas-register does not know/);
+    await expect(refusal).rejects.toThrow(
+      /history, line 6: calls push, which the cas-register model does not support/,
+    );
   });
 
-  it('refuses what it cannot read, with file and line', async () => {
+  it('rejects a malformed operation, with its file and line', async () => {
     const refusal = check(log(...SOUND, '1 :okay :read 3'));
     await expect(refusal).rejects.toThrow(UsageError);
-    await expect(refusal).rejects.toThrow(/history, line 6: begins like an operation, and is none/);
+    await expect(refusal).rejects.toThrow(
+      /history, line 6: the line starts like an operation but is not a valid one/,
+    );
   });
 });

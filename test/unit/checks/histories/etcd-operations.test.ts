@@ -58,10 +58,10 @@ function text(operations: readonly Done[]): string {
 const judged = (...operations: readonly Done[]) =>
   judgedTwice(folder, folder.write('json', text(operations)));
 
-describe('the operations of etcd’s robustness tests', () => {
+describe('operations from etcd’s robustness tests', () => {
   const write = { at: [10, 20], input: txn(put('a', '5')), output: done(2) } as const;
 
-  it('are judged by the moments that they tell, whatever the order of the lines', async () => {
+  it('are ordered by their timestamps, not by their lines', async () => {
     const read = { client: 2, input: range('a'), output: found(1, {}) };
     expect(await judged({ ...read, at: [15, 40] }, write)).toMatchObject({ verdict: 'linearizable' });
     expect(await judged({ ...read, at: [30, 40] }, write)).toMatchObject({
@@ -70,7 +70,7 @@ describe('the operations of etcd’s robustness tests', () => {
     });
   });
 
-  it('may read many keys at one moment, also those that are not there', async () => {
+  it('can read a range of keys atomically, including absent keys', async () => {
     const both = {
       client: 1,
       at: [10, 20],
@@ -85,7 +85,7 @@ describe('the operations of etcd’s robustness tests', () => {
     expect(await judged(both, all({ k2: '2' }))).toMatchObject({ verdict: 'not-linearizable' });
   });
 
-  it('may have met a condition, which tells what stood there', async () => {
+  it('treat a successful condition as a read of the key', async () => {
     const swap = (revision: number): Done => ({
       ...{ client: 2, at: [50, 60], output: done(4) },
       input: {
@@ -99,7 +99,7 @@ describe('the operations of etcd’s robustness tests', () => {
     expect(await judged(write, swap(0))).toMatchObject({ verdict: 'not-linearizable' });
   });
 
-  it('accuse nobody for what is not known: a lost answer, a lease that was taken back, an old revision', async () => {
+  it('report no false violation for a lost reply, a revoked lease or a read at an old revision', async () => {
     const lost = {
       client: 3,
       at: [30, 40],
@@ -130,7 +130,7 @@ describe('the operations of etcd’s robustness tests', () => {
     expect(await judged(write, old)).toMatchObject({ verdict: 'linearizable' });
   });
 
-  it('show long values by the hash that etcd keeps of them', async () => {
+  it('match long values by the hash that etcd stores for them', async () => {
     const long = 'a value of more than twenty bytes';
     const read = { client: 2, at: [30, 40], input: range('a') } as const;
     const hashed = (Hash: number) => ({
@@ -143,7 +143,7 @@ describe('the operations of etcd’s robustness tests', () => {
     });
   });
 
-  it('are read together where each client has a file, and refused where one of these is given alone', () => {
+  it('are merged from per-client files, and a single incomplete file is rejected', () => {
     const report = path.join(folder.path, 'report');
     const read = { client: 2, at: [30, 40], input: range('a'), output: found(2, { a: '5' }) } as const;
     for (const [name, operation] of [
@@ -158,20 +158,22 @@ describe('the operations of etcd’s robustness tests', () => {
     expect(taken).toMatch(/client-1.operations\.json and those of the other clients were taken\.$/);
     expect(openHistory(path.join(report, 'client-2', 'operations.json')).calls).toEqual(calls);
     expect(() => readHistory(folder.write('json', text([read])))).toThrow(
-      /line 1: reads 5 from a, which nobody in this file has put there.* Name the folder/,
+      /line 1: the operation reads 5 from a, but no operation in this file wrote that value.* specify the folder/,
     );
   });
 
-  it('are refused with the field that is of another form', () => {
+  it('are rejected with the name of the invalid field', () => {
     const wrong = folder.write('json', text([{ ...write, input: { Type: 'range', Range: { Start: 7 } } }]));
     expect(() => readHistory(wrong)).toThrow(
-      /line 1: Input\.Range\.Start is not as etcd’s robustness tests write it/,
+      /line 1: Input\.Range\.Start does not match the format of etcd’s robustness tests/,
     );
     const backwards = folder.write('json', text([{ ...write, at: [20, 10] }]));
-    expect(() => readHistory(backwards)).toThrow(/line 1: returns at 10 ns, before its call at 20 ns/);
+    expect(() => readHistory(backwards)).toThrow(
+      /line 1: the operation returns at 10 ns, before it was called at 20 ns/,
+    );
   });
 
-  it('are shown by the keys that they read and write', async () => {
+  it('are imported with the keys that they read and write', async () => {
     const { out } = await folder.imported(folder.write('json', text([write])));
     const { operations } = reading(out, (trace) =>
       trace.query('operations', { fromNs: 0, toNs: 1e12, limit: 9 }),

@@ -27,8 +27,8 @@ function verdictOf(operations: readonly Operation[], name = 'cas-register'): str
 
 const log = (...lines: string[]): string => lines.map((line) => `INFO  jepsen.util - ${line}`).join('\n');
 
-describe('a foreign history', () => {
-  it('of Jepsen’s log leaves open what nobody knows, and takes a failed cas for unequal', () => {
+describe('an external history', () => {
+  it('from a Jepsen log leaves unknown outcomes open and treats a failed cas as a mismatch', () => {
     const operations = read(
       log(
         '0 :invoke :write 1',
@@ -49,7 +49,7 @@ describe('a foreign history', () => {
     ]);
   });
 
-  it('of a newer Jepsen names the thread before, and its history.txt nothing at all', () => {
+  it('from a newer Jepsen is read with the thread prefix of its log, or without a prefix from history.txt', () => {
     const ops = ['2\t:invoke\t:write\t7', '2\t:ok\t:write\t7'];
     const thread = 'INFO [2026-03-01 09:00:00,125] jepsen worker 2 - jepsen.util';
     const nemesis = [
@@ -61,7 +61,7 @@ describe('a foreign history', () => {
     expect(read([...ops, ':nemesis\t:info\t:start\tnil'].join('\n'), 'jepsen')).toEqual(logged);
   });
 
-  it('takes a failed cas for one that never happened where its error says so', () => {
+  it('treats a failed cas as never executed unless its error indicates a mismatch', () => {
     const verdict = (error: string) =>
       verdictOf(
         read(
@@ -86,7 +86,7 @@ describe('a foreign history', () => {
       expect(verdict(reason), reason).toBe('not-linearizable');
   });
 
-  it('of several registers is judged register by register', () => {
+  it('with several registers is checked per register', () => {
     const ops = (...values: string[]) =>
       values.flatMap((value, at) => [
         `${at} :invoke :${value.replace(/(?<=read \[\d) \d/, ' nil')}`,
@@ -110,7 +110,7 @@ describe('a foreign history', () => {
     expect(keysOf(read('{:process 0, :type :invoke, :f :write, :key "x", :value 1}'))).toEqual([['x', 1]]);
   });
 
-  it('in EDN says by a failure only that it did not happen', () => {
+  it('in EDN treats :fail as meaning only that the operation had no effect', () => {
     const unequal = ':f :cas, :value [1 2]}';
     const lines = [
       '{:process 0, :type :invoke, :f :write, :value 1}',
@@ -126,18 +126,18 @@ describe('a foreign history', () => {
     expect(read(`${write} :type :invoke}\n${write} :type :fail, :error :timeout}`)).toEqual([]);
   });
 
-  it('may say -1 where it knows no time', () => {
+  it('may use -1 for an unknown time', () => {
     const op = (type: string) => `{:process 0, :type :${type}, :f :write, :value 7, :time -1}`;
     expect(read(`${op('invoke')}\n${op('ok')}`)).toHaveLength(1);
   });
 
-  it('may have maps that go over several lines', () => {
+  it('may contain maps that span several lines', () => {
     const text =
       '[{:process 0, :type :invoke,\n  :f :write ; the first\n  :value 7}\n {:process 0, :type :ok, :f :write}]';
     expect(read(text)).toMatchObject([{ id: 'line 1', call: 'write', value: 7, completed: 4 }]);
   });
 
-  it('may stand on one line, and its operations are told apart', () => {
+  it('may be on a single line, and its operations still get unique ids', () => {
     const op = (process: number, type: string, value: number) =>
       `{:process ${process}, :type :${type}, :f :${value < 0 ? 'read' : 'write'}, :value ${value < 0 ? 'nil' : value}}`;
     const wrong = '{:process 2, :type :ok, :f :read, :value 9}';
@@ -159,17 +159,17 @@ describe('a foreign history', () => {
     ['jepsen', 'INFO jepsen.util - :nemesis :info :start nil'],
     ['jepsen', 'Everything looks good!'],
     ['edn', '{:process :nemesis, :type :info, :f :kill, :value nil}'],
-  ] as const)('of which no client did anything is none: %s %s', (format, text) => {
-    expect(() => read(text, format)).toThrow(/holds no operation of a client/);
+  ] as const)('without client operations is rejected: %s %s', (format, text) => {
+    expect(() => read(text, format)).toThrow(/contains no client operations/);
   });
 
   it.each([
-    ['3 :okay :cas [1 2]', /line 3: begins like an operation, and is none/],
-    ['3 ok :cas [1 2]', /line 3: begins like an operation, and is none/],
-    ['3 :ok', /line 3: begins like an operation, and is none/],
-    ['3 :ok :cas [1 2', /line 3: is no EDN at column \d+: the closing ] is missing/],
-    ['4 :ok :read', /line 3: ends a read and does not say what it gave/],
-  ])('of Jepsen’s log is refused for the line %s', (line, refusal) => {
+    ['3 :okay :cas [1 2]', /line 3: the line starts like an operation but is not a valid one/],
+    ['3 ok :cas [1 2]', /line 3: the line starts like an operation but is not a valid one/],
+    ['3 :ok', /line 3: the line starts like an operation but is not a valid one/],
+    ['3 :ok :cas [1 2', /line 3: invalid EDN at column \d+: the closing ] is missing/],
+    ['4 :ok :read', /line 3: the read completed without a value/],
+  ])('from a Jepsen log is rejected if it has the line %s', (line, refusal) => {
     const calls = log('3 :invoke :cas [1 2]', '4 :invoke :read nil', line);
     expect(() => read(calls, 'jepsen')).toThrow(refusal);
   });
@@ -177,26 +177,34 @@ describe('a foreign history', () => {
   const invoke = '{:process 4, :type :invoke, :f :write, :value 1, :time 50}';
   const ok = '{:process 4, :type :ok, :f :write, :value 1, :time 60}';
   it.each([
-    ['a completion without a call', ok, /line 1: process 4 ends a call that it has not begun/],
+    ['a completion without a call', ok, /line 1: process 4 completes a call that it never started/],
     [
       'two completions',
       `${invoke}\n${ok}\n${ok}`,
-      /line 3: process 4 ends a call again that ended on line 2/,
+      /line 3: process 4 completes a call that already completed on line 2/,
     ],
-    ['two calls at once', `${invoke}\n${invoke}`, /line 2: process 4 calls while its call of line 1/],
     [
-      'an end before its beginning',
+      'two calls at once',
+      `${invoke}\n${invoke}`,
+      /line 2: process 4 starts a call while its call from line 1/,
+    ],
+    [
+      'a completion before its call',
       `${invoke}\n${ok.replace('60', '40')}`,
-      /line 2: process 4 is at 40 ns, and was at 50 ns on line 1/,
+      /line 2: the time of process 4 goes backwards, from 50 ns on line 1 to 40 ns/,
     ],
     [
-      'a call before the end of the last one',
+      'a call before the previous completion',
       `${invoke}\n${ok}\n${invoke}`,
-      /line 3: process 4 is at 50 ns, and was at 60 ns on line 2/,
+      /line 3: the time of process 4 goes backwards, from 60 ns on line 2 to 50 ns/,
     ],
-    ['half a map', `${invoke}\n{:process 4`, /line 2: is no EDN at column 12: the closing } is missing/],
-    ['a map on two lines that is wrong', '{:process 0,\n :type :invoked, :f :read}', /line 1: :type must be/],
-  ])('is refused for %s, with the line', (_what, text, refusal) => {
+    [
+      'an unclosed map',
+      `${invoke}\n{:process 4`,
+      /line 2: invalid EDN at column 12: the closing } is missing/,
+    ],
+    ['an invalid map on two lines', '{:process 0,\n :type :invoked, :f :read}', /line 1: :type must be/],
+  ])('is rejected with the line number for %s', (_what, text, refusal) => {
     expect(() => read(text)).toThrow(refusal);
   });
 });

@@ -31,21 +31,21 @@ function edn(...calls: readonly string[]): string {
     .join('\n');
 }
 
-describe('a history, and the trace that is made of it,', () => {
+describe('a history and its imported trace', () => {
   it.each([
-    ['a set that was read whole', ['add 3', 'add 5', 'read nil -> #{5 3}'], 'linearizable', 'set'],
+    ['a set read in full', ['add 3', 'add 5', 'read nil -> #{5 3}'], 'linearizable', 'set'],
     ['a set that lost an element', ['add 3', 'add 5', 'read nil -> [5]'], 'not-linearizable', 'set'],
-    ['a set that gave an element twice', ['add 3', 'read nil -> [3 3]'], 'not-linearizable', 'set'],
-    ['sets under keys', ['add [1 3]', 'add [2 5]', 'read [2 nil] -> [2 [5]]'], 'linearizable', 'set'],
+    ['a set that returned an element twice', ['add 3', 'read nil -> [3 3]'], 'not-linearizable', 'set'],
+    ['sets with keys', ['add [1 3]', 'add [2 5]', 'read [2 nil] -> [2 [5]]'], 'linearizable', 'set'],
     ['a counter', ['add 3', 'add -1', 'read nil -> 2'], 'linearizable', 'counter'],
-    ['a counter that was not there yet', ['read nil', 'add 3', 'read nil -> 3'], 'linearizable', 'counter'],
-    ['a counter that is gone', ['add 3', 'read nil -> 3', 'read nil'], 'not-linearizable', 'counter'],
-    ['a counter that forgot', ['add 3', 'add 4', 'read nil -> 3'], 'not-linearizable', 'counter'],
+    ['a counter that is initially absent', ['read nil', 'add 3', 'read nil -> 3'], 'linearizable', 'counter'],
+    ['a counter that disappeared', ['add 3', 'read nil -> 3', 'read nil'], 'not-linearizable', 'counter'],
+    ['a counter that lost an increment', ['add 3', 'add 4', 'read nil -> 3'], 'not-linearizable', 'counter'],
     ['a lock', ['acquire nil', 'release nil', 'lock nil'], 'linearizable', 'mutex'],
     ['a lock with two holders', ['acquire nil', 'acquire nil'], 'not-linearizable', 'mutex'],
     ['a queue', ['enqueue 1', 'enqueue 2', 'dequeue nil -> 1'], 'linearizable', 'queue'],
     [
-      'a queue that gave one item twice',
+      'a queue that returned one item twice',
       ['enqueue 1', 'dequeue nil -> 1', 'dequeue nil -> 1'],
       'not-linearizable',
       'queue',
@@ -57,15 +57,15 @@ describe('a history, and the trace that is made of it,', () => {
       'append-kv',
     ],
     [
-      'registers under keys',
+      'registers with keys',
       ['write [7 1]', 'write [8 2]', 'read [7 nil] -> [7 1]', 'delete [7 nil]', 'read [7 nil]'],
       'linearizable',
       'kv',
     ],
     ['a register of pairs', ['write [7 1]', 'read nil -> [7 1]'], 'linearizable', 'cas-register'],
-    ['transactions that do nothing', ['txn []', 'txn []'], 'linearizable', 'rw-register'],
+    ['empty transactions', ['txn []', 'txn []'], 'linearizable', 'rw-register'],
     [
-      'an append that was lost',
+      'a lost append',
       ['txn [[:append 4 1]]', 'txn [[:append 4 2]]', 'txn [[:r 4 nil]] -> [[:r 4 [2]]]'],
       'not-linearizable',
       'list-append',
@@ -77,7 +77,7 @@ describe('a history, and the trace that is made of it,', () => {
       'list-append',
     ],
     [
-      'a transaction that was torn',
+      'a non-atomic transaction',
       [
         'txn [[:w :a 1] [:w :b 1]]',
         'txn [[:w :a 2] [:w :b 2]]',
@@ -87,49 +87,49 @@ describe('a history, and the trace that is made of it,', () => {
       'rw-register',
     ],
     [
-      'two steps in place of a key and a value',
+      'two steps instead of a key and a value',
       ['write [[:w 6 1] [:w 5 1]]', 'read [[:r 6 nil] [:r 5 nil]] -> [[:r 6 1] [:r 5 1]]'],
       'linearizable',
       'rw-register',
     ],
     [
-      'a map in another order',
+      'a map in a different order',
       ['write {:a 1, "b" #{2 3}}', 'read nil -> {"b" #{3 2}, :a 1}'],
       'linearizable',
       'cas-register',
     ],
-    ['a set that is no list', ['write #{1 2}', 'read nil -> [1 2]'], 'not-linearizable', 'cas-register'],
-    ['a number that is no text', ['write 1', 'read nil -> "1"'], 'not-linearizable', 'cas-register'],
+    ['a set read back as a list', ['write #{1 2}', 'read nil -> [1 2]'], 'not-linearizable', 'cas-register'],
+    ['a number read back as a string', ['write 1', 'read nil -> "1"'], 'not-linearizable', 'cas-register'],
     [
       'a number above 2^53',
       ['write 9007199254740993', 'read nil -> 9007199254740992'],
       'not-linearizable',
       'cas-register',
     ],
-  ] as const)('are judged alike: %s', async (_what, calls, verdict, model) => {
+  ] as const)('get the same verdict: %s', async (_what, calls, verdict, model) => {
     expect(await judged(edn(...calls))).toMatchObject({ verdict, model });
   });
 
   it.each([
-    [['write 1', 'merge 2'], 'calls merge, which no model knows'],
-    [['write 1', 'acquire nil'], 'calls acquire, which no model knows together with the calls before it'],
-    [['txn [[:w 1 2]]', 'txn [[:inc 1 1]]'], 'has a step inc, which no model knows'],
+    [['write 1', 'merge 2'], 'calls merge, which no model supports'],
+    [['write 1', 'acquire nil'], 'calls acquire, which no model supports together with the earlier calls'],
+    [['txn [[:w 1 2]]', 'txn [[:inc 1 1]]'], 'has the step inc, which no model supports'],
     [
       ['txn [[:w 1 2]]', 'txn [[:append 1 1]]'],
-      'uses registers and lists in one history, which no model knows',
+      'mixes registers and lists in one history, which no model supports',
     ],
     [
       ['add 1', 'read nil -> 1', 'read nil -> [1]'],
-      'reads a number, where others read a set; no model gives both',
+      'reads a number while other operations read a set, and no model supports both',
     ],
-  ])('are unknown where no model fits, and the operation is named: %s', async (calls, reason) => {
+  ])('are unknown and name the operation if no model fits: %s', async (calls, reason) => {
     expect(await judged(edn(...calls))).toMatchObject({ verdict: 'unknown', model: null, reason });
   });
 
-  it('are unknown for a queue that may never have promised an order', async () => {
+  it('are unknown for a queue that is valid only if it is unordered', async () => {
     const { verdict, reason } = await judged(edn('enqueue 1', 'enqueue 2', 'dequeue nil -> 2'));
     expect(verdict).toBe('unknown');
-    expect(reason).toContain('name the model, queue or unordered-queue');
+    expect(reason).toContain('specify the model, queue or unordered-queue');
   });
 
   it.each([
@@ -148,9 +148,7 @@ describe('a history, and the trace that is made of it,', () => {
       {},
       { limits: DEFAULT_SEARCH_LIMITS, moment: String },
     );
-    expect(explanation?.story.at(-1)).toMatch(
-      /7 \(process 0\) \[line 1\], which was answered with :fail at 2/,
-    );
+    expect(explanation?.story.at(-1)).toMatch(/7 \(process 0\) \[line 1\], which returned :fail at 2/);
   });
 
   it('still suggest an initial value if the failed write was on another key', async () => {
@@ -158,7 +156,7 @@ describe('a history, and the trace that is made of it,', () => {
     expect(await judged(history)).toMatchObject({ missingInitial: '7' });
   });
 
-  it('can begin with another value than nothing, and say where that is all that is missing', async () => {
+  it('accept an initial value, and suggest one if that is all that is missing', async () => {
     const zero = edn('read nil -> 0', 'cas [0 2]', 'read nil -> 2');
     expect(await judged(zero)).toMatchObject({ verdict: 'not-linearizable', missingInitial: '0' });
     expect((await judged(zero, { initial: 0 })).verdict).toBe('linearizable');
@@ -172,27 +170,27 @@ describe('a history, and the trace that is made of it,', () => {
     expect((await judged(torn, { initial: 0 })).few).toEqual(['write 1', 'read 0']);
   });
 
-  it('are judged by the model that somebody names', async () => {
+  it('are checked against the requested model', async () => {
     const calls = edn('enqueue 1', 'enqueue 2', 'dequeue nil -> 2');
     expect(await judged(calls, { model: 'queue' })).toMatchObject({ verdict: 'not-linearizable' });
     expect(await judged(calls, { model: 'unordered-queue' })).toMatchObject({ verdict: 'linearizable' });
   });
 
-  it('keep numbers of a log apart that JavaScript would round to the same', async () => {
+  it('distinguish large integers in a log that JavaScript would round to the same number', async () => {
     const log = (value: string): string =>
       `0\t:invoke\t:write\t[9007199254740993 1]\n0\t:ok\t:write\t[9007199254740993 1]\n1\t:invoke\t:read\t[${value} nil]\n1\t:ok\t:read\t[${value} 1]`;
     expect((await judged(log('9007199254740993'))).verdict).toBe('linearizable');
     expect((await judged(log('9007199254740992'))).verdict).toBe('not-linearizable');
   });
 
-  it('with the nemesis alone are nothing to judge', async () => {
+  it('are rejected if they contain only nemesis operations', async () => {
     const file = folder.write('edn', '{:process :nemesis, :type :info, :f :kill, :value nil}');
-    expect(() => readHistory(file, 'edn')).toThrow(/there is nothing to judge/);
+    expect(() => readHistory(file, 'edn')).toThrow(/there is nothing to check/);
     const { out } = await folder.imported(file);
-    await expect(checkTrace(out)).rejects.toThrow(/there is nothing to judge/);
+    await expect(checkTrace(out)).rejects.toThrow(/there is nothing to check/);
   });
 
-  it('may stand in a trace of an earlier version, which kept what registers need and no more', async () => {
+  it('can be checked only for registers if an earlier version imported the trace', async () => {
     const ofEarlierVersion = async (...calls: readonly string[]): Promise<LinearizabilityVerdict> => {
       const { out } = await folder.imported(folder.write('edn', edn(...calls)));
       const database = openDatabase(out);
@@ -208,7 +206,7 @@ describe('a history, and the trace that is made of it,', () => {
     });
   });
 
-  it('say the same once the trace is redacted', async () => {
+  it('get the same verdict after the trace is redacted', async () => {
     const told = async (...calls: readonly string[]): Promise<string> => {
       const { out } = await folder.imported(folder.write('edn', edn(...calls)));
       const redacted = await folder.imported(folder.exportedFile(out, 'ndjson', { redact: true }));

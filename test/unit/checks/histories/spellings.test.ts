@@ -38,16 +38,16 @@ const SETUP = '2026-04-02 08:29:59,000{GMT}\tINFO\t[jepsen test runner] jepsen.c
 
 const SPELLINGS: Readonly<Record<string, (ops: readonly Op[]) => string>> = {
   'history.txt': lines(columns),
-  'a log of jepsen.util': lines((op) => logged(op, 'jepsen.util')),
-  'a log of jepsen.print, after much else': (ops) =>
+  'a jepsen.util log': lines((op) => logged(op, 'jepsen.util')),
+  'a jepsen.print log with a long preamble': (ops) =>
     SETUP +
     ' {:type :db, :process nil, :f 1}\n'.repeat(3_000) +
     lines((op) => logged(op, 'jepsen.print'))(ops),
-  'the same as its console shows it': lines(
+  'a jepsen.print log on the console': lines(
     (op) => `INFO [2026-04-02 08:30:00,001] jepsen worker 1 - jepsen.print ${columns(op)}`,
   ),
   'a log with times in brackets': lines((op) => logged(op, 'jepsen.util', `[ ${op.time} ] `)),
-  'a log as lines of JSON': lines((op) =>
+  'a log in JSON lines': lines((op) =>
     JSON.stringify({
       '@timestamp': '2026-04-02T08:30:00.001Z',
       message: columns(op),
@@ -59,24 +59,24 @@ const SPELLINGS: Readonly<Record<string, (ops: readonly Op[]) => string>> = {
     ({ process, type, f, value, time }) =>
       `{:process ${process === 'nemesis' ? ':nemesis' : process}, :type :${type}, :f :${f}, :value ${word(value)}, :time ${time}}`,
   ),
-  'an array of JSON on one line': (ops) => JSON.stringify(ops),
-  'an object of JSON a line': lines((op) => JSON.stringify(op)),
-  'an array of JSON as people read it': (ops) => JSON.stringify(ops, undefined, 2),
-  'JSON as Python writes it, with its keys sorted': lines(({ f, process, time, type, value }) =>
+  'a JSON array on one line': (ops) => JSON.stringify(ops),
+  'one JSON object per line': lines((op) => JSON.stringify(op)),
+  'an indented JSON array': (ops) => JSON.stringify(ops, undefined, 2),
+  'Python-style JSON with sorted keys': lines(({ f, process, time, type, value }) =>
     JSON.stringify({ f, process, time, type, value }).replaceAll(':', ': ').replaceAll(',"', ', "'),
   ),
 };
 
 const ENCODINGS: Readonly<Record<string, (text: string) => Uint8Array>> = {
-  'lines that end in CR alone': (text) => Buffer.from(text.replaceAll('\n', '\r')),
-  'lines that end in CR and LF': (text) => Buffer.from(text.replaceAll('\n', '\r\n')),
-  'UTF-8 with a mark': (text) => Buffer.from(`\ufeff${text}`),
-  'UTF-16 with a mark': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
-  'UTF-16 of the other kind': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
+  'CR line endings': (text) => Buffer.from(text.replaceAll('\n', '\r')),
+  'CRLF line endings': (text) => Buffer.from(text.replaceAll('\n', '\r\n')),
+  'UTF-8 with a byte order mark': (text) => Buffer.from(`\ufeff${text}`),
+  'UTF-16LE with a byte order mark': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
+  'UTF-16BE with a byte order mark': (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
 };
 
 describe.each(Object.entries(SPELLINGS))('a history as %s', (_spelling, write) => {
-  it('is read without saying what it is, and judged like its trace', async () => {
+  it('is detected automatically and gets the same verdict as its trace', async () => {
     const sound = folder.write('history', write(OPS.slice(0, -2)));
     expect(await judgedTwice(folder, sound)).toMatchObject({
       verdict: 'linearizable',
@@ -86,7 +86,7 @@ describe.each(Object.entries(SPELLINGS))('a history as %s', (_spelling, write) =
     expect(await judgedTwice(folder, wrong)).toMatchObject({ verdict: 'not-linearizable', few: ['read 8'] });
   });
 
-  it.each(Object.entries(ENCODINGS))('is the same in %s', (_encoding, encode) => {
+  it.each(Object.entries(ENCODINGS))('is read identically with %s', (_encoding, encode) => {
     const text = write(OPS);
     const file = folder.file('history');
     writeFileSync(file, encode(text));
@@ -94,8 +94,8 @@ describe.each(Object.entries(SPELLINGS))('a history as %s', (_spelling, write) =
   });
 });
 
-it('a wrong name for its format does no harm where the text shows what it is', () => {
-  const [edn, json, log] = ['EDN', 'an array of JSON on one line', 'a log as lines of JSON'].map((spelling) =>
+it('a wrong format name is ignored if the content identifies the format', () => {
+  const [edn, json, log] = ['EDN', 'a JSON array on one line', 'a log in JSON lines'].map((spelling) =>
     folder.write('history', SPELLINGS[spelling]?.(OPS) ?? ''),
   );
   for (const file of [edn ?? '', json ?? '', log ?? ''])
@@ -107,7 +107,7 @@ it('a wrong name for its format does no harm where the text shows what it is', (
 describe('a history in JSON', () => {
   const read = (...ops: readonly object[]) => readHistory(folder.write('json', JSON.stringify(ops)));
 
-  it('holds transactions, though JSON has no keywords, and nobody says that they are some', async () => {
+  it('is recognised as transactions without keywords or an "f" field', async () => {
     const ops = [
       { process: 0, type: 'invoke', value: [['append', 'x', 1]] },
       { process: 0, type: 'ok', value: [['append', 'x', 1]] },
@@ -121,7 +121,7 @@ describe('a history in JSON', () => {
     });
   });
 
-  it('keeps numbers apart that JavaScript would round to the same', async () => {
+  it('distinguishes large integers that JavaScript would round to the same number', async () => {
     const text = (value: string) =>
       `[{"process":0,"type":"invoke","f":"write","value":9007199254740993},{"process":0,"type":"ok","f":"write","value":9007199254740993},
         {"process":1,"type":"invoke","f":"read","value":null},{"process":1,"type":"ok","f":"read","value":${value}}]`;
@@ -131,21 +131,23 @@ describe('a history in JSON', () => {
     expect(await verdict('9007199254740992')).toBe('not-linearizable');
   });
 
-  it('is refused with the line and the name that is missing', () => {
+  it('is rejected with the line number and the cause', () => {
     const op = { process: 0, type: 'invoke', f: 'write', value: 1 };
     expect(() => read(op, { ...op, type: 'okay' })).toThrow(/line 1: "type" must be "invoke", "ok"/);
     expect(() => read(op, { ...op, f: undefined })).toThrow(/line 1: "f" is missing/);
     const cut = `${JSON.stringify(op)}\n{"process":0,\n"type":`;
     expect(() => readHistory(folder.write('json', cut))).toThrow(
-      /line 2: begins an object that does not end/,
+      /line 2: the object that starts here is never closed/,
     );
     const between = `${JSON.stringify(op)} and so on`;
-    expect(() => readHistory(folder.write('json', between))).toThrow(/line 1: .* no object at column 53/);
+    expect(() => readHistory(folder.write('json', between))).toThrow(
+      /line 1: expected a JSON object at column 53/,
+    );
   });
 });
 
-describe('the times of a log', () => {
-  it('are those in brackets, which are finer than those of its lines', async () => {
+describe('the timestamps of a log', () => {
+  it('come from the brackets, which are more precise than the line prefix', async () => {
     const text = [
       '2026-04-02 08:30:00,250{GMT}\tINFO\t[jepsen worker 0] jepsen.util: [ 250000100 ] 0\t:invoke\t:write\t3',
       '2026-04-02 08:30:00,250{GMT}\tINFO\t[jepsen worker 0] jepsen.util: [ 250007300 ] 0\t:ok\t:write\t3',
@@ -159,7 +161,7 @@ describe('the times of a log', () => {
   });
 });
 
-describe('a folder that a test tool stored', () => {
+describe('a test tool’s results folder', () => {
   const store = path.join(folder.path, 'store');
   const edn = SPELLINGS['EDN']?.(OPS) ?? '';
   const runFolder = (time: string, files: Readonly<Record<string, string>>): string => {
@@ -180,7 +182,7 @@ describe('a folder that a test tool stored', () => {
   });
   symlinkSync(newest, path.join(store, 'latest'), 'junction');
 
-  it('gives the history of its newest run, and says which file that is', async () => {
+  it('yields the history of its newest run and reports which file was used', async () => {
     for (const [named, said] of [
       [store, /history\.edn was taken, of the newest of 2 runs\.$/],
       [path.join(store, 'latest'), /20260402T083000\.000Z.history\.edn was taken\.$/],
@@ -196,43 +198,45 @@ describe('a folder that a test tool stored', () => {
     );
   });
 
-  it('gives the log where a test was cut short', () => {
+  it('falls back to the log if the test was interrupted', () => {
     const cut = runFolder('20260331T000000.000Z', {
       'history.edn': '',
-      'jepsen.log': SPELLINGS['a log of jepsen.util']?.(OPS) ?? '',
+      'jepsen.log': SPELLINGS['a jepsen.util log']?.(OPS) ?? '',
     });
     expect(openHistory(cut)).toMatchObject({ file: expect.stringMatching(/jepsen\.log$/) as string });
   });
 
-  it('is refused where nothing is in it, and so are results without their history', () => {
+  it('is rejected if it is empty, and so is a results file', () => {
     const empty = path.join(folder.path, 'empty');
     mkdirSync(empty);
     expect(() => readHistory(empty)).toThrow(
-      /holds no history\. .*history\.edn, .*client-1.operations\.json/,
+      /contains no history\. .*history\.edn, .*client-1.operations\.json/,
     );
-    expect(() => readHistory(path.join(newest, 'results.edn'))).toThrow(/Name the history\.edn beside it/);
+    expect(() => readHistory(path.join(newest, 'results.edn'))).toThrow(
+      /Specify the history\.edn next to it/,
+    );
   });
 });
 
-describe('what is no history', () => {
+describe('a file that is not a history', () => {
   it.each(['Dear all,\nit is late.', 'a,b\n1,2', '{"a": 1}'])(
-    'is refused, and told what could be read: %s',
+    'is rejected with a list of the supported formats: %s',
     async (text) => {
       const file = folder.write('txt', text);
-      const told = /a log of Jepsen .* EDN or JSON, the operations of etcd’s robustness tests.* --format/;
+      const told = /a Jepsen log .* EDN or JSON, the operations from etcd’s robustness tests.* --format/;
       expect(() => readHistory(file)).toThrow(told);
       await expect(folder.imported(file)).rejects.toThrow(told);
     },
   );
 
-  it('is told so where it is empty', async () => {
+  it('is reported as empty if it has only white space', async () => {
     const file = folder.write('edn', '\n \n');
     expect(() => readHistory(file)).toThrow(/edn is empty\./);
     await expect(folder.imported(file)).rejects.toThrow(/edn is empty\./);
   });
 
-  it('is a trace: that is imported first', () => {
+  it('is rejected with a hint to import it if it is a trace', () => {
     const trace = folder.write('ndjson', '{"format":"quorum-lab/trace","version":1}');
-    expect(() => readHistory(trace)).toThrow(/is a trace, not a history of clients\. .*trace import/);
+    expect(() => readHistory(trace)).toThrow(/is a trace, not a client history\. .*trace import/);
   });
 });

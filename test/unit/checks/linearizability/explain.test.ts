@@ -68,15 +68,15 @@ function* subsets(
 const hasNoOrder = (of: Model, set: readonly Operation[]): boolean =>
   findLinearization(of, set, patient).verdict === 'not-linearizable';
 
-describe('the explanation of a history without an order', () => {
-  it('names no single origin of a sum, nor of what a transaction read in several places', () => {
+describe('the explanation of a non-linearizable history', () => {
+  it('names no single origin for a sum or for a transaction that read several keys', () => {
     const sum = explained('counter', [
       op('c1', 'add', '1-2', { value: 1 }),
       op('c2', 'add', '3-4', { value: 2 }),
       op('c3', 'read', '5-6', { result: 2 }),
     ]);
     expect(sum.origin).toBeNull();
-    expect(sum.text).toContain('and there the counter holds 3.\nA single copy');
+    expect(sum.text).toContain('and at that point the counter holds 3.\nA single copy');
     const write = (value: number): Partial<Operation> => ({
       steps: ['x', 'y'].map((key) => ({ call: 'write', key, value })),
     });
@@ -86,11 +86,11 @@ describe('the explanation of a history without an order', () => {
       op('c3', 'txn', '5-6', { steps: ['x', 'y'].map((key, at) => ({ call: 'read', key, value: at + 1 })) }),
     ]);
     expect(torn.origin).toBeNull();
-    expect(torn.text).toContain('under x and');
+    expect(torn.text).toContain('at key x and');
     expect(torn.text).not.toContain('is not empty');
   });
 
-  it('is a stale read and the write that it missed, and says where the value was from', () => {
+  it('consists of a stale read and the write that it missed, and names the origin of the value', () => {
     const { contradiction, lastOrder, stuckAt, failsAt, origin, text } = explained('kv', [
       op('c1', 'write', '1-2', { value: 'on' }),
       op('c2', 'read', '3-4', { result: 'on' }),
@@ -103,17 +103,17 @@ describe('the explanation of a history without an order', () => {
     expect([stuckAt, failsAt, origin?.id]).toEqual(['c2/7', 8, 'c1/1']);
     expect(text).toBe(
       [
-        'No order of these 2 operations on key lamp gives what they gave, and 3 others make no difference:',
+        'No sequential order of these 2 operations on key lamp explains their results (3 other operations are irrelevant):',
         '  write off (c1): called at 5 s, returned at 6 s [c1/5]',
         '  read on (c2): called at 7 s, returned at 8 s [c2/7]',
-        'Until 8 s one order explains every answer: write off (c1); key lamp then holds off.',
-        'Then read on (c2) returned, and no order is left: it was called after write off (c1) had returned, so it comes later in every order, and there key lamp does not hold on.',
-        'What it read was from write on (c1) and had been replaced by then. A single copy of the data does not answer like this.',
+        'Until 8 s, this order explains every result: write off (c1); key lamp then holds off.',
+        'Then read on (c2) returned, which rules out every order: it was called after write off (c1) had returned, so it must come later, and at that point key lamp does not hold on.',
+        'The value it read came from write on (c1) and had already been overwritten. A single copy of the data could not return these results.',
       ].join('\n'),
     );
   });
 
-  it('fails with the return that leaves no order, not with the one that looks odd', () => {
+  it('blames the return that rules out the last order, not the one that looks suspicious', () => {
     // c3's read of 2 makes c4's later read of 1 impossible, which becomes apparent only when c4 returns.
     const { stuckAt, contradiction } = explained('kv', [
       op('c1', 'write', '1-2', { value: 1 }),
@@ -125,25 +125,25 @@ describe('the explanation of a history without an order', () => {
     expect(contradiction.map(({ completed }) => completed)).toEqual([2, 20, 9, 12]);
   });
 
-  it('says of a value that it came from nobody, or from somebody later', () => {
+  it('reports that a value was never written, or was written only later', () => {
     const read = op('c1', 'read', '1-2', { result: 7 });
-    expect(explained('kv', [read]).text).toContain('nobody had put 7 there by then');
+    expect(explained('kv', [read]).text).toContain('no operation had written 7 by then');
     const later = explained('kv', [read, op('c2', 'write', '3-4', { value: 7 })]);
     expect(later.contradiction).toHaveLength(1);
-    expect(later.text).toContain('That came only later, by write 7 (c2).');
+    expect(later.text).toContain('That value was written only later, by write 7 (c2).');
   });
 
-  it('names what each of two compare-and-sets takes away from the other', () => {
+  it('shows that two compare-and-sets exclude each other', () => {
     const { possible, text } = explained('kv', [
       op('c1', 'write', '1-2', { value: 1 }),
       op('c2', 'cas', '3-6', { expected: 1, value: 2, result: true }),
       op('c3', 'cas', '4-7', { expected: 1, value: 3, result: true }),
     ]);
     expect(possible.toSorted()).toEqual(['1', '2']);
-    expect(text).toContain('where that fits it, the others no longer fit');
+    expect(text).toContain('in the orders where its result is possible, another result is not');
   });
 
-  it('of a lock names the last two who held it, not all who did before', () => {
+  it('for a lock names only the last two holders', () => {
     const turns = Array.from({ length: 6 }, (_, turn) => {
       const [from, next] = [10 * turn, 10 * turn + 10];
       // Each process waits for the lock while the previous holder releases it.
@@ -156,7 +156,7 @@ describe('the explanation of a history without an order', () => {
     expect(contradiction.map(({ id }) => id)).toEqual(['p2/50', 'p0/62']);
   });
 
-  it('of a lock that others may give back keeps whatever was given back', () => {
+  it('for a lock that other processes can release keeps the releases', () => {
     const { contradiction } = explained('mutex', [
       op('p1', 'acquire', '1-2'),
       op('p2', 'release', '3-4'),
@@ -165,7 +165,7 @@ describe('the explanation of a history without an order', () => {
     expect(contradiction.map(({ id }) => id)).toEqual(['p2/3', 'p2/5']);
   });
 
-  it('of a set is the element that is missing, without those that are not', () => {
+  it('for a set names only the missing element', () => {
     const added = Array.from({ length: 20 }, (_, value) =>
       op(`c${value}`, 'add', `${value}-${value + 1}`, { value }),
     );
@@ -174,7 +174,7 @@ describe('the explanation of a history without an order', () => {
     expect(contradiction.map(({ text }) => text)).toEqual(['add 7', 'read none of these']);
   });
 
-  it('of transactions is the append that a later read lost', () => {
+  it('for transactions names the append that a later read missed', () => {
     const append = (value: number) => [{ call: 'append', key: 'x', value } as const];
     const { contradiction } = explained('list-append', [
       op('c1', 'txn', '1-2', { steps: append(1) }),
@@ -184,7 +184,7 @@ describe('the explanation of a history without an order', () => {
     expect(contradiction.map(({ text }) => text)).toEqual(['append 1 to x', 'read none of these from x']);
   });
 
-  it('speaks of locks and queues as well', () => {
+  it('also covers locks and queues', () => {
     const twice = explained('mutex', [op('1', 'acquire', '1-2'), op('2', 'acquire', '3-4')]);
     expect(twice.text).toContain('the mutex is held');
     const wrongOrder = explained('queue', [
@@ -195,7 +195,7 @@ describe('the explanation of a history without an order', () => {
     expect(wrongOrder.contradiction).toHaveLength(3);
   });
 
-  it('takes the parts of all others out of a long text', () => {
+  it('omits the irrelevant parts of a long string', () => {
     const history = textHistory(150, 3, randomOf(3));
     const late = history.findLast(({ call, result }) => call === 'read' && String(result).length > 200);
     const cut = String(late?.result).split('x').slice(0, -10).join('x');
@@ -206,7 +206,7 @@ describe('the explanation of a history without an order', () => {
     expect(contradiction.map((one) => one.text)).toContain('read none of these');
   });
 
-  it('leaves little of long histories whose values come again and again', () => {
+  it('stays small for long histories with repeated values', () => {
     const random = randomOf(5);
     const shape: HistoryShape = { operations: 150, clients: 5, keys: 1, values: 5, open: 0.02 };
     const sizes: number[] = [];
@@ -223,11 +223,11 @@ describe('the explanation of a history without an order', () => {
   });
 });
 
-describe('the fewest operations that contradict each other', () => {
+describe('a minimal contradiction', () => {
   const shape: HistoryShape = { operations: 7, clients: 3, keys: 1, values: 2, open: 0.1 };
   const cas = model('cas-register');
 
-  it('are never found in a history that has an order, whatever is left out of it', () => {
+  it('is never found in any self-contained subset of a linearizable history', () => {
     const random = randomOf(7);
     for (let round = 0; round < 40; round++) {
       const history = soundHistory(shape, random).sort((a, b) => a.invoked - b.invoked);
@@ -236,7 +236,7 @@ describe('the fewest operations that contradict each other', () => {
     }
   });
 
-  it('are as few as trying everything finds, at the moment at which the last order fails', () => {
+  it('is as small as exhaustive search finds, at the time when the last order fails', () => {
     const random = randomOf(11);
     for (let round = 0; round < 80;) {
       const history = spoiled(soundHistory(shape, random), random).sort((a, b) => a.invoked - b.invoked);

@@ -29,7 +29,7 @@ function forked(
   return database;
 }
 
-describe('what the clients of a forked run found there', () => {
+describe('the operations that a forked run inherits', () => {
   const entries = [
     { id: 'c1/1', data: put('a') },
     { id: 'c2/1', data: put('b') },
@@ -37,7 +37,7 @@ describe('what the clients of a forked run found there', () => {
     { id: 'c1/1', data: put('a') },
   ];
 
-  it('is the state that the committed entries led to, and each entry behind them may still come', () => {
+  it('are the committed state, plus each later entry as an operation that may still take effect', () => {
     const operations = inheritedOperations(forked(entries, 2, { clientSessions: true }));
     expect(operations).toMatchObject([
       { call: 'write', key: 'k', value: 'b', completed: -1 },
@@ -48,11 +48,8 @@ describe('what the clients of a forked run found there', () => {
   it.each([
     [true, 'b'],
     [false, 'a'],
-  ])(
-    'has what was sent twice once or twice, as the machine of the run applied it (sessions %s)',
-    (sessions, value) => {
-      const operations = inheritedOperations(forked(entries, 3, { clientSessions: sessions }));
-      expect(operations).toMatchObject([{ key: 'k', value, completed: -1 }]);
-    },
-  );
+  ])('apply a retry once or twice, as the run’s state machine did (sessions: %s)', (sessions, value) => {
+    const operations = inheritedOperations(forked(entries, 3, { clientSessions: sessions }));
+    expect(operations).toMatchObject([{ key: 'k', value, completed: -1 }]);
+  });
 });

@@ -60,8 +60,8 @@ function verdict(name: string, history: readonly Operation[]): string {
   return findLinearization(model(name), history, patient).verdict;
 }
 
-describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
-  it('finds one where operations overlap, and gives it', () => {
+describe('the linearizability search (Wing and Gong 1993, Lowe 2017)', () => {
+  it('finds and returns an order for overlapping operations', () => {
     const history = [
       op('write', [1, 6], { value: 1 }),
       op('read', [2, 3], { result: 1 }),
@@ -74,7 +74,7 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
     expect(order).toEqual([0, 1, 3, 2, 4]);
   });
 
-  it('finds none where a read returns what was overwritten before it began, and says where it is stuck', () => {
+  it('finds no order if a read returns an already overwritten value, and reports that read', () => {
     const history = [
       op('write', [1, 2], { value: 1 }),
       op('write', [3, 4], { value: 2 }),
@@ -96,12 +96,12 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
     ]);
   });
 
-  it('takes equal times for overlapping', () => {
+  it('treats operations with equal timestamps as overlapping', () => {
     const history = [op('write', [1, 5], { value: 1 }), op('read', [5, 6], { result: null })];
     expect(verdict('register', history)).toBe('linearizable');
   });
 
-  it('is over as unknown when its time or memory is', () => {
+  it('returns unknown when it runs out of time or memory', () => {
     // There are too many orders to search. None is valid, because the dequeued value was never enqueued.
     const enqueued = Array.from({ length: 30 }, (_, value) => op('enqueue', [value, 100 + value], { value }));
     const history = [...enqueued, op('dequeue', [200, 201], { result: 'none of these' })];
@@ -111,7 +111,7 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
     expect(full).toMatchObject({ verdict: 'unknown', reason: 'memory' });
   });
 
-  it('agrees with trying every order on thousands of small histories, sound and spoiled', () => {
+  it('agrees with exhaustive search on thousands of small valid and corrupted histories', () => {
     const random = randomOf(11);
     let wrong = 0;
     for (let round = 0; round < 4_000; round++) {
@@ -139,7 +139,7 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
     ['mutex', (random: () => number) => smallHistory({ isHeld: false }, useLock, random)],
     ['append-kv', (random: () => number) => smallHistory({ text: '' }, useText, random)],
     ['queue', (random: () => number) => smallHistory([], useQueue, random)],
-  ])('agrees with trying every order on thousands of small histories: %s', (name, draw) => {
+  ])('agrees with exhaustive search on thousands of small histories: %s', (name, draw) => {
     const random = randomOf(17);
     const of = model(name);
     let wrong = 0;
@@ -157,21 +157,21 @@ describe('the search for an order (Wing and Gong 1993, Lowe 2017)', () => {
     expect(wrong).toBeGreaterThan(200);
   });
 
-  it.each([3, 20, 1e9])('judges 10,000 operations of 64 clients on one of %i values', (values) => {
+  it.each([3, 20, 1e9])('checks 10,000 operations from 64 clients with %i distinct values', (values) => {
     const shape: HistoryShape = { operations: 10_000, clients: 64, keys: 1, values, open: 0.01 };
     const sound = soundHistory(shape, randomOf(5));
     const { verdict: found, order } = findLinearization(cas, sound, patient);
     expect(found).toBe('linearizable');
     expectProof(cas, sound, order);
     const late = sound.findLastIndex(({ call }) => call === 'read');
-    const spoilt = sound.map((one, at) => (at === late ? { ...one, result: 'nobody wrote this' } : one));
+    const spoilt = sound.map((one, at) => (at === late ? { ...one, result: 'never written' } : one));
     expect(findLinearization(cas, spoilt, patient)).toMatchObject({
       verdict: 'not-linearizable',
       stuckAt: late,
     });
   });
 
-  it('keeps little of texts to which many append', () => {
+  it('uses little memory for strings with many appends', () => {
     const texts = textHistory(1_500, 50, randomOf(3));
     const tight = { ...patient, cacheBytesMax: 16 * 1024 * 1024 };
     expect(findLinearization(model('append-kv'), texts, tight).verdict).toBe('linearizable');
@@ -205,13 +205,13 @@ function expectProof(of: Model, history: readonly Operation[], order: readonly n
 }
 
 describe('the models', () => {
-  it('are these', () => {
+  it('have the expected names', () => {
     expect(MODEL_NAMES.join(' ')).toBe(
       'register cas-register mutex queue unordered-queue kv append-kv set counter list-append rw-register',
     );
   });
 
-  it('of registers begin with nothing, or with what is said', () => {
+  it('start a register empty, or with the given initial value', () => {
     const read = [op('read', [1, 2], { result: 0 })];
     expect(verdict('cas-register', read)).toBe('not-linearizable');
     const begun = findModel('cas-register', 0);
@@ -219,7 +219,7 @@ describe('the models', () => {
     expect(findModel('mutex', 0)).toBeUndefined();
   });
 
-  it('of queues tell one that keeps its order from one that does not', () => {
+  it('distinguish a FIFO queue from an unordered one', () => {
     const calls = [
       op('enqueue', [1, 2], { value: 1 }),
       op('enqueue', [3, 4], { value: 2 }),
@@ -235,7 +235,7 @@ describe('the models', () => {
     );
   });
 
-  it('of a queue without an order know that an empty one keeps nothing back', () => {
+  it('do not let an unordered queue return an item after it was seen empty', () => {
     const emptied = [
       op('enqueue', [1, 2], { value: 1 }),
       op('dequeue', [3, null]),
@@ -247,7 +247,7 @@ describe('the models', () => {
     );
   });
 
-  it('know that a lock is held by one at a time', () => {
+  it('allow only one holder of a lock at a time', () => {
     const good = [op('acquire', [1, 2]), op('release', [3, 4]), op('acquire', [5, 6])];
     const bad = [op('acquire', [1, 2]), op('acquire', [3, 4])];
     const perhaps = [op('acquire', [1, null]), op('acquire', [3, 4])];
@@ -258,7 +258,7 @@ describe('the models', () => {
     ]);
   });
 
-  it('know that a queue gives first what came first', () => {
+  it('require a queue to be first in, first out', () => {
     const enqueued = [op('enqueue', [1, 2], { value: 1 }), op('enqueue', [3, 4], { value: 2 })];
     const dequeue = (result: Value): Operation => op('dequeue', [5, 6], { result });
     expect(verdict('queue', [...enqueued, dequeue(1)])).toBe('linearizable');
@@ -266,14 +266,14 @@ describe('the models', () => {
     expect(verdict('queue', [...enqueued, dequeue(null)])).toBe('not-linearizable');
   });
 
-  it('know that a text keeps what was appended, in order', () => {
+  it('require a string to keep every append, in order', () => {
     const appended = [op('append', [1, 3], { value: 'a' }), op('append', [2, 4], { value: 'b' })];
     const read = (result: string): Operation => op('read', [5, 6], { result });
     expect(verdict('append-kv', [...appended, read('ba')])).toBe('linearizable');
     expect(verdict('append-kv', [...appended, read('b')])).toBe('not-linearizable');
   });
 
-  it('know that a compare-and-set changes what it expects and nothing else', () => {
+  it('require a compare-and-set to succeed if and only if the value matches', () => {
     const written = op('write', [1, 2], { value: 1 });
     const cas = (expected: Value, result: Value): Operation =>
       op('cas', [3, 4], { expected, value: 3, result });

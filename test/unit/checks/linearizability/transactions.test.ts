@@ -67,8 +67,8 @@ function byKey(operations: readonly Operation[]): readonly (readonly Operation[]
   return [...keys].map((key) => operations.filter((operation) => operation.key === key));
 }
 
-describe('a set that only grows', () => {
-  it('has an order found in one pass exactly where a search finds one', () => {
+describe('a grow-only set', () => {
+  it('gets the same verdict from the one-pass check as from the generic search', () => {
     const verdicts = new Set<string>();
     fc.assert(
       fc.property(drawn, (calls) => {
@@ -93,7 +93,7 @@ describe('a set that only grows', () => {
 });
 
 describe('a counter', () => {
-  it('is refused by its bounds only where a search refuses it too', () => {
+  it('gets the same verdict with the bounds check as from the generic search', () => {
     const verdicts = new Set<string>();
     fc.assert(
       fc.property(drawn, (calls) => {
@@ -116,7 +116,7 @@ describe('a counter', () => {
 });
 
 describe('transactions on lists', () => {
-  it('have an order found in one pass exactly where a search finds one', () => {
+  it('get the same verdict from the one-pass check as from the generic search', () => {
     const verdicts = new Set<string>();
     fc.assert(
       fc.property(drawn, (calls) => {
@@ -150,7 +150,7 @@ describe('transactions on lists', () => {
 });
 
 describe('transactions on registers', () => {
-  it('have an order on each register if they have one together, and none is lost by joining what belongs together', () => {
+  it('are linearizable per register if they are as a whole, and keep their verdict when grouped by shared registers', () => {
     const verdicts = new Set<string>();
     fc.assert(
       fc.property(drawn, (calls) => {
