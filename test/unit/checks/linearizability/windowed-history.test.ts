@@ -19,7 +19,10 @@ interface Judged {
 
 const CALLS: Readonly<Record<string, 'get' | 'put' | 'cas'>> = { read: 'get', write: 'put', cas: 'cas' };
 
-/** Feeds the events that a load process would record. @param places where each operation stands in the applied order, if anybody says */
+/**
+ * Feeds a windowed history the events that a load process would record.
+ * @param places The index of each operation in the applied order, if it is known.
+ */
 function judged(operations: readonly Operation[], places = new Map<string, number>()): Judged {
   const findings: HistoryFinding[] = [];
   const history = new WindowedHistory(LIMITS, (finding) => findings.push(finding));
@@ -61,7 +64,10 @@ function text(value: Value): string {
   return String(value);
 }
 
-/** Reads have no entry of their own: they are served at the one before. */
+/**
+ * Returns the log index of each operation. A read has no entry of its own, so it gets the index of the
+ * preceding entry.
+ */
 function placesOf(course: readonly Draft[]): Map<string, number> {
   let index = 0;
   return new Map(
@@ -71,7 +77,7 @@ function placesOf(course: readonly Draft[]): Map<string, number> {
   );
 }
 
-/** Whether any key has no order at all, found without windows. */
+/** Returns true if any key is non-linearizable, checked without windows. */
 function isWrong(operations: readonly Operation[]): boolean {
   const keys = new Set(operations.map(({ key }) => key));
   return [...keys].some((key) => {

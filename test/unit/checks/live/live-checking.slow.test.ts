@@ -1,4 +1,4 @@
-/** A run that is checked while its processes write their spools, by the process that does it. */
+/** Tests the checker process, which checks a run while its spools are still being written. */
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -30,7 +30,7 @@ function begin(): SampleRun {
   return run;
 }
 
-/** n3 takes an office that n1 has. */
+/** Makes n3 the leader of a term that n1 already leads. */
 function breakElectionSafety(run: SampleRun): void {
   const reason = 'votes from n3, n2';
   run.at(300).record('n3', { kind: 'role', from: 'candidate', to: 'leader', term: 1, reason });
@@ -40,9 +40,9 @@ function breakElectionSafety(run: SampleRun): void {
 interface Follow {
   readonly checking: CheckerSupervisor;
   readonly found: NewFinding[];
-  /** Resolves with the first findings told. */
+  /** Resolves with the first batch of findings. */
   readonly first: Promise<readonly NewFinding[]>;
-  /** Up to when it said that all had been looked at, as often as it said so. */
+  /** Every time up to which the checker has reported that it checked the run. */
   readonly reached: number[];
 }
 
@@ -103,7 +103,7 @@ describe('A run that is checked while it goes on', () => {
     const { checking, first } = follow(run);
     breakElectionSafety(run);
     await first;
-    // As where only windows of a run are kept.
+    // This happens when only time windows of a run are kept.
     rmSync(`${run.spoolFolder}/n1-1.spool`);
     process.kill(checking.pid ?? 0, 'SIGKILL');
     run.close();
@@ -136,7 +136,7 @@ describe('A run that is checked while it goes on', () => {
     expect(await gone.finish()).toBeUndefined();
     expect(gone.status(0, { stopsAtFinding: false, frozenAt: null })).toBeNull();
     run.close();
-    // Six processes start one after another, which takes a busy machine a while.
+    // Six processes start one after another, which is slow on a busy machine.
   }, 120_000);
 
   it('is unknown where events of a node are missing', async () => {
