@@ -88,8 +88,8 @@ function isWrong(operations: readonly Operation[]): boolean {
 
 const SHAPE = { operations: 80, clients: 4, keys: 4, values: 1_000, open: 0.05 };
 
-describe('A history judged in windows', () => {
-  it('holds where it is sound, with the applied order as with a search', () => {
+describe('A history checked in windows', () => {
+  it('has no findings if it is linearizable, both with the applied order and with a search', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const course = soundCourse(SHAPE, randomOf(seed));
       const operations = course.map(({ operation }) => operation);
@@ -99,7 +99,7 @@ describe('A history judged in windows', () => {
     }
   });
 
-  it('is found wrong only where no order exists, and nearly always then', () => {
+  it('has no false positives and detects more than 98% of violations', () => {
     let wrong = 0;
     let found = 0;
     for (let seed = 1; seed <= 600; seed++) {
@@ -120,7 +120,7 @@ describe('A history judged in windows', () => {
     expect(found / wrong).toBeGreaterThan(0.98);
   });
 
-  it('keeps little of a key on which somebody always calls, and judges it by the applied order', () => {
+  it('stays within its limits for a key that is never idle, by using the applied order', () => {
     const shape = { operations: 20_000, clients: 12, keys: 1, values: 1e9, open: 0 };
     const course = soundCourse(shape, randomOf(5));
     const places = placesOf(course);
@@ -135,7 +135,7 @@ describe('A history judged in windows', () => {
     });
   });
 
-  it('names the read of an old value and the writes that it contradicts, and goes on from there', () => {
+  it('names a stale read and the writes that it contradicts, then continues', () => {
     const call = (id: string, what: Partial<Operation>, at: number): Operation => {
       return {
         id,
@@ -155,19 +155,19 @@ describe('A history judged in windows', () => {
       call('c2/4', { process: 'c2', result: 'new' }, 30),
     ]);
     expect(findings.map((finding) => finding.text)).toEqual([
-      'No order of these operations on k gives what they gave: c1 write old, c1 write new, c2 read old (Herlihy and Wing 1990).',
+      'No sequential order of these operations on k explains their results: c1 write old, c1 write new, c2 read old (Herlihy and Wing 1990).',
     ]);
     expect(findings[0]?.calls.map(({ operation }) => operation.id)).toEqual(['c1/1', 'c1/2', 'c2/3']);
     expect(history.violations).toBe(1);
   });
 
-  it('is not judged any more where events of the clients are missing', () => {
+  it('is no longer checked once client events are missing', () => {
     const history = new WindowedHistory(LIMITS, () => expect.unreachable());
-    history.miss('events 3 to 9 of load are missing');
+    history.miss('7 events from the clients are missing');
     const head = { source: 'load', incarnation: 1, seq: 10, atNs: 5, step: 0, operation: 'c1/1' };
     history.invoke({ ...head, kind: 'invoke', client: 'c1', call: 'get', key: 'k' });
     history.complete({ ...head, seq: 11, kind: 'complete', outcome: 'ok', value: 'x', attempts: 1 });
     history.finish();
-    expect(history.doubt).toBe('events 3 to 9 of load are missing');
+    expect(history.doubt).toBe('7 events from the clients are missing');
   });
 });

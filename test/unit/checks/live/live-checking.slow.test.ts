@@ -64,13 +64,16 @@ function follow({ spoolFolder }: SampleRun): Follow {
   return { checking, found, first, reached };
 }
 
-describe('A run that is checked while it goes on', () => {
-  it('has its finding told before it ends, and its verdict when it has', async () => {
+describe('Live checking', () => {
+  it('reports a finding during the run and the verdict at the end', async () => {
     const run = begin();
     const { checking, first, found } = follow(run);
     breakElectionSafety(run);
     expect(await first).toMatchObject([
-      { rule: 'election-safety', text: 'n3 became leader of term 1, which n1 led (Raft §5.2).' },
+      {
+        rule: 'election-safety',
+        text: 'n3 became leader of term 1, which already had n1 as its leader (Raft §5.2).',
+      },
     ]);
     expect(checking.status(1, { stopsAtFinding: true, frozenAt: null })).toMatchObject({
       findings: 1,
@@ -84,7 +87,7 @@ describe('A run that is checked while it goes on', () => {
     ]);
   });
 
-  it('loses nothing when the process that checks it is killed: the next one catches up and tells nothing twice', async () => {
+  it('restarts a killed checker, which catches up without losing or repeating findings', async () => {
     const run = begin();
     const { checking, first, found } = follow(run);
     breakElectionSafety(run);
@@ -98,7 +101,7 @@ describe('A run that is checked while it goes on', () => {
     expect(rule).toMatchObject({ verdict: 'violated', checked: 4, violations: 1 });
   });
 
-  it('knows of what was broken also where the next process no longer finds what shows it', async () => {
+  it('remembers a violation even if the restarted checker no longer has its evidence', async () => {
     const run = begin();
     const { checking, first } = follow(run);
     breakElectionSafety(run);
@@ -112,7 +115,7 @@ describe('A run that is checked while it goes on', () => {
     expect(rule).toMatchObject({ verdict: 'violated', violations: 1 });
   });
 
-  it('says when it has seen all that had happened by a moment', async () => {
+  it('reports when it has checked everything up to a given time', async () => {
     const run = begin();
     const { checking, found, reached } = follow(run);
     expect(reached).toEqual([0]);
@@ -125,7 +128,7 @@ describe('A run that is checked while it goes on', () => {
     expect(reached.at(-1)).toBe(Infinity);
   });
 
-  it('has no verdict, and goes on, where no such process can live', async () => {
+  it('returns no verdict, without failing the run, if the checker keeps crashing', async () => {
     const run = begin();
     const gone = new CheckerSupervisor(
       { spoolFolder: `${run.spoolFolder}-elsewhere`, facts: { clientSessions: true } },
@@ -139,7 +142,7 @@ describe('A run that is checked while it goes on', () => {
     // Six processes start one after another, which is slow on a busy machine.
   }, 120_000);
 
-  it('is unknown where events of a node are missing', async () => {
+  it('returns unknown if events from a node are missing', async () => {
     const run = begin();
     const { checking } = follow(run);
     run.at(200).record('n2', { kind: 'leader', term: 1, leader: 'n1' });
@@ -148,6 +151,6 @@ describe('A run that is checked while it goes on', () => {
     appendFileSync(`${run.spoolFolder}/n2-1.spool`, Buffer.from([1, 0, 0, 0, 0, 0, 0, 0, 65]));
     const verdict = await checking.finish();
     const rule = verdict?.rules.find((one) => one.rule === 'election-safety');
-    expect(rule).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('of n2') });
+    expect(rule).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('from n2') });
   });
 });
