@@ -1,4 +1,4 @@
-/** A run whose trace may not grow as large as the run would make it. */
+/** Tests a run whose trace reaches its size limit. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -58,7 +58,7 @@ it('Trials on processes are measured with the noise of the machine, keep their t
     for (const { failure, readings, noise, trace } of trials) {
       expect(failure).toBeNull();
       expect(readings['election']).toBeGreaterThan(0);
-      // What was due while nobody led has waited for the next leader.
+      // Operations that were due while there was no leader had to wait for the next one.
       expect(readings['commitLatencyP99']).toBeGreaterThan(Number(readings['election']) / 2);
       expect(noise?.timerLateMsP50).toBeGreaterThanOrEqual(0);
       expect(existsSync(path.join(folder, trace ?? ''))).toBe(true);

@@ -1,4 +1,4 @@
-/** A run of which only windows around findings are kept: it may last however long. */
+/** Tests a run that keeps only the time windows around findings, so that it can run indefinitely. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, it } from 'vitest';
@@ -49,7 +49,7 @@ it('A run keeps what happened around a finding, forgets the rest while it goes o
   await readStale(running);
   await cluster.heal(cluster.recordOperator({ kind: 'heal' }, 'test'));
   await until(({ forgotten }) => forgotten.length > 1);
-  // Most of what happened is neither in the trace any more nor in the spools.
+  // Most events have been deleted from both the trace and the spools.
   const isMostGone = (): boolean => {
     const { events, durationNs } = known.query('info', {});
     return known.query('events', { fromNs: 0, toNs: durationNs, limit: 1 }).total < events / 2;
@@ -73,7 +73,7 @@ it('A run keeps what happened around a finding, forgets the rest while it goes o
   for (const stretch of known.query('info', {}).forgotten)
     expect(known.query('events', { ...stretch, limit: 1, filter: { kinds: ['deliver'] } }).total).toBe(0);
 
-  // What was said while it went on is all that can be said.
+  // The trace cannot be checked again, so only the results of the live check are available.
   const { code, stdout } = await lab('check', traceFile, '--json');
   expect(code).toBe(1);
   const check = JSON.parse(stdout) as TraceCheck;

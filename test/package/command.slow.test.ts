@@ -1,4 +1,7 @@
-/** The command of the desktop packages, with something else in the place of the app: what it starts, and what it says instead. */
+/**
+ * Tests the launcher script of the desktop packages against a stub app: what it starts and which errors it
+ * prints.
+ */
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-/** The package for Debian, unpacked as it would be installed: what stands where, and whether the command and the fuses are right. */
+/** Builds and extracts the Debian package, and checks its layout, its command and its Electron fuses. */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -93,7 +93,7 @@ describe('the package for Debian', () => {
     if (!display.available) return skipIfMissing(context, display);
     try {
       const program = path.join(installed, 'usr/lib/quorum-lab/quorum-lab-window');
-      // The helper of the sandbox belongs to root only where the package was installed.
+      // The sandbox helper is owned by root only when the package is really installed.
       const switches = ['--no-sandbox'];
       const onDisplay = { ...environment(), DISPLAY: display.name, WAYLAND_DISPLAY: '' };
       await openWindow(program, switches, onDisplay, async (page) => {

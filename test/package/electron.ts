@@ -1,4 +1,7 @@
-/** The Electron of the tests as the archive that a packager wants, where the official one cannot be had. */
+/**
+ * Packs the Electron build that the tests use into the archive format that the packager expects, for machines
+ * that cannot download the official one.
+ */
 import { cp, mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { LocalElectronArchive } from '../../src-main/desktop/packaging/local-electron.ts';
@@ -15,7 +18,8 @@ export async function electronForPackages(runtime: Electron): Promise<LocalElect
   const zipFolder = await cached(`electron-${version}-linux-x64-zip`, async (unfinished) => {
     const work = path.join(unfinished, 'work');
     await mkdir(work);
-    // What lies among its resources, its snapshot and its name are not Electron's own.
+    // Leave out the resources and the V8 snapshot and rename the executable, because these are not part of
+    // stock Electron.
     await cp(path.dirname(runtime.executable), work, {
       recursive: true,
       filter: (file) =>

@@ -1,7 +1,10 @@
 import { FuseState, FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { fuses } from '../../src-main/desktop/fuses.ts';
 
-/** Names of the fuses in a packaged program, or in the bundle around it, that are not as they are written down. */
+/**
+ * Returns the names of the Electron fuses in a packaged executable or app bundle that differ from the
+ * configuration.
+ */
 export async function wrongFuses(program: string): Promise<string[]> {
   const wire = await getCurrentFuseWire(program);
   return Object.entries(fuses).flatMap(([name, isOn]) => {

@@ -1,4 +1,4 @@
-/** What a person does first with an installed lab: a command, and a look at the window. */
+/** Helpers for a user's first steps with an installed lab: running a command and opening the window. */
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -8,9 +8,9 @@ const PAINTED_MS_MAX = 60_000;
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** @throws unless the scenario passed, on real processes */
+/** Runs the `leader-crash` scenario, and throws unless it passes on real processes. */
 export async function runLeaderCrash(command: string, environment: Environment): Promise<void> {
-  // A command on Windows is a script, which its command processor runs.
+  // On Windows the command is a batch file, which needs a shell.
   const shell = process.platform === 'win32';
   const { stdout } = await promisify(execFile)(
     shell ? `"${command}"` : command,
@@ -21,7 +21,10 @@ export async function runLeaderCrash(command: string, environment: Environment):
   if (!answer.ok || answer.engine !== 'process') throw new Error(`leader-crash did not pass:\n${stdout}`);
 }
 
-/** Opens the window, waits until it has painted, and hands it to `look`; then the app ends. @returns when it had painted, in ms */
+/**
+ * Opens the window, waits for its first paint, calls `look`, and then stops the app. Returns the time to
+ * first paint in milliseconds.
+ */
 export async function openWindow(
   program: string,
   switches: readonly string[],
@@ -48,7 +51,7 @@ export async function openWindow(
     await look(page);
     return paintedMs;
   } finally {
-    // The connection ends with the app; asked to close first, it may take half a minute.
+    // Killing the app also closes the connection. Closing the connection first can take half a minute.
     app.kill();
     await ended;
   }
@@ -75,14 +78,14 @@ async function firstPage(find: () => Page | undefined): Promise<Page> {
   throw new Error(`no window within ${PAINTED_MS_MAX / 1_000} s`);
 }
 
-/** Goes to the licences as a person does. @returns the title of the page with Chromium's */
+/** Navigates to the licences as a user does, and returns the title of Chromium's licence page. */
 export async function readLicences(page: Page): Promise<string> {
   await page.getByRole('button', { name: 'Help', exact: true }).first().click();
   await page.getByRole('button', { name: 'Licences', exact: true }).click();
   const opened = page.context().waitForEvent('page');
   await page.getByRole('link', { name: 'Chromium and its parts' }).click();
   const licences = await opened;
-  // The whole text takes a busy machine a minute; its title comes first.
+  // Wait only for the title, because the full text can take a minute to load on a busy machine.
   let title = '';
   for (const startedMs = performance.now(); title === ''; await wait(50)) {
     if (performance.now() - startedMs > PAINTED_MS_MAX) throw new Error("Chromium's licences did not come.");

@@ -1,6 +1,6 @@
 /**
- * `node test/package/installer-in-wine.ts`: lets the installer for Windows install, upgrade and remove a stand-in for the app under Wine
- * (Debian's `wine64`), and looks at what it leaves.
+ * `node test/package/installer-in-wine.ts` runs the Windows installer under Wine (Debian's `wine64`). It
+ * installs, upgrades and uninstalls a stub app, and checks what is left behind.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -17,7 +17,7 @@ async function main(wine: Wine): Promise<void> {
   const staged = path.join(folder, 'stage');
   stagePackageFiles(root, staged);
   const app = await packWindowsApp(root, staged, folder, windowsElectron(folder));
-  // Wine alone runs no programs of 32 bits, which is what an installer commonly is.
+  // Installers are normally 32-bit programs, which `wine64` alone cannot run.
   const installer = packInstaller(root, app, '1.2.3', folder, ['-XTarget amd64-unicode']);
   const home = wine
     .run('cmd', '/c', 'echo %USERPROFILE%')

@@ -1,4 +1,4 @@
-/** The bundle for macOS, made around a stand-in for Electron: what the system reads in it, and its command. */
+/** Builds the macOS bundle around an Electron stub, and checks its metadata and its command. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

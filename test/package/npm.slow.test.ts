@@ -1,4 +1,7 @@
-/** The npm package as a stranger has it: packed from the build, installed where there is nothing else, and used from an empty folder. */
+/**
+ * Tests the npm package as a new user gets it: packed from the build, installed into an empty prefix, and run
+ * from an empty folder.
+ */
 import { execFile, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,8 +1,9 @@
 /**
- * `node test/package/smoke.ts PACKAGE [SWITCH…]`: installs a package as a person would, runs `leader-crash` with its command, opens its window
- * and removes it again. Switches go to the window: `--no-sandbox` for an archive on Linux, where nobody could prepare Chromium's sandbox.
+ * `node test/package/smoke.ts PACKAGE [SWITCH…]` installs a package as a user would, runs `leader-crash` with
+ * the installed command, opens the window, and uninstalls the package. Switches are passed to the window. Use
+ * `--no-sandbox` for the Linux archive, which cannot set up Chromium's sandbox.
  *
- * For machines that are thrown away afterwards: an installer changes the system it runs on.
+ * Run this only on disposable machines, because installers change the system.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
@@ -16,7 +17,7 @@ const REMOVED_MS_MAX = 60_000;
 
 interface Installed {
   readonly command: string;
-  /** The npm package has none: it serves the window to a browser. */
+  /** The window's executable. The npm package has none, because it serves the UI to a browser. */
   readonly window?: string;
   readonly remove?: () => void | Promise<void>;
 }
@@ -28,7 +29,7 @@ const run = (command: string, ...args: string[]): void => {
 const asRoot = (...args: string[]): void =>
   process.getuid?.() === 0 ? run('env', ...args) : run('sudo', ...args);
 
-/** The only folder in what was unpacked. */
+/** Returns the only folder that was extracted. */
 const unpacked = () => path.join(folder, readdirSync(folder).find((name) => name !== 'home') ?? '');
 
 const onMac = (bundle: string): Installed => ({
@@ -41,7 +42,7 @@ const onWindows = (app: string): Installed => ({
   window: path.join(app, 'Quorum Lab.exe'),
 });
 
-/** End of a file's name -> how it is installed. */
+/** Installation functions, by file name suffix. */
 const WAYS: Readonly<Record<string, (file: string) => Installed>> = {
   '.deb': (file) => {
     asRoot('apt-get', 'install', '--yes', '--quiet', file);
@@ -73,7 +74,7 @@ const WAYS: Readonly<Record<string, (file: string) => Installed>> = {
       command: path.join(local, 'Microsoft/WindowsApps/quorum-lab.cmd'),
       remove: async () => {
         run(path.join(app, 'uninstall.exe'), '/S');
-        // What removes the app goes on after the program that was started has ended.
+        // The uninstaller keeps working in the background after its first process has exited.
         for (const startedMs = performance.now(); existsSync(app); await wait(100))
           if (performance.now() - startedMs > REMOVED_MS_MAX) throw new Error(`${app} was not removed.`);
       },
@@ -81,7 +82,7 @@ const WAYS: Readonly<Record<string, (file: string) => Installed>> = {
   },
   '.zip': (file) => {
     if (process.platform === 'darwin') run('ditto', '-x', '-k', file, folder);
-    // The tar of Git's shell knows no zip, and often comes first.
+    // Use the system's tar. The one in Git Bash cannot read zip files and often comes first on the PATH.
     else
       run(
         path.join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'tar.exe'),

@@ -1,4 +1,6 @@
-/** The steps that every package shares, on a minimal project in a folder whose name a shell would split. */
+/**
+ * Tests the steps that all packages share, on a minimal project in a folder whose name a shell would split.
+ */
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';

@@ -1,11 +1,13 @@
-/** Archives in the form of Electron's for Windows and macOS, with programs that only say how they were started. */
+/**
+ * Builds stub Electron archives for Windows and macOS, whose executables only report how they were started.
+ */
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { LocalElectronArchive } from '../../src-main/desktop/packaging/local-electron.ts';
 import { runTool } from '../../src-main/desktop/packaging/tool.ts';
 
 const VERSION = '33.2.1';
-/** The mark by which fuses are found, their version, their number, and each as Electron brings it. */
+/** The fuse wire: the sentinel, the version, the number of fuses, and Electron's default for each fuse. */
 const FUSES = Buffer.from('dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX\u0001\u000810110001', 'latin1');
 
 function archive(folder: string, platform: string, files: Readonly<Record<string, string | Buffer>>) {
@@ -24,7 +26,10 @@ function archive(folder: string, platform: string, files: Readonly<Record<string
   return { version: VERSION, zipFolder: folder };
 }
 
-/** Its program is an installer that installs nothing: it notes its command line in `started.txt` beside itself, and stays a while where there is a `stay.txt`. */
+/**
+ * Builds a Windows stub. Its executable is an NSIS installer that installs nothing. It writes its command
+ * line to `started.txt` in its own folder, and keeps running for ten seconds if `stay.txt` exists there.
+ */
 export function windowsElectron(folder: string): LocalElectronArchive {
   const script = path.join(folder, 'electron.nsi');
   const program = path.join(folder, 'electron.exe');

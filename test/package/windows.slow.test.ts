@@ -1,4 +1,7 @@
-/** The packages for Windows, made around a stand-in for Electron: what they hold, and how the program names itself. */
+/**
+ * Builds the Windows packages around an Electron stub, and checks their contents and the executable's
+ * metadata.
+ */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, realpathSync, rmSync, statSync } from 'node:fs';
@@ -18,7 +21,7 @@ let folder: string;
 let app: string;
 const unpack = (file: string, ...more: string[]) =>
   execFileSync('7z', ['x', '-y', `-o${path.join(folder, 'unpacked')}`, file, ...more], { encoding: 'utf8' });
-/** Path in the folder -> bytes. */
+/** Returns the size in bytes of each file in a folder, by relative path. */
 const filesOf = (place: string) =>
   Object.fromEntries(
     readdirSync(place, { recursive: true, withFileTypes: true })
@@ -27,7 +30,10 @@ const filesOf = (place: string) =>
       .map((file) => [path.relative(place, file), statSync(file).size]),
   );
 
-/** The list of files at the front of an archive has its length before it; Electron refuses an archive whose list has another hash. */
+/**
+ * Hashes the length-prefixed file list at the start of an asar archive. Electron rejects the archive if this
+ * hash does not match.
+ */
 function headerHash(archive: string): string {
   const bytes = readFileSync(archive);
   return createHash('sha256')

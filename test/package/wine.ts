@@ -27,7 +27,7 @@ export class Wine {
     DISPLAY: '',
   };
 
-  /** Runs a program to its end. */
+  /** Runs a program and waits for it to exit. */
   run(...args: string[]): { status: number | null; stdout: string } {
     return spawnSync(LAUNCHER, [...LAUNCHER_ARGS, ...args], {
       encoding: 'utf8',
@@ -61,7 +61,7 @@ export class Wine {
       .map(Number);
   }
 
-  /** Ends every process of this prefix and removes the folder. */
+  /** Kills every process of this prefix and removes the folder. */
   remove(): void {
     // Wine's server writes to the prefix until it has exited.
     for (const flag of ['--kill', '--wait']) spawnSync(WINE_SERVER, [flag], { env: this.#environment });

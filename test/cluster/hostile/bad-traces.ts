@@ -1,6 +1,6 @@
 /**
- * Two hundred trace files that were damaged on their way or made to do harm, the same ones in every run. They are made from one good
- * trace with small pages, so that every kind of page is in it.
+ * Generates 200 damaged or malicious trace files, the same ones on every run. They are derived from one valid
+ * trace whose pages are small enough for it to contain every kind of page.
  */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -9,18 +9,24 @@ import Database from 'better-sqlite3';
 import { writeEndlessSchema, writeEndlessTree, writeHugeEvent } from './hand-made-pages.ts';
 
 export const BAD_TRACES = 200;
-/** Nothing but the time that it takes tells of it. */
+/** The name of the case that only the time limit can detect. */
 export const ENDLESS = 'a schema without end';
 const PAGE_BYTES = 1024;
 
 export interface BadTrace {
-  /** What was done to it. */
+  /** Describes the damage. */
   readonly name: string;
-  /** Makes the file (or what stands in its place) in the folder and returns its path. */
+  /**
+   * Creates the file in the folder and returns its path. Some cases create a folder, pipe or link instead.
+   */
   make(folder: string): string;
 }
 
-/** `good`: bytes of a sound trace with pages of 1 KiB; `runIdOf` gives each file a run of its own. */
+/**
+ * Returns the list of bad traces.
+ * @param good The bytes of a valid trace with 1 KiB pages.
+ * @param runIdOf Returns a distinct run id for each file.
+ */
 export function badTraces(good: Buffer, runIdOf: (number: number) => string): BadTrace[] {
   const runId = runIdIn(good);
   const list: BadTrace[] = [];
@@ -297,7 +303,7 @@ const LIES: readonly [string, Change][] = [
   ['a second half from elsewhere', (base) => base.fill(0x0d, base.length >> 1)],
 ];
 
-/** Sends every pointer of interior pages (of tables and indexes) elsewhere. */
+/** Redirects every child pointer in the interior pages of tables and indexes. */
 function circled(base: Buffer, target: (page: number) => number): Buffer {
   for (let page = 2; page <= base.length / PAGE_BYTES; page++) {
     const start = (page - 1) * PAGE_BYTES;
@@ -313,7 +319,10 @@ function circled(base: Buffer, target: (page: number) => number): Buffer {
   return base;
 }
 
-/** The last four bytes of every page that is no page of a tree: where an overflow chain goes on. */
+/**
+ * Makes every overflow chain loop. A page that is not a b-tree page starts with the four-byte number of the
+ * next page, which is set to the page itself.
+ */
 function overflowed(base: Buffer): Buffer {
   for (let page = 2; page <= base.length / PAGE_BYTES; page++) {
     const start = (page - 1) * PAGE_BYTES;
@@ -370,7 +379,7 @@ function logged(base: Buffer, file: string, log: Buffer): void {
   writeFileSync(`${file}-wal`, log);
 }
 
-/** The file itself is a sound trace; what lies in wait is in its log. */
+/** Writes a valid trace whose write-ahead log contains the malicious changes. */
 function lateView(base: Buffer, file: string, share = 1): void {
   const made = `${file}.making`;
   writeFileSync(made, base);

@@ -1,12 +1,18 @@
-/** Trace files whose pages no SQLite would write: trees that are never read to their end, and values too large to be made by a statement. */
+/**
+ * Builds trace files with pages that SQLite would never write: b-trees that are too large to scan, and values
+ * that are too large to create with SQL.
+ */
 import { closeSync, ftruncateSync, openSync, writeFileSync, writeSync } from 'node:fs';
 import Database from 'better-sqlite3';
 
-/** Interior pages with so many pointers each, all to one page of the level below. */
+/**
+ * The depth and fan-out of an endless tree. All pointers of an interior page lead to the same page on the
+ * next level.
+ */
 const LEVELS = 7;
 const POINTERS = 100;
 const PAGE_COUNT_AT = 28;
-/** Where the head of the first page begins. */
+/** The size of the file header, and so the offset of the first page's header. */
 const FILE_HEAD = 100;
 const INTERIOR_HEAD = 12;
 const INTERIOR = 5;
@@ -14,7 +20,8 @@ const LEAF = 13;
 const HUGE_PAGE_BYTES = 65_536;
 
 /**
- * Every page is sound by itself, and a scan of all events comes to 10^14 rows of one leaf. `base`: a sound trace.
+ * Writes a trace in which every page is valid, but a scan of the events visits the same leaf 10^14 times.
+ * `base` is a valid trace.
  */
 export function writeEndlessTree(base: Buffer, file: string, pageBytes: number): void {
   writeFileSync(file, base);
@@ -25,7 +32,8 @@ export function writeEndlessTree(base: Buffer, file: string, pageBytes: number):
 }
 
 /**
- * The same of its schema, which SQLite reads to the end before it answers anything: behind the sound one, one index of a table stands 10^14 times.
+ * Writes a trace with an endless schema table, which SQLite reads completely before it runs any query. After
+ * the valid schema, the same index is listed 10^14 times.
  */
 export function writeEndlessSchema(base: Buffer, file: string, pageBytes: number): void {
   writeFileSync(file, base);
@@ -36,7 +44,8 @@ export function writeEndlessSchema(base: Buffer, file: string, pageBytes: number
     leaf,
     Buffer.alloc(pageBytes),
   ]);
-  // The first page is the schema's root: what stands there moves, and it leads there and then to what has no end.
+  // The first page is the root of the schema. Move its contents to a new page, and make the root point to
+  // that page and then to the endless tree.
   const moved = pages + LEVELS + 2;
   const sound = bytes.subarray(0, pageBytes);
   const pointers = INTERIOR_HEAD + 2 * sound.readUInt16BE(FILE_HEAD + 3);
@@ -52,7 +61,7 @@ export function writeEndlessSchema(base: Buffer, file: string, pageBytes: number
   writeFileSync(file, bytes);
 }
 
-/** Its pages begin behind those of `base`; they end in the page `leaf` over and over. */
+/** Appends an endless tree to `base`. Every path through the tree ends at the page `leaf`. */
 function withEndlessTree(base: Buffer, pageBytes: number, leaf: number): Buffer {
   const pages = base.length / pageBytes;
   const levels = Array.from({ length: LEVELS }, (_, level) =>
@@ -86,8 +95,9 @@ function leafBelow(base: Buffer, root: number, pageBytes: number): number {
 }
 
 /**
- * One event whose body has `valueBytes` and lies in overflow pages as it should; the file has holes for what is zero and costs the disk
- * little. `base`: a sound trace; `fileBytes`: at least as much as the value.
+ * Writes a trace with one event whose body has `valueBytes` bytes, stored in valid overflow pages. The file
+ * is sparse, so it uses little disk space. `base` is a valid trace, and `fileBytes` must be at least
+ * `valueBytes`.
  */
 export function writeHugeEvent(base: Buffer, file: string, valueBytes: number, fileBytes: number): void {
   writeFileSync(file, base);
@@ -116,7 +126,10 @@ export function writeHugeEvent(base: Buffer, file: string, valueBytes: number, f
   }
 }
 
-/** A leaf with the one row 1: `values`, and behind them a text of zeros that goes on in `overflow` pages from the page `first`. */
+/**
+ * Builds a leaf page with a single row: `values`, followed by a string of zero bytes that continues in
+ * `overflow` pages starting at page `first`.
+ */
 function hugeLeaf(
   values: readonly (number | string | null)[],
   valueBytes: number,
@@ -126,7 +139,7 @@ function hugeLeaf(
   const size = types.reduce((sum, { length }) => sum + length, 1);
   const head = Buffer.concat([varint(size), ...types, ...values.map(stored)]);
   const payload = head.length + valueBytes;
-  // "Cell payload overflow pages" of the file format.
+  // See "Cell payload overflow pages" in the SQLite file format.
   const least = Math.floor(((HUGE_PAGE_BYTES - 12) * 32) / 255) - 23;
   const fitting = least + ((payload - least) % (HUGE_PAGE_BYTES - 4));
   const local = fitting <= HUGE_PAGE_BYTES - 35 ? fitting : least;
@@ -146,7 +159,7 @@ function hugeLeaf(
   return { page, overflow: Math.ceil((payload - local) / (HUGE_PAGE_BYTES - 4)) };
 }
 
-/** A leaf with the one row 1. */
+/** Builds a leaf page with a single row, whose rowid is 1. */
 function rowPage(pageBytes: number, values: readonly (number | string | null)[]): Buffer {
   const types = values.map(serialType).map(varint);
   const head = varint(types.reduce((sum, { length }) => sum + length, 1));
@@ -186,7 +199,7 @@ function uint32(value: number): Buffer {
   return bytes;
 }
 
-/** An index that SQLite makes for UNIQUE: name, table and root page. */
+/** Returns the name, table and root page of an index that SQLite created for a UNIQUE constraint. */
 function automaticIndex(file: string): [string, string, number] {
   const database = new Database(file, { readonly: true });
   try {

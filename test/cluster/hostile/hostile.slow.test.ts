@@ -12,10 +12,13 @@ import { sampleHeader, writeSampleRun } from '../../unit/trace/sample-run.ts';
 import { BAD_TRACES, badTraces, ENDLESS, type BadTrace } from './bad-traces.ts';
 
 const AT_ONCE = 2;
-/** `npm run campaign` tries all of them; every test run one of so many, of each kind. */
+/** A normal test run tries one in this many files. `npm run campaign` tries all of them. */
 const ONE_OF = sized(4, 1);
 const OPEN_MS_MAX = 2_000;
-/** What the looks at a process add to its deadline: one, and the hundredth of a second that its time is counted in. */
+/**
+ * The margin that the watchdog adds to a deadline: one polling interval, plus the 10 ms resolution of CPU
+ * time.
+ */
 const LOOKS_MS = 100;
 const RSS_KIB_MAX = 256 * 1024;
 
@@ -56,7 +59,7 @@ function ask(runId: string, query: QueryName, params: object): Promise<unknown> 
   return lab.call('query', { runId, query, params });
 }
 
-/** What the views ask when they open. */
+/** The queries that the views send when they open. */
 const QUESTIONS: readonly [QueryName, object][] = [
   ['info', {}],
   ['totals', {}],
@@ -78,7 +81,7 @@ const QUESTIONS: readonly [QueryName, object][] = [
   ['chain', { id: 'lab/1/1', limit: 100 }],
 ];
 
-/** The highest memory of each child while it lived. */
+/** Tracks the peak memory use of each child process. */
 class PeakMemory {
   readonly #peaks = new Map<string, number>();
   readonly #timer = setInterval(() => this.look(), 20);
@@ -96,7 +99,7 @@ class PeakMemory {
         this.#peaks.set(pid, Math.max(kib, this.#peaks.get(pid) ?? 0));
       }
     } catch {
-      // One of them has just ended, or the system does not tell.
+      // A child has just exited, or the system has no `/proc`.
     }
   }
 
@@ -105,7 +108,10 @@ class PeakMemory {
   }
 }
 
-/** What is wrong with it as a sentence for a person, which names the file and speaks of no code. */
+/**
+ * Returns the problems with an error message. It must be a short sentence that names the file and exposes no
+ * internals.
+ */
 function complaintsAbout(text: string, file: string): string[] {
   return [
     text.includes(path.basename(file)) ? '' : 'does not name the file',
@@ -119,14 +125,17 @@ interface Outcome {
   what: string;
   how: 'refused' | 'shown' | 'shown in part';
   openMs: number;
-  /** How much of `openMs` somebody on this machine waited for a processor. */
+  /** The part of `openMs` during which some process on this machine was waiting for a CPU. */
   stalledMs: number;
   complaints: string[];
-  /** Why it was refused. */
+  /** The error message, if the file was rejected. */
   refusal?: string;
 }
 
-/** How long processes of this machine have waited for a processor since it started; without end where the system does not tell. */
+/**
+ * Returns the total time that processes have waited for a CPU since boot. If the system does not report it,
+ * all time counts as waiting.
+ */
 function stalledMs(): number {
   try {
     return Number(/^some .*total=(\d+)/m.exec(readFileSync('/proc/pressure/cpu', 'latin1'))?.[1]) / 1_000;
@@ -173,7 +182,7 @@ describe('traces that are damaged or made to do harm', () => {
     async () => {
       const list = badTraces(readFileSync(good), badRun);
       expect(list).toHaveLength(BAD_TRACES);
-      // All of them first: making one keeps this process from everything else.
+      // Create all files first, because creating one blocks this process.
       const tried = list.filter(({ name }, number) => number % ONE_OF === 0 || name === ENDLESS);
       const waiting = tried.map((bad, number) => {
         const at = path.join(folder, `bad-${number}`);
@@ -196,13 +205,14 @@ describe('traces that are damaged or made to do harm', () => {
           `${Math.round(peaks.highestKib / 1024)} MiB; slowest to open ${Math.round(slowest.openMs)} ms, ${Math.round(slowest.stalledMs)} ms of it on a machine that was overloaded (${slowest.what})`,
       );
       expect(outcomes.filter(({ complaints }) => complaints.length > 0)).toEqual([]);
-      // The deadline is one of processor time, so that a busy machine refuses nothing: what it is busy for does not count.
+      // The deadline is measured in CPU time, so that a busy machine does not cause a valid trace to be
+      // rejected.
       expect(openingLimits(Infinity).cpuMsMax + LOOKS_MS).toBeLessThan(OPEN_MS_MAX);
       expect(outcomes.find(({ what }) => what === ENDLESS)?.refusal).toContain(
         `took more than ${openingLimits(0).cpuMsMax / 1_000} s of the processor`,
       );
       expect(outcomes.filter((took) => took.openMs - took.stalledMs > OPEN_MS_MAX)).toEqual([]);
-      // What lies in wait is not let in, and what is only cut or bent is not all thrown away.
+      // Malicious files must be rejected, but some truncated or slightly damaged files must still open.
       expect(count('refused')).toBeGreaterThan(0.4 * tried.length);
       expect(count('shown') + count('shown in part')).toBeGreaterThan(0.2 * tried.length);
       if (process.platform === 'linux') expect(peaks.highestKib).toBeLessThan(RSS_KIB_MAX);
