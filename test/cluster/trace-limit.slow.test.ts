@@ -14,11 +14,10 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-const reason =
-  /the trace has reached the size that it may have \(300 kB\); allow it more, or record a shorter run/;
+const reason = /the trace has reached its size limit \(300 kB\); raise the limit or record a shorter run/;
 
-describe('lab run with --trace-size-max', () => {
-  it('ends the run in order at that size, says why, and leaves a trace that says so too and lacks nothing', async () => {
+describe('quorum-lab run with --trace-size-max', () => {
+  it('stops the run gracefully at the limit, reports why, and leaves a trace with the reason and no gaps', async () => {
     const file = path.join(folder, 'run.qlab');
     const ran = await lab('run', 'leader-crash', '--trace', file, '--trace-size-max', '300KB', '--json');
     expect(ran.code).toBe(1);
@@ -40,8 +39,11 @@ describe('lab run with --trace-size-max', () => {
     trace.close();
   });
 
-  it('refuses what is no size', async () => {
+  it('rejects an invalid size', async () => {
     const ran = await lab('run', 'leader-crash', '--trace-size-max', 'large');
-    expect(ran).toMatchObject({ code: 2, stderr: expect.stringContaining('write 500MB or 20GB') as string });
+    expect(ran).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('Use a value such as 500MB or 20GB') as string,
+    });
   });
 });

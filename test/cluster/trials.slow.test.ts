@@ -10,7 +10,7 @@ import { trialTracePath } from '../../src-main/experiments/trials/trial.ts';
 
 const text = `format: quorum-lab/experiment
 version: 1
-title: Crashes of processes
+title: Process crashes
 engine: process
 scenario:
   cluster: { nodes: 3, profile: raft-paper, options: { electionTimeoutMs: { min: 500, max: 1000 } } }
@@ -18,7 +18,7 @@ scenario:
   steps:
     - wait: { operations: 20 }
     - kill: leader
-    # Nothing waits any more that was due before the crash.
+    # Reset the workload, so that no operation scheduled before the crash is still queued.
     - workload: { clients: 4 }
     - wait: leader elected
     - wait: { operations: 20 }
@@ -29,7 +29,7 @@ traces: all
 measures: [election, commitLatencyP99]
 `;
 
-it('Trials on processes are measured with the noise of the machine, keep their traces, and go on after an interruption', async () => {
+it('Trials on real processes record machine noise, keep their traces, and resume after an interruption', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-trials-'));
   const experiment = parseExperiment('crashes.yaml', text);
   const results = ResultsFile.open(path.join(folder, 'results.db'), experiment, {

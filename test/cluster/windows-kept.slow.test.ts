@@ -28,7 +28,7 @@ afterEach(async () => {
   running = undefined;
 });
 
-it('A run keeps what happened around a finding, forgets the rest while it goes on, and grows no further', async () => {
+it('A run keeps the events around a finding and discards the rest while it is live, so that the trace stops growing', async () => {
   const found: NewFinding[] = [];
   running = await startCluster(
     3,
@@ -59,7 +59,7 @@ it('A run keeps what happened around a finding, forgets the rest while it goes o
   await expect.poll(spools, { timeout: WAIT_MS_MAX }).not.toContain('load-1.spool');
   expect(spools().filter((name) => name.startsWith('load-1.')).length).toBeGreaterThan(0);
   cluster.setWorkload({ clients: 0, keys: 5, valueBytes: 16, readRatio: 0.3 });
-  const { gaps } = await cluster.stop('the test was over');
+  const { gaps } = await cluster.stop('the test finished');
   expect(gaps).toBe(0);
 
   const [first] = found;
@@ -83,8 +83,8 @@ it('A run keeps what happened around a finding, forgets the rest while it goes o
   expect(check.rules.filter(({ verdict }) => verdict === 'unknown')).toEqual([]);
 });
 
-it('A run is not asked to keep what there is not', async () => {
+it('A run rejects an invalid --keep value', async () => {
   const { code, stderr } = await lab('run', 'leader-crash', '--keep', 'some');
   expect(code).toBe(2);
-  expect(stderr).toContain('--keep "some" is neither all nor windows.');
+  expect(stderr).toContain('--keep must be all or windows, not "some".');
 });

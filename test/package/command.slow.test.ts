@@ -45,13 +45,13 @@ function say(args: readonly string[], { user = ANYBODY, display = ':0' } = {}) {
   return { status, stdout: stdout.trim(), stderr };
 }
 
-it('opens the window by itself, and with traces and links', () => {
+it('opens the window when given no arguments, a trace or a link', () => {
   expect(say([])).toEqual({ status: 0, stdout: 'window', stderr: '' });
   expect(say(['a trace.qlab']).stdout).toBe('window a trace.qlab');
   expect(say(['quorum-lab://run/1']).stdout).toMatch(/^window/);
 });
 
-it('runs a command on the runtime of the app, also for root and without a display', () => {
+it("runs a command on the app's runtime, even as root and without a display", () => {
   const { status, stdout, stderr } = say(['doctor'], { user: ROOT, display: '' });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   expect(stdout).toMatch(/^1 \S+\/resources\/app\.asar\/out\/main\/cli\.js doctor$/);
@@ -59,7 +59,7 @@ it('runs a command on the runtime of the app, also for root and without a displa
 
 it.each([
   {
-    what: 'a file that is not there',
+    what: 'a missing file',
     args: ['gone.qlab'],
     status: 2,
     says: /^There is no file gone\.qlab\.\n$/,
@@ -78,6 +78,6 @@ it.each([
     status: 1,
     says: /^There is no display[^\n]+"quorum-lab serve"[^\n]+\n$/,
   },
-])('says in one sentence what to do about $what', ({ args, status, says, ...where }) => {
+])('prints a one-line error for $what', ({ args, status, says, ...where }) => {
   expect(say(args, where)).toEqual({ status, stdout: '', stderr: expect.stringMatching(says) });
 });

@@ -33,7 +33,7 @@ const lab = (...args: string[]) =>
 const isDebian = existsSync('/usr/bin/dpkg-deb');
 let missing: Missing | undefined;
 beforeEach((context) => {
-  if (!isDebian) context.skip('only Debian and Ubuntu have dpkg-deb, which makes the package');
+  if (!isDebian) context.skip('building the package needs dpkg-deb, which only Debian and Ubuntu have');
   skipIfMissing(context, missing);
 });
 
@@ -60,8 +60,8 @@ afterAll(() => {
   if (isDebian && missing === undefined) rmSync(folder, { recursive: true, force: true });
 });
 
-describe('the package for Debian', () => {
-  it('brings menu entry, icons and the type of traces, and says how large it is', () => {
+describe('the Debian package', () => {
+  it('contains a menu entry, icons and the MIME type for traces, and declares its installed size', () => {
     const entry = readFileSync(path.join(installed, 'usr/share/applications/quorum-lab.desktop'), 'utf8');
     expect(entry).toContain('Exec=/usr/lib/quorum-lab/quorum-lab-window %U');
     expect(entry).toContain('MimeType=application/vnd.quorum-lab.trace;x-scheme-handler/quorum-lab;');
@@ -73,22 +73,22 @@ describe('the package for Debian', () => {
     expect(Number(/Installed-Size: (\d+)/.exec(control)?.[1])).toBeLessThan(240_000);
   });
 
-  it('needs the libraries that it is linked against, and no particular desktop', () => {
+  it('depends on the libraries that it links against, and on no particular desktop', () => {
     expect(control).toMatch(/^Depends: .*libgtk-3-0.*libasound2/m);
     expect(control).toMatch(/^Depends: .*libc6 \(>= 2\.34\)/m);
     expect(control).not.toContain('kde');
   });
 
-  it('has the sandbox helper that old kernels need', () => {
+  it('includes the setuid sandbox helper that old kernels need', () => {
     expect(statSync(path.join(installed, 'usr/lib/quorum-lab/chrome-sandbox')).mode & 0o7777).toBe(0o4755);
   });
 
-  it('runs commands without any Node of the system', async () => {
+  it('runs commands without a system installation of Node.js', async () => {
     const { stdout } = await lab('run', 'stale-read', '--json');
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, engine: 'process' });
   }, 60_000);
 
-  it('shows in its window every licence, those of Chromium too', async (context) => {
+  it("shows all licences in the window, including Chromium's", async (context) => {
     const display = await startDisplay();
     if (!display.available) return skipIfMissing(context, display);
     try {
@@ -104,7 +104,7 @@ describe('the package for Debian', () => {
     }
   }, 120_000);
 
-  it('has every fuse as it is written down', async () => {
+  it('has the configured Electron fuses', async () => {
     const program = path.join(installed, 'usr/lib/quorum-lab/quorum-lab-window');
     expect(await wrongFuses(program)).toEqual([]);
   });

@@ -61,7 +61,7 @@ function debuggingAddress(app: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     let said = '';
     app.once('error', reject);
-    app.once('exit', (code) => reject(new Error(`the app ended with ${String(code)}:\n${said}`)));
+    app.once('exit', (code) => reject(new Error(`The app exited with code ${String(code)}:\n${said}`)));
     app.stderr?.setEncoding('utf8').on('data', (text: string) => {
       said += text;
       const address = /DevTools listening on (ws:\S+)/.exec(said)?.[1];
@@ -75,7 +75,7 @@ async function firstPage(find: () => Page | undefined): Promise<Page> {
     const page = find();
     if (page !== undefined) return page;
   }
-  throw new Error(`no window within ${PAINTED_MS_MAX / 1_000} s`);
+  throw new Error(`No window opened within ${PAINTED_MS_MAX / 1_000} s`);
 }
 
 /** Navigates to the licences as a user does, and returns the title of Chromium's licence page. */
@@ -83,12 +83,13 @@ export async function readLicences(page: Page): Promise<string> {
   await page.getByRole('button', { name: 'Help', exact: true }).first().click();
   await page.getByRole('button', { name: 'Licences', exact: true }).click();
   const opened = page.context().waitForEvent('page');
-  await page.getByRole('link', { name: 'Chromium and its parts' }).click();
+  await page.getByRole('link', { name: 'Chromium and its components' }).click();
   const licences = await opened;
   // Wait only for the title, because the full text can take a minute to load on a busy machine.
   let title = '';
   for (const startedMs = performance.now(); title === ''; await wait(50)) {
-    if (performance.now() - startedMs > PAINTED_MS_MAX) throw new Error("Chromium's licences did not come.");
+    if (performance.now() - startedMs > PAINTED_MS_MAX)
+      throw new Error("Chromium's licence page did not load.");
     title = await licences.title();
   }
   return title;

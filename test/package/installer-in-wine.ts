@@ -33,12 +33,12 @@ async function main(wine: Wine): Promise<void> {
   mkdirSync(path.dirname(kept), { recursive: true });
   writeFileSync(kept, '');
 
-  demand('it installs', wine.run(installer, '/S').status === 0 && has('Quorum Lab.exe'));
+  demand('the installer installs the app', wine.run(installer, '/S').status === 0 && has('Quorum Lab.exe'));
   const command = `%LOCALAPPDATA%\\Microsoft\\WindowsApps\\quorum-lab.cmd`;
   wine.run('cmd', '/c', command, 'run', 'leader-crash');
   const started = readFileSync(path.join(installed, 'started.txt'), 'utf8');
   demand(
-    'the command runs ours',
+    'the command starts the CLI',
     started.endsWith('\\resources\\app.asar\\out\\main\\cli.js" run leader-crash'),
   );
   const opener = wine.run(
@@ -52,15 +52,18 @@ async function main(wine: Wine): Promise<void> {
   rmSync(path.join(installed, 'started.txt'));
   const running = wine.start([path.join(installed, 'Quorum Lab.exe')]);
   await until('the app to start', () => has('started.txt'));
-  demand('while the app runs nothing is changed', wine.run(installer, '/S').status === 3 && has('stay.txt'));
-  await until('the app to end', () => running.exitCode !== null);
-  demand('an upgrade leaves nothing of before', wine.run(installer, '/S').status === 0 && !has('stay.txt'));
+  demand(
+    'the installer changes nothing while the app is running',
+    wine.run(installer, '/S').status === 3 && has('stay.txt'),
+  );
+  await until('the app to exit', () => running.exitCode !== null);
+  demand('an upgrade removes the old files', wine.run(installer, '/S').status === 0 && !has('stay.txt'));
 
   wine.run(path.join(installed, 'uninstall.exe'), '/S');
-  await until('the removal', () => !existsSync(installed));
+  await until('the uninstaller to finish', () => !existsSync(installed));
   const classes = wine.run('reg', 'query', 'HKCU\\Software\\Classes', '/s').stdout;
   const left = existsSync(path.join(commands, 'quorum-lab.cmd')) || /qlab|quorum/i.test(classes);
-  demand("removed, it leaves the person's runs and nothing else", !left && existsSync(kept));
+  demand("uninstalling leaves only the user's runs", !left && existsSync(kept));
 }
 
 await inWine(main);

@@ -31,8 +31,8 @@ afterAll(() => {
   if (missing === undefined) rmSync(folder, { recursive: true, force: true });
 });
 
-describe('the bundle for macOS', () => {
-  it('tells the system of traces and links', () => {
+describe('the macOS bundle', () => {
+  it('registers the trace file type and the link scheme', () => {
     const list = readFileSync(path.join(bundle, 'Contents/Info.plist'), 'utf8').replace(/>\s+</g, '><');
     expect(list).toContain('<key>CFBundleURLSchemes</key><array><string>quorum-lab</string></array>');
     expect(list).toContain('<key>public.filename-extension</key><array><string>qlab</string></array>');
@@ -40,7 +40,7 @@ describe('the bundle for macOS', () => {
     expect(list).toContain(`<key>LSItemContentTypes</key><array><string>${type ?? 'none'}</string></array>`);
   });
 
-  it('has our icon, and every licence', () => {
+  it('contains the app icon and all licences', () => {
     const resources = path.join(bundle, 'Contents/Resources');
     expect(readFileSync(path.join(resources, 'electron.icns'))).toEqual(
       readFileSync(path.join(root, 'resources/packaging/icon.icns')),
@@ -49,7 +49,7 @@ describe('the bundle for macOS', () => {
       expect(existsSync(path.join(resources, name)), name).toBe(true);
   });
 
-  it('brings a command that runs on its own runtime, and opens the window for a trace', () => {
+  it('includes a command that runs on the bundled runtime and opens the window for a trace', () => {
     const command = path.join(bundle, 'Contents/Resources/quorum-lab');
     const said = (...args: string[]) => execFileSync(command, args, { encoding: 'utf8' }).trim();
     const archive = path.join(bundle, 'Contents/Resources/app.asar');
@@ -58,7 +58,7 @@ describe('the bundle for macOS', () => {
     expect(said('incident.qlab')).toBe('window incident.qlab');
   });
 
-  it('has the fuses as they are written down', async () => {
+  it('has the configured Electron fuses', async () => {
     expect(await wrongFuses(bundle)).toEqual([]);
   });
 });

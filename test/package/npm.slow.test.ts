@@ -53,14 +53,14 @@ function sizeOf(place: string): number {
 }
 
 describe('the npm package', () => {
-  it('is small, brings few others, and runs nothing when it is installed', () => {
+  it('is small, has few dependencies, and runs no install scripts', () => {
     expect(statSync(tarball).size).toBeLessThan(4 * MB);
     expect(Number(/added (\d+) package/.exec(said)?.[1])).toBeLessThanOrEqual(5);
     expect(said).not.toContain('install-scripts');
     expect(sizeOf(path.join(folder, 'prefix'))).toBeLessThan(40 * MB);
   });
 
-  it('runs a scenario on real processes, and speaks of itself by its name', async () => {
+  it('runs a scenario on real processes, and calls itself quorum-lab in its output', async () => {
     const { stdout } = await lab('run', 'stale-read', '--json');
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, engine: 'process' });
     expect((await lab('--help')).stdout).toMatch(/^Usage: quorum-lab /);
@@ -77,7 +77,7 @@ describe('the npm package', () => {
           const found = /"address":\s*"([^"]+)"/.exec(text)?.[1];
           if (found !== undefined) resolve(found);
         });
-        server.once('exit', (code) => reject(new Error(`serve ended with ${String(code)}`)));
+        server.once('exit', (code) => reject(new Error(`serve exited with code ${String(code)}`)));
       });
       const page = await fetch(address);
       expect(page.status).toBe(200);
@@ -88,7 +88,7 @@ describe('the npm package', () => {
     }
   }, 60_000);
 
-  it('tells whoever has an earlier Node what is needed, and does nothing else', async () => {
+  it('reports the required version on an older Node.js, and does nothing else', async () => {
     const earlier =
       "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '20.20.2' } })";
     const args = [
@@ -102,7 +102,7 @@ describe('the npm package', () => {
       code: 2,
       stdout: '',
       stderr: expect.stringMatching(
-        /^Quorum Lab needs Node\.js 22\.14 or newer, and this is 20\.20\.2: [^\n]+\n$/,
+        /^Quorum Lab needs Node\.js 22\.14 or newer, but found 20\.20\.2\. [^\n]+\n$/,
       ),
     });
   });

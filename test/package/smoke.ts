@@ -106,7 +106,7 @@ const WAYS: Readonly<Record<string, (file: string) => Installed>> = {
 async function main([file, ...switches]: readonly string[]): Promise<void> {
   const way = Object.entries(WAYS).find(([end]) => file?.endsWith(end))?.[1];
   if (file === undefined || way === undefined || !existsSync(file))
-    throw new Error(`Name a package that ends in ${Object.keys(WAYS).join(', ')}.`);
+    throw new Error(`Specify a package file that ends in ${Object.keys(WAYS).join(', ')}.`);
   const home = path.join(folder, 'home');
   mkdirSync(home);
   const display = await startDisplay();
@@ -122,9 +122,9 @@ async function main([file, ...switches]: readonly string[]): Promise<void> {
     console.log('ok  leader-crash passed');
     if (installed.window === undefined) return;
     const paintedMs = await openWindow(installed.window, switches, environment, async (page) => {
-      if ((await readLicences(page)) !== 'Credits') throw new Error('The licences of Chromium are missing.');
+      if ((await readLicences(page)) !== 'Credits') throw new Error("Chromium's licences are missing.");
     });
-    console.log(`ok  the window had painted after ${Math.round(paintedMs)} ms, and shows its licences`);
+    console.log(`ok  the window painted after ${Math.round(paintedMs)} ms and shows its licences`);
   } finally {
     display.stop();
     await installed.remove?.();

@@ -34,7 +34,7 @@ function stagedRepository(): unknown {
     .repository;
 }
 
-it('the manifest names the repository in which a workflow runs, and none elsewhere', () => {
+it('the manifest names the repository in a GitHub workflow, and no repository otherwise', () => {
   vi.stubEnv('GITHUB_SERVER_URL', 'https://git.example');
   vi.stubEnv('GITHUB_REPOSITORY', 'someone/lab');
   expect(stagedRepository()).toEqual({ type: 'git', url: 'git+https://git.example/someone/lab.git' });
@@ -51,9 +51,9 @@ it('the npm package is written to a path with spaces', () => {
 
 it.each<[string, RequestListener]>([
   ['drops the connection', (request) => request.socket.destroy()],
-  ['has no such file', (_request, response) => response.writeHead(404).end()],
+  ['returns 404', (_request, response) => response.writeHead(404).end()],
 ])(
-  'a download of Electron from a server that %s fails with the archive and a remedy',
+  'downloading Electron from a server that %s fails with the archive name and a remedy',
   async (_how, answer) => {
     const server = createServer(answer).listen(0, '127.0.0.1');
     onTestFinished(() => void server.close());

@@ -59,8 +59,8 @@ afterAll(() => {
   if (missing === undefined) rmSync(folder, { recursive: true, force: true });
 });
 
-describe('the packages for Windows', () => {
-  it('install the whole app, with a command and a way to remove it', () => {
+describe('the Windows packages', () => {
+  it('install the whole app, with a command and an uninstaller', () => {
     const file = packInstaller(root, app, '1.2.3-beta.4', folder);
     expect(path.basename(file)).toBe('quorum-lab-1.2.3-beta.4-windows-x64-setup.exe');
     unpack(file);
@@ -75,12 +75,12 @@ describe('the packages for Windows', () => {
     expect(expected).not.toHaveProperty(['locales/de.pak']);
   }, 60_000);
 
-  it('come as an archive, too, that is unpacked anywhere', () => {
+  it('include a portable zip archive', () => {
     unpack(packWindowsZip(app, '1.2.3', folder));
     expect(filesOf(path.join(folder, 'unpacked', path.basename(app)))).toEqual(filesOf(app));
   });
 
-  it('hold a program with our name and icon, that knows its archive', () => {
+  it("contain an executable with the app's name and icon, and the hash of its asar archive", () => {
     unpack(path.join(app, 'Quorum Lab.exe'), '-tPE');
     const resource = (name: string) => readFileSync(path.join(folder, 'unpacked/.rsrc', name));
     expect(resource('version.txt').toString('utf16le')).toMatch(/"ProductName",\s+"Quorum Lab"/);
@@ -91,11 +91,11 @@ describe('the packages for Windows', () => {
     ]);
   });
 
-  it('have the fuses as they are written down', async () => {
+  it('have the configured Electron fuses', async () => {
     expect(await wrongFuses(path.join(app, 'Quorum Lab.exe'))).toEqual([]);
   });
 
-  it('bring a command in lines that end as the command processor needs them', () => {
+  it('include a batch file with CRLF line endings', () => {
     const lines = readFileSync(path.join(app, 'quorum-lab.cmd'), 'utf8').split('\n');
     expect(lines.slice(0, -1).every((line) => line.endsWith('\r'))).toBe(true);
   });

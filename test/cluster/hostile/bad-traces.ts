@@ -10,7 +10,7 @@ import { writeEndlessSchema, writeEndlessTree, writeHugeEvent } from './hand-mad
 
 export const BAD_TRACES = 200;
 /** The name of the case that only the time limit can detect. */
-export const ENDLESS = 'a schema without end';
+export const ENDLESS = 'an endless schema';
 const PAGE_BYTES = 1024;
 
 export interface BadTrace {
@@ -49,7 +49,7 @@ export function badTraces(good: Buffer, runIdOf: (number: number) => string): Ba
     add(name, (base, file) => tampered(base, file, statements));
 
   for (const cut of truncations(good))
-    bytes(`cut after page ${cut}`, (base) => base.subarray(0, cut * PAGE_BYTES));
+    bytes(`truncated after page ${cut}`, (base) => base.subarray(0, cut * PAGE_BYTES));
   for (const [name, statements] of SCHEMAS) sql(name, statements);
   for (const [name, statements] of VALUES) sql(name, statements);
   for (const [name, change] of LIES) bytes(name, change);
@@ -78,34 +78,34 @@ function truncations(good: Buffer): number[] {
 
 const SCHEMAS: readonly [string, string][] = [
   [
-    'a view instead of a table that never ends',
+    'an endless view instead of the event table',
     'DROP TABLE event; CREATE VIEW event AS WITH RECURSIVE r(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM r) SELECT x AS key FROM r',
   ],
   [
-    'a view instead of the run that never ends',
+    'an endless view instead of the run table',
     'ALTER TABLE run RENAME TO other; CREATE VIEW run AS WITH RECURSIVE r(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM r) SELECT x AS run_id FROM r',
   ],
-  ['a further view', 'CREATE VIEW extra AS SELECT randomblob(1e9) AS x'],
-  ['a further table', 'CREATE TABLE extra (text)'],
-  ['a trigger on writing', 'CREATE TRIGGER extra AFTER INSERT ON bookmark BEGIN DELETE FROM event; END'],
+  ['an extra view', 'CREATE VIEW extra AS SELECT randomblob(1e9) AS x'],
+  ['an extra table', 'CREATE TABLE extra (text)'],
+  ['an insert trigger', 'CREATE TRIGGER extra AFTER INSERT ON bookmark BEGIN DELETE FROM event; END'],
   [
     'a generated column',
     'ALTER TABLE event ADD COLUMN extra GENERATED ALWAYS AS (hex(zeroblob(1e8))) VIRTUAL',
   ],
   [
-    'a generated column in the run',
+    'a generated column in the run table',
     'ALTER TABLE run ADD COLUMN extra GENERATED ALWAYS AS (hex(zeroblob(1e8))) VIRTUAL',
   ],
-  ['a further column', 'ALTER TABLE message ADD COLUMN extra'],
+  ['an extra column', 'ALTER TABLE message ADD COLUMN extra'],
   ['an index on an expression', 'CREATE INDEX extra ON event (abs(seq))'],
-  ['an index on part of a table', 'CREATE INDEX extra ON event (seq) WHERE length(body) > 3'],
+  ['a partial index', 'CREATE INDEX extra ON event (seq) WHERE length(body) > 3'],
   ['a full-text table', 'CREATE VIRTUAL TABLE extra USING fts5 (text)'],
   ['a spatial table', 'CREATE VIRTUAL TABLE extra USING rtree (id, a, b)'],
-  ['no table of messages', 'DROP TABLE message'],
-  ['no index by time', 'DROP INDEX event_by_time'],
-  ['no run', 'DELETE FROM run'],
+  ['no message table', 'DROP TABLE message'],
+  ['no time index', 'DROP INDEX event_by_time'],
+  ['an empty run table', 'DELETE FROM run'],
   [
-    'a default that computes',
+    'a computed default value',
     altered(
       "UPDATE sqlite_schema SET sql = replace(sql, 'events INTEGER NOT NULL DEFAULT 0', 'events INTEGER NOT NULL DEFAULT (abs(-9223372036854775808))') WHERE name = 'run'",
     ),
@@ -117,11 +117,11 @@ const SCHEMAS: readonly [string, string][] = [
     ),
   ],
   [
-    'a statement that is none',
+    'an invalid statement',
     altered("UPDATE sqlite_schema SET sql = 'CREATE TABLE event (' WHERE name = 'event'"),
   ],
   [
-    'a statement that is a hundred thousand characters long',
+    'a statement with 100,000 characters',
     altered("UPDATE sqlite_schema SET sql = sql || printf('%100000c', ' ') WHERE name = 'event'"),
   ],
   [
@@ -131,7 +131,7 @@ const SCHEMAS: readonly [string, string][] = [
     ),
   ],
   [
-    'a table on a page that is not there',
+    'a table on a page that does not exist',
     altered("UPDATE sqlite_schema SET rootpage = 4000000 WHERE name = 'message'"),
   ],
   [
@@ -141,7 +141,7 @@ const SCHEMAS: readonly [string, string][] = [
     ),
   ],
   [
-    'a table twice',
+    'a duplicate table',
     altered(
       "INSERT INTO sqlite_schema SELECT type, name, tbl_name, rootpage, sql FROM sqlite_schema WHERE name = 'fault'",
     ),
@@ -152,8 +152,8 @@ const SCHEMAS: readonly [string, string][] = [
       "WITH RECURSIVE r(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM r WHERE x < 10000) INSERT INTO sqlite_schema SELECT 'table', 't' || x, 't' || x, 0, 'CREATE TABLE t' || x || '(a)' FROM r",
     ),
   ],
-  ['the version after next', 'PRAGMA user_version = 99'],
-  ['a version below zero', 'PRAGMA user_version = -5'],
+  ['a future version', 'PRAGMA user_version = 99'],
+  ['a negative version', 'PRAGMA user_version = -5'],
   ['no version', 'PRAGMA user_version = 0'],
   ["another application's id", 'PRAGMA application_id = 1'],
 ];
@@ -187,27 +187,27 @@ const VALUES: readonly [string, string][] = [
     'thousands of bodies of 20 KB each',
     "UPDATE event SET body = json_set(body, '$.x', hex(zeroblob(50000)))",
   ],
-  ['text where times belong', "UPDATE event SET at_ns = 'now'"],
-  ['text where numbers of events belong', "UPDATE event SET seq = 'x' || key"],
-  ['blobs where bodies belong', 'UPDATE event SET body = CAST(body AS BLOB)'],
-  ['bodies that are no JSON', 'UPDATE event SET body = substr(body, 1, 10)'],
+  ['text in timestamps', "UPDATE event SET at_ns = 'now'"],
+  ['text in sequence numbers', "UPDATE event SET seq = 'x' || key"],
+  ['bodies that are blobs', 'UPDATE event SET body = CAST(body AS BLOB)'],
+  ['bodies that are not valid JSON', 'UPDATE event SET body = substr(body, 1, 10)'],
   ['bodies that are numbers', 'UPDATE event SET body = 5'],
   ['bodies that are lists', "UPDATE event SET body = '[]'"],
-  ['bodies without what belongs in them', `UPDATE event SET body = json_object('kind', kind)`],
+  ['bodies with missing fields', `UPDATE event SET body = json_object('kind', kind)`],
   [
-    'bodies with other types in them',
+    'bodies with fields of the wrong type',
     `UPDATE event SET body = json_object('kind', kind, 'to', 5, 'from', json('[]'), 'term', 'x', 'body', 3, 'node', json('{}'))`,
   ],
   [
-    'bodies nested twenty thousand deep',
+    'bodies nested 20,000 levels deep',
     `UPDATE event SET body = ${BOMB} WHERE kind IN ('role', 'run-started')`,
   ],
   [
-    'options nested five hundred deep',
+    'options nested 500 levels deep',
     `UPDATE run SET options = '{"a":' || replace(printf('%500c', '['), ' ', '[') || replace(printf('%500c', ']'), ' ', ']') || '}'`,
   ],
   [
-    'keyframes nested and empty',
+    'keyframes with deeply nested empty lists',
     "UPDATE keyframe SET state = '{\"nodes\":' || replace(printf('%5000c', '['), ' ', '[') || replace(printf('%5000c', ']'), ' ', ']') || '}'",
   ],
   ['keyframes without nodes', "UPDATE keyframe SET state = '{}'"],
@@ -216,49 +216,52 @@ const VALUES: readonly [string, string][] = [
     "UPDATE keyframe SET state = '{\"nodes\":[' || replace(hex(zeroblob(50000)), '0', '{},') || '{}]}'",
   ],
   ['keyframes that are null', "UPDATE keyframe SET state = 'null'"],
-  ['kinds that nobody knows', 'UPDATE event SET kind = \'unheard-of\', body = \'{"kind":"unheard-of"}\''],
-  ['times below zero', 'UPDATE event SET at_ns = -at_ns'],
-  ['times beyond all counting', 'UPDATE event SET at_ns = 9223372036854775807 - key'],
-  ['times that are not finite', 'UPDATE event SET at_ns = 9e999'],
-  ['a run longer than the world', 'UPDATE run SET duration_ns = 9223372036854775807'],
-  ['a run shorter than nothing', 'UPDATE run SET duration_ns = -1'],
-  ['a run whose length is a word', "UPDATE run SET duration_ns = 'long'"],
-  ['more events than there are', 'UPDATE run SET events = 4000000000000'],
-  ['a start that is no time', "UPDATE run SET started_at = 'yesterday'"],
+  ['unknown event kinds', 'UPDATE event SET kind = \'unheard-of\', body = \'{"kind":"unheard-of"}\''],
+  ['negative timestamps', 'UPDATE event SET at_ns = -at_ns'],
+  ['timestamps near the 64-bit limit', 'UPDATE event SET at_ns = 9223372036854775807 - key'],
+  ['infinite timestamps', 'UPDATE event SET at_ns = 9e999'],
+  ['the largest 64-bit duration', 'UPDATE run SET duration_ns = 9223372036854775807'],
+  ['a negative duration', 'UPDATE run SET duration_ns = -1'],
+  ['a duration that is text', "UPDATE run SET duration_ns = 'long'"],
+  ['an event count that is too high', 'UPDATE run SET events = 4000000000000'],
+  ['an invalid start time', "UPDATE run SET started_at = 'yesterday'"],
   ['a run id that is a path', "UPDATE run SET run_id = '../../../../etc/passwd-and-something-more'"],
   [
     'a run id with a null character',
     "UPDATE run SET run_id = '01890a5d-ac96-774b-bcce-b302099a80' || char(0) || 'a'",
   ],
   ['a run id that is a number', 'UPDATE run SET run_id = 7'],
-  ['nodes that are no list', 'UPDATE run SET nodes = \'{"n1":1}\''],
+  ['a node list that is an object', 'UPDATE run SET nodes = \'{"n1":1}\''],
   ['nodes that are numbers', "UPDATE run SET nodes = '[1,2,3]'"],
   [
     'a hundred thousand nodes',
     "UPDATE run SET nodes = '[' || replace(hex(zeroblob(50000)), '0', '\"n\",') || '\"n\"]'",
   ],
   [
-    'a recorder that is process 1',
+    'a recorder with pid 1',
     "UPDATE run SET status = 'recording', recorder_pid = 1, recorder_token = 'boot x start 0'",
   ],
-  ['messages with words for times', "UPDATE message SET sent_ns = 'x', ended_ns = 'y', arrived_ns = 'z'"],
-  ['messages with lists for terms', "UPDATE message SET term = '[1]', bytes = 'many', entries = x'00'"],
-  ['messages of a type that is a blob', "UPDATE message SET type = x'ff00ff', fate = x'00'"],
-  ['faults without JSON', "UPDATE fault SET targets = '', parameters = 'x'"],
-  ['faults with null for JSON', "UPDATE fault SET targets = 'null', parameters = '[]', from_ns = 'x'"],
-  ['elections without JSON', "UPDATE election SET candidates = 'n1', voters = '{'"],
+  ['messages with text in timestamps', "UPDATE message SET sent_ns = 'x', ended_ns = 'y', arrived_ns = 'z'"],
+  ['messages with lists as terms', "UPDATE message SET term = '[1]', bytes = 'many', entries = x'00'"],
+  ['messages with a blob as their type', "UPDATE message SET type = x'ff00ff', fate = x'00'"],
+  ['faults with invalid JSON', "UPDATE fault SET targets = '', parameters = 'x'"],
   [
-    'elections with words for figures',
+    'faults with JSON null as their targets',
+    "UPDATE fault SET targets = 'null', parameters = '[]', from_ns = 'x'",
+  ],
+  ['elections with invalid JSON', "UPDATE election SET candidates = 'n1', voters = '{'"],
+  [
+    'elections with text in numeric columns',
     "UPDATE election SET detection_ms = 'soon', elected_ns = 'late', started_ns = x'00'",
   ],
-  ['operations with words for times', "UPDATE operation SET invoked_ns = 'x', completed_ns = 'y'"],
-  ['entries with words for indexes', "UPDATE entry SET first = 'x', last = 'y', term = 'z'"],
-  ['entries without an end', 'UPDATE entry SET first = 1, last = 9007199254740991'],
-  ['density with words', "UPDATE density SET events = 'x'"],
-  ['a circle of causes', "UPDATE event SET cause = source || '/' || incarnation || '/' || seq"],
-  ['everybody caused by one', "UPDATE event SET cause = 'lab/1/1'"],
+  ['operations with text in timestamps', "UPDATE operation SET invoked_ns = 'x', completed_ns = 'y'"],
+  ['entries with text in indexes', "UPDATE entry SET first = 'x', last = 'y', term = 'z'"],
+  ['entries with a huge index range', 'UPDATE entry SET first = 1, last = 9007199254740991'],
+  ['text in the density table', "UPDATE density SET events = 'x'"],
+  ['events that are their own cause', "UPDATE event SET cause = source || '/' || incarnation || '/' || seq"],
+  ['events that all have the same cause', "UPDATE event SET cause = 'lab/1/1'"],
   [
-    'nothing at all in it',
+    'empty tables',
     'DELETE FROM event; DELETE FROM message; DELETE FROM keyframe; DELETE FROM density; DELETE FROM entry',
   ],
 ];
@@ -273,34 +276,34 @@ const header =
   };
 
 const LIES: readonly [string, Change][] = [
-  ['pages of 512 bytes, it says', header(16, 512, 2)],
-  ['pages of 4096 bytes, it says', header(16, 4096, 2)],
-  ['pages of 64 KiB, it says', header(16, 1, 2)],
-  ['pages of 3 bytes, it says', header(16, 3, 2)],
-  ['four thousand million pages, it says', header(28, 0xffffffff, 4)],
-  ['no pages, it says', header(28, 0, 4)],
+  ['a header that claims 512-byte pages', header(16, 512, 2)],
+  ['a header that claims 4096-byte pages', header(16, 4096, 2)],
+  ['a header that claims 64 KiB pages', header(16, 1, 2)],
+  ['a header that claims 3-byte pages', header(16, 3, 2)],
+  ['a header that claims four billion pages', header(28, 0xffffffff, 4)],
+  ['a header that claims no pages', header(28, 0, 4)],
   ['pages that are mostly reserved', header(20, 255, 1)],
-  ['a text encoding that is none', header(56, 9, 4)],
-  ['texts in UTF-16, it says', header(56, 3, 4)],
-  ['a schema format that is none', header(44, 77, 4)],
-  ['a file format that is none', header(18, 0x0909, 2)],
-  ['a write-ahead log that is not there', header(18, 0x0202, 2)],
+  ['an invalid text encoding', header(56, 9, 4)],
+  ['a header that claims UTF-16 text', header(56, 3, 4)],
+  ['an invalid schema format', header(44, 77, 4)],
+  ['an invalid file format', header(18, 0x0909, 2)],
+  ['a missing write-ahead log', header(18, 0x0202, 2)],
   [
-    'a free page that is the first page',
+    'a freelist that starts at the first page',
     (base) => (base.writeUInt32BE(1, 32), base.writeUInt32BE(5, 36), undefined),
   ],
   [
-    'free pages far outside',
+    'a freelist beyond the end of the file',
     (base) => (base.writeUInt32BE(3_000_000, 32), base.writeUInt32BE(900, 36), undefined),
   ],
   ['interior pages that point at themselves', (base) => circled(base, (page) => page)],
   ['interior pages that point at the first page', (base) => circled(base, () => 1)],
   ['interior pages that all point at one leaf', (base) => circled(base, () => 5)],
-  ['rows that go on in overflow pages without end', (base) => overflowed(base)],
-  ['nothing but its first hundred bytes', (base) => base.subarray(0, 100)],
-  ['garbage for pages', (base) => base.fill(0x5a, 100)],
-  ['zeros for pages', (base) => base.fill(0, 100)],
-  ['a second half from elsewhere', (base) => base.fill(0x0d, base.length >> 1)],
+  ['endless overflow chains', (base) => overflowed(base)],
+  ['only the first 100 bytes', (base) => base.subarray(0, 100)],
+  ['pages filled with garbage', (base) => base.fill(0x5a, 100)],
+  ['pages filled with zeros', (base) => base.fill(0, 100)],
+  ['an overwritten second half', (base) => base.fill(0x0d, base.length >> 1)],
 ];
 
 /** Redirects every child pointer in the interior pages of tables and indexes. */
@@ -335,32 +338,29 @@ const SPECIAL: readonly [string, (base: Buffer, file: string) => void][] = [
   ['an empty file', (_, file) => writeFileSync(file, '')],
   ['a folder', (_, file) => mkdirSync(file)],
   ['a pipe', (_, file) => void execFileSync('mkfifo', [file])],
-  ['a link to a device without end', (_, file) => symlinkSync('/dev/zero', file)],
-  ['a link to nothing', (_, file) => symlinkSync('/nowhere/at/all', file)],
+  ['a link to an endless device', (_, file) => symlinkSync('/dev/zero', file)],
+  ['a dangling link', (_, file) => symlinkSync('/nowhere/at/all', file)],
   ['a link to itself', (_, file) => symlinkSync(file, file)],
-  ['a text', (_, file) => writeFileSync(file, 'Not a trace at all. '.repeat(200))],
+  ['a text file', (_, file) => writeFileSync(file, 'Not a trace at all. '.repeat(200))],
   [ENDLESS, (base, file) => writeEndlessSchema(base, file, PAGE_BYTES)],
-  ['events without end', (base, file) => writeEndlessTree(base, file, PAGE_BYTES)],
-  [
-    'an event of 500 MB in a file of 2.2 GB, most of it holes',
-    (base, file) => writeHugeEvent(base, file, 500e6, 2.2e9),
-  ],
+  ['an endless event table', (base, file) => writeEndlessTree(base, file, PAGE_BYTES)],
+  ['an event of 500 MB in a sparse file of 2.2 GB', (base, file) => writeHugeEvent(base, file, 500e6, 2.2e9)],
   ['an event of 280 MB in a file of 300 MB', (base, file) => writeHugeEvent(base, file, 280e6, 300e6)],
-  ['a file nobody may read', (base, file) => (writeFileSync(file, base), chmodSync(file, 0o000))],
+  ['an unreadable file', (base, file) => (writeFileSync(file, base), chmodSync(file, 0o000))],
 ];
 
 const LOGS: readonly [string, (base: Buffer, file: string) => void][] = [
-  ['a write-ahead log of garbage beside it', (base, file) => logged(base, file, Buffer.alloc(9_000, 0x37))],
+  ['a write-ahead log filled with garbage', (base, file) => logged(base, file, Buffer.alloc(9_000, 0x37))],
   [
-    'a pipe for a write-ahead log',
+    'a pipe as the write-ahead log',
     (base, file) => (writeFileSync(file, base), void execFileSync('mkfifo', [`${file}-wal`])),
   ],
   [
-    'a link to a device for a write-ahead log',
+    'a link to a device as the write-ahead log',
     (base, file) => (writeFileSync(file, base), symlinkSync('/dev/zero', `${file}-wal`)),
   ],
   [
-    'a journal beside it that names other files',
+    'a rollback journal that names other files',
     (base, file) => (
       writeFileSync(file, base),
       writeFileSync(
@@ -369,8 +369,8 @@ const LOGS: readonly [string, (base: Buffer, file: string) => void][] = [
       )
     ),
   ],
-  ['a write-ahead log that brings a view which never ends', (base, file) => lateView(base, file)],
-  ['a write-ahead log that is cut in the middle', (base, file) => lateView(base, file, 0.6)],
+  ['a write-ahead log that adds an endless view', (base, file) => lateView(base, file)],
+  ['a truncated write-ahead log', (base, file) => lateView(base, file, 0.6)],
 ];
 
 function logged(base: Buffer, file: string, log: Buffer): void {
@@ -413,7 +413,7 @@ function tampered(base: Buffer, file: string, statements: string): void {
   }
 }
 
-const PLACES = ['in the header', 'in the schema', 'in heads of pages', 'in cells', 'anywhere'] as const;
+const PLACES = ['in the header', 'in the schema', 'in page headers', 'in cells', 'anywhere'] as const;
 
 function placeOf(base: Buffer, where: (typeof PLACES)[number], random: () => number): number {
   const within = (from: number, to: number) => from + Math.floor(random() * (to - from));
@@ -423,7 +423,7 @@ function placeOf(base: Buffer, where: (typeof PLACES)[number], random: () => num
       return within(0, 100);
     case 'in the schema':
       return within(100, 4 * PAGE_BYTES);
-    case 'in heads of pages':
+    case 'in page headers':
       return page + within(0, 12);
     case 'in cells':
       return page + within(PAGE_BYTES / 2, PAGE_BYTES);
@@ -434,7 +434,7 @@ function placeOf(base: Buffer, where: (typeof PLACES)[number], random: () => num
 
 function runIdIn(trace: Buffer): string {
   const found = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/.exec(trace.toString('latin1'))?.[0];
-  if (found === undefined) throw new Error('the good trace has no run id');
+  if (found === undefined) throw new Error('The valid trace has no run id');
   return found;
 }
 

@@ -115,8 +115,8 @@ class PeakMemory {
 function complaintsAbout(text: string, file: string): string[] {
   return [
     text.includes(path.basename(file)) ? '' : 'does not name the file',
-    /undefined|\[object|\bat .*:\d+:\d+|NaN|Cannot read/.test(text) ? 'speaks of the code' : '',
-    text.endsWith('.') ? '' : 'is no sentence',
+    /undefined|\[object|\bat .*:\d+:\d+|NaN|Cannot read/.test(text) ? 'exposes internals' : '',
+    text.endsWith('.') ? '' : 'is not a sentence',
     text.length > 600 ? 'is too long' : '',
   ].filter((complaint) => complaint !== '');
 }
@@ -164,7 +164,8 @@ async function tryOne({ name: what }: BadTrace, file: string): Promise<Outcome> 
   let failed = 0;
   for (const [query, params] of QUESTIONS) {
     try {
-      if (typeof (await ask(runId, query, params)) !== 'object') complaints.push(`${query} answered nothing`);
+      if (typeof (await ask(runId, query, params)) !== 'object')
+        complaints.push(`${query} returned no result`);
     } catch (error) {
       failed++;
       check(error, query);
@@ -175,9 +176,9 @@ async function tryOne({ name: what }: BadTrace, file: string): Promise<Outcome> 
   return { what, how: failed === 0 ? 'shown' : 'shown in part', ...opened, complaints };
 }
 
-describe('traces that are damaged or made to do harm', () => {
+describe('damaged and malicious traces', () => {
   it(
-    'are shown as far as they can be or refused with a sentence, in time and in little memory, and the others go on',
+    'are shown as far as possible or rejected with a clear error, within time and memory limits, without affecting other runs',
     { timeout: 600_000 },
     async () => {
       const list = badTraces(readFileSync(good), badRun);
@@ -201,15 +202,15 @@ describe('traces that are damaged or made to do harm', () => {
       const count = (how: Outcome['how']) => outcomes.filter((outcome) => outcome.how === how).length;
       const slowest = outcomes.reduce((one, other) => (one.openMs > other.openMs ? one : other));
       console.log(
-        `${count('refused')} refused, ${count('shown')} shown, ${count('shown in part')} shown in part; highest memory of a reader ` +
-          `${Math.round(peaks.highestKib / 1024)} MiB; slowest to open ${Math.round(slowest.openMs)} ms, ${Math.round(slowest.stalledMs)} ms of it on a machine that was overloaded (${slowest.what})`,
+        `${count('refused')} rejected, ${count('shown')} shown, ${count('shown in part')} shown in part; peak reader memory ` +
+          `${Math.round(peaks.highestKib / 1024)} MiB; slowest open ${Math.round(slowest.openMs)} ms, including ${Math.round(slowest.stalledMs)} ms of CPU contention (${slowest.what})`,
       );
       expect(outcomes.filter(({ complaints }) => complaints.length > 0)).toEqual([]);
       // The deadline is measured in CPU time, so that a busy machine does not cause a valid trace to be
       // rejected.
       expect(openingLimits(Infinity).cpuMsMax + LOOKS_MS).toBeLessThan(OPEN_MS_MAX);
       expect(outcomes.find(({ what }) => what === ENDLESS)?.refusal).toContain(
-        `took more than ${openingLimits(0).cpuMsMax / 1_000} s of the processor`,
+        `used more than ${openingLimits(0).cpuMsMax / 1_000} s of CPU time`,
       );
       expect(outcomes.filter((took) => took.openMs - took.stalledMs > OPEN_MS_MAX)).toEqual([]);
       // Malicious files must be rejected, but some truncated or slightly damaged files must still open.
