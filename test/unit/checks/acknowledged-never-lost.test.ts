@@ -8,7 +8,7 @@ function acknowledged(): History {
   return run.complete('c1/1', 2);
 }
 
-describe('Acknowledged never lost', () => {
+describe('No lost writes', () => {
   it('holds if the write is at its acknowledged index, whether or not it is compacted', () => {
     const run = acknowledged()
       .compact('n1', 2)
@@ -46,7 +46,7 @@ describe('Acknowledged never lost', () => {
     const run = acknowledged().answer('n1', 'c1/2', 9);
     const finding = run.judge().finding('acknowledged-never-lost');
     expect(finding.text).toBe(
-      'operation c1/2 was acknowledged as entry 9, but no entry after 2 was ever committed (Raft §8).',
+      'Operation c1/2 was acknowledged at entry 9, but no entry after 2 was ever committed (Raft §8).',
     );
     // The evidence includes the last commit.
     expect(finding.events).toHaveLength(2);
@@ -55,7 +55,7 @@ describe('Acknowledged never lost', () => {
   it('is violated if a different operation is committed at that index', () => {
     const run = acknowledged().write('n1', ['n2'], 'c1/2 put x b').complete('c1/3', 3);
     expect(run.judge().finding('acknowledged-never-lost').text).toBe(
-      'operation c1/3 was acknowledged as entry 3, where operation c1/2 of term 1 is committed (Raft §8).',
+      'Operation c1/3 was acknowledged at entry 3, but operation c1/2 from term 1 was committed there (Raft §8).',
     );
   });
 
@@ -63,7 +63,7 @@ describe('Acknowledged never lost', () => {
     const run = acknowledged().elect('n3', 2).write('n3', ['n2'], 'no-op', 'c2/1 put x b');
     const finding = run.judge().finding('acknowledged-never-lost');
     expect(finding.text).toBe(
-      'operation c1/1 was acknowledged as entry 2, where n3 committed another entry, of term 2 and not 1 (Raft §8).',
+      'Operation c1/1 was acknowledged at entry 2, but n3 committed a different entry there, from term 2 instead of term 1 (Raft §8).',
     );
     expect(finding.event.startsWith('n3/')).toBe(true);
   });
