@@ -1,4 +1,4 @@
-/** The installed window, started as the desktop starts it and driven as a person would. */
+/** Starts the installed app as the desktop does, and drives it as a user would. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { chromium, type Browser, type Page } from 'playwright';
 import { demand, HOME, until, type AppProcess, type Machine } from './machine.ts';
@@ -7,7 +7,7 @@ const ENTRY = '/usr/share/applications/quorum-lab.desktop';
 const OWN_ENTRIES = `${HOME}/.local/share/applications`;
 const PORT = 9_333;
 export const PAINTED_MS_MAX = 10_000;
-/** A window whose page has not come has its background and hardly more. */
+/** A window whose page has not loaded shows little more than its background colour. */
 const COLOURS_MIN = 50;
 const ELECTED_MS_MAX = 10_000;
 
@@ -15,17 +15,20 @@ export interface Opened {
   readonly browser: Browser;
   readonly page: Page;
   readonly paintedMs: number;
-  /** What the page's console called an error. */
+  /** The errors logged to the page's console. */
   readonly errors: readonly string[];
 }
 
-/** Desktops start an entry so: its program becomes nobody's child. */
+/** Returns the command that launches a desktop entry as a desktop does, detached from its parent. */
 const launch = (entry: string) => `gio launch ${entry} >>~/said 2>&1`;
 
 const isWindow = ({ args }: AppProcess) =>
   !args.some((argument) => argument.startsWith('--type=') || argument.endsWith('.js'));
 
-/** The entry as it was installed; what it shows is looked up on the screen, for nothing else can be asked. */
+/**
+ * Starts the unmodified menu entry. It has no debugging port, so the only way to see the window is to inspect
+ * the screen.
+ */
 export async function startFromMenu(machine: Machine): Promise<void> {
   const startedMs = performance.now();
   machine.asUser(launch(ENTRY));
@@ -36,10 +39,11 @@ export async function startFromMenu(machine: Machine): Promise<void> {
 }
 
 /**
- * The inspector's fuse is off, so the window is driven over Chromium's debugging port. The person's own copy of the menu entry, which desktops prefer,
- * names it for this one start.
+ * Opens the app and connects to its window. The inspector fuse is off, so the window is driven through
+ * Chromium's debugging port. A temporary per-user copy of the menu entry, which takes precedence over the
+ * installed one, enables the port.
  *
- * @param start a line for the shell that makes the desktop start the app
+ * @param start A shell command that makes the desktop start the app.
  */
 export async function open(
   machine: Machine,
@@ -83,7 +87,10 @@ export async function quit(machine: Machine, { browser, errors }: Opened): Promi
   await browser.close().catch(() => undefined);
 }
 
-/** Chromium's own words for it: page processes may make a few harmless calls and no others, in namespaces of their own. */
+/**
+ * Checks that renderer processes are sandboxed: restricted by seccomp to a few safe system calls, and in
+ * their own PID namespace.
+ */
 export function demandSandbox(machine: Machine): void {
   const pages = machine.appProcesses().filter(({ args }) => args.includes('--type=renderer'));
   const isConfined = ({ pid }: AppProcess) =>
@@ -102,7 +109,7 @@ export async function startCluster(page: Page): Promise<void> {
   await page.locator(LEADER).first().waitFor({ timeout: 60_000 });
 }
 
-/** Waits for the one who leads next. */
+/** Kills the leader and waits for a new one. */
 export async function killLeader(page: Page, when = ''): Promise<void> {
   const first = (await page.locator(LEADER).first().getAttribute('data-node')) ?? '';
   await page.locator(`button[data-node="${first}"]`).click();

@@ -1,11 +1,11 @@
-/** A new Debian with nothing but its essential packages, in a folder that is removed afterwards. */
+/** Creates a minimal Debian system in a temporary folder. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
 const SUITE = 'bookworm';
-/** A display that was started outside is found inside. */
+/** Bind-mounted so that an X display started on the host is reachable in the chroot. */
 const DISPLAYS = '/tmp/.X11-unix';
 
 function run(command: string, args: readonly string[]): number {
@@ -15,9 +15,10 @@ function run(command: string, args: readonly string[]): number {
 }
 
 /**
- * Removing the folder cannot reach this machine's devices: what is mounted there is seen by the script alone.
+ * Runs a script against a minimal Debian system and returns its exit code. The script has its own mount
+ * namespace, so removing the folder afterwards cannot touch the host's devices.
  *
- * @param script arguments for Node, of what is to run there @returns its exit code
+ * @param script Returns the Node.js arguments for the script, given the system's root folder.
  */
 export function inBareDebian(script: (root: string) => readonly string[]): number {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-bare-'));
@@ -31,7 +32,7 @@ export function inBareDebian(script: (root: string) => readonly string[]): numbe
   }
 }
 
-/** Called by the script: what every running system has. */
+/** Mounts the file systems that a running system needs. The script calls this inside its mount namespace. */
 export function mountSystem(root: string): void {
   mkdirSync(DISPLAYS, { recursive: true, mode: 0o1777 });
   mkdirSync(path.join(root, DISPLAYS), { recursive: true, mode: 0o1777 });

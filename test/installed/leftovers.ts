@@ -1,7 +1,10 @@
-/** What a removed package leaves behind. */
+/** Checks which files remain after the package is removed. */
 import { demand, HOME, USER, type Machine } from './machine.ts';
 
-/** What the person made, the line by which the system knows who opens links, and what libraries keep for every program. */
+/**
+ * Files that may remain: the user's data, the URL handler registration, and caches that libraries share
+ * between programs.
+ */
 const THE_PERSONS = [
   '.local/share/quorum-lab/',
   '.config/mimeapps.list',

@@ -1,4 +1,7 @@
-/** The machine that a package is installed on, and the new ordinary user who has it: this machine, or a Debian in a folder. */
+/**
+ * The system on which a package is installed, either this machine or a Debian chroot, and the new
+ * unprivileged user who runs it.
+ */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -6,12 +9,15 @@ import { setTimeout as wait } from 'node:timers/promises';
 
 export const USER = 'quorum-lab-trial';
 export const HOME = `/home/${USER}`;
-/** A folder is another root of the same kernel, so its users must not be taken for users of this machine. */
+/** A chroot shares the host's kernel, so the uid must not belong to a user of the host. */
 const UID = 47_110;
 const SCREEN = '/tmp/quorum-lab-display';
 const INSTALLED = '/usr/lib/quorum-lab/';
 
-/** What does not hold is told, and the campaign fails in the end; the rest is tried all the same. */
+/**
+ * Prints the result of a check. A failed check makes the campaign fail at the end, but the remaining checks
+ * still run.
+ */
 export function demand(what: string, holds: boolean): void {
   console.log(`${holds ? 'ok ' : 'NOT'} ${what}`);
   if (!holds) process.exitCode = 1;
@@ -38,17 +44,17 @@ export class Machine {
   readonly #root: string;
   #display: { readonly name: string; readonly server: ChildProcess } | undefined;
 
-  /** @param root `/`, or the folder that holds a Debian */
+  /** @param root `/`, or the root folder of a Debian chroot. */
   constructor(root: string) {
     this.#root = root;
   }
 
-  /** Where a file of the machine is, seen from here. */
+  /** Converts a path on the machine to a path on the host. */
   path(file: string): string {
     return path.join(this.#root, file);
   }
 
-  /** @returns what the command printed @throws with what it said when it failed */
+  /** Runs a command as root and returns its output. Throws with its error output if it fails. */
   asRoot(command: string, ...args: readonly string[]): string {
     const environment = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C.UTF-8' };
     return execFileSync('chroot', [this.#root, command, ...args], {
@@ -58,7 +64,7 @@ export class Machine {
     }).trim();
   }
 
-  /** A line for the shell, in the person's home and on the person's display. */
+  /** Runs a shell command as the test user, in the user's home folder and on the test display. */
   asUser(line: string): string {
     const environment = [
       `HOME=${HOME}`,
@@ -77,7 +83,7 @@ export class Machine {
     this.asRoot('useradd', '--create-home', '--uid', String(UID), '--shell', '/bin/sh', USER);
   }
 
-  /** On a number of its own choosing; what it shows is kept in a file as well. */
+  /** Starts Xvfb on a free display number, with its framebuffer mapped to a file. */
   async startDisplay(): Promise<void> {
     const pictures = this.path(SCREEN);
     mkdirSync(pictures, { recursive: true });
@@ -98,26 +104,33 @@ export class Machine {
     rmSync(this.path(SCREEN), { recursive: true, force: true });
   }
 
-  /** How many colours the screen shows: one while it is empty, a handful for a window without a page. */
+  /**
+   * Counts the distinct colours on the screen. An empty screen has one, and a window without a page has a
+   * few.
+   */
   coloursShown(): number {
     const dump = readFileSync(this.path(`${SCREEN}/Xvfb_screen0`));
-    // The format of xwd: a header of as many bytes as its first word says, then a table of colours of 12 bytes each.
+    // In the xwd format, the first word gives the header's size. A colour table with 12 bytes per entry
+    // follows the header.
     const start = dump.readUInt32BE(0) + 12 * dump.readUInt32BE(76);
     const pixels = dump.buffer.slice(dump.byteOffset + start, dump.byteOffset + dump.length);
     return new Set(new Uint32Array(pixels)).size;
   }
 
-  /** All that runs from the installed folder, also from files that an upgrade has replaced. */
+  /**
+   * Returns all processes that run from the installation folder, including those whose files an upgrade has
+   * replaced.
+   */
   appProcesses(): readonly AppProcess[] {
     const found: AppProcess[] = [];
     for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
       try {
         if (!readlinkSync(`/proc/${pid}/exe`).startsWith(this.path(INSTALLED))) continue;
-        // Chromium writes the command lines of its processes anew, with spaces.
+        // Chromium rewrites the command lines of its processes, using spaces as separators.
         const args = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split(/[\0 ]/);
         found.push({ pid: Number(pid), args });
       } catch {
-        // It has ended meanwhile, or belongs to the kernel.
+        // The process has exited, or is a kernel thread.
       }
     }
     return found;

@@ -1,4 +1,7 @@
-/** A later version of a package, as an upgrade brings it: every file of the build has another name or stands elsewhere in the archive. */
+/**
+ * Builds a later version of a package for upgrade tests. Every built file gets a different name or a
+ * different offset in the archive.
+ */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -7,7 +10,10 @@ import { createPackageWithOptions, extractAll } from '@electron/asar';
 const NAMED_BY_CONTENT = /-([\w-]{8})\.(?:js|css|woff2?)$/;
 const HOLDS_NAMES = /\.(?:js|cjs|css|html)$/;
 
-/** @param work an empty folder for it @returns the package's file, and the version that it says it is */
+/**
+ * Builds the next version of a Debian package, and returns its path and version.
+ * @param work An empty working folder.
+ */
 export async function nextVersion(file: string, work: string): Promise<{ file: string; version: string }> {
   const folder = path.join(work, 'package');
   execFileSync('dpkg-deb', ['--raw-extract', file, folder]);
@@ -34,7 +40,10 @@ function raiseVersion(manifestFile: string, controlFile: string): string {
   return version;
 }
 
-/** The bundler names files by their content, so a later version has hardly a name in common with the one that runs. */
+/**
+ * Renames the built files. The bundler names files by content hash, so a real upgrade shares almost no file
+ * names with the running version.
+ */
 function renameBuilt(built: string): void {
   const files = readdirSync(built, { recursive: true, encoding: 'utf8' }).map((name) =>
     path.join(built, name),

@@ -1,4 +1,6 @@
-/** What a person does with the installed lab: the whole way from the menu entry to an upgrade while a cluster runs. */
+/**
+ * Exercises the installed lab as a user would, from the menu entry to an upgrade while a cluster is running.
+ */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -42,7 +44,7 @@ export async function useIt(machine: Machine): Promise<void> {
   await quit(machine, withTrace);
 }
 
-/** The package is replaced while a cluster runs, and the window that was there before goes on. */
+/** Upgrades the package while a cluster is running, and checks that the open window keeps working. */
 export async function upgradeUnderIt(machine: Machine, file: string): Promise<void> {
   const work = mkdtempSync(path.join(tmpdir(), 'quorum-lab-next-'));
   try {

@@ -1,4 +1,7 @@
-/** Whether the lab finds in the logs what the members said while they ran. */
+/**
+ * Checks that the leaders imported from the logs match those that the members reported while they were
+ * running.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Cluster, type Reported } from './cluster.ts';
@@ -6,20 +9,20 @@ import { importedLogs, type Imported } from './imported.ts';
 import type { Member, Program } from './program.ts';
 import { shifted, type Clock } from './shifted-logs.ts';
 
-/** One for each member, in their order. */
+/** One clock per member, in the order of the members. */
 const CLOCKS: readonly Clock[] = [
   { zoneMin: 0, aheadMs: 0 },
   { zoneMin: -5 * 60, aheadMs: 3_000 },
   { zoneMin: 5 * 60 + 30, aheadMs: 0 },
 ];
 
-/** Prints a line; the first that does not hold ends the campaign. */
+/** Prints the result of a check, and throws if it failed, which ends the campaign. */
 export function demand(what: string, holds: boolean, instead = ''): void {
   console.log(`${holds ? 'ok ' : 'NOT'} ${what}`);
   if (!holds) throw new Error(instead);
 }
 
-/** @throws at the first thing that is wrong */
+/** Imports the cluster's logs in several combinations. Throws at the first mismatch. */
 export async function checkImports(program: Program, cluster: Cluster, folder: string): Promise<void> {
   const { members } = cluster;
   const reported = cluster.reported.toSorted((a, b) => a.term - b.term);
@@ -49,7 +52,10 @@ export async function checkImports(program: Program, cluster: Cluster, folder: s
   }
 }
 
-/** @returns what the lab calls it: without a name its id */
+/**
+ * Checks that the import reports the member's log as missing. Returns the name that the import uses for the
+ * member, which is its id if the name is unknown.
+ */
 function demandMissing({ name }: Member, { notes }: Imported, isNamed: boolean): string {
   const missing = notes.flatMap((note) => /^(\S+) gave no log\./.exec(note)?.[1] ?? []);
   const [called = 'nobody'] = missing;
@@ -73,7 +79,7 @@ function otherwiseClocked(member: Member, clock: Clock | undefined): string {
 function demandLeaders(what: string, { leaders, notes }: Imported, reported: readonly Reported[]): void {
   const words = (all: readonly Reported[]): string =>
     all
-      // What was before somebody could be asked.
+      // Ignore terms that ended before the members could be polled.
       .filter(({ term }) => term >= (reported[0]?.term ?? 0))
       .map(({ leader, term }) => `${leader} ${term}`)
       .join(', ');

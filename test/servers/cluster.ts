@@ -1,4 +1,6 @@
-/** Three members of a real program, which say all the time who leads. */
+/**
+ * Runs a three-member cluster of a real server program, and continuously polls the members for the leader.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
@@ -12,7 +14,7 @@ import { until } from './waiting.ts';
 const NAMES = ['alpha', 'beta', 'gamma'];
 const ASKED_EVERY_MS = 50;
 
-/** A leader by its own word. */
+/** A member's own report that it is the leader in a term. */
 export interface Reported {
   readonly leader: string;
   readonly term: number;
@@ -20,17 +22,20 @@ export interface Reported {
 
 export class Cluster {
   readonly members: readonly Member[];
-  /** In the order in which members said so first. */
+  /** The leaders, in the order in which they were first reported. */
   readonly reported: Reported[] = [];
   readonly #startedMs = performance.now();
-  /** From its start to its end. */
+  /** The time from the cluster's start to its end. */
   lastedMs = 0;
   readonly #program: Program;
   readonly #ports: ClusterPorts;
   readonly #processes = new Map<Member, ChildProcess>();
-  /** None of these programs ends with whoever started it. */
+  /** None of these programs exits when its parent dies. */
   readonly #reaper = new Reaper();
-  /** What each that answers says at this moment: the term in which it leads, or that it does not. */
+  /**
+   * The latest reply of each responding member: the term in which it is the leader, or null if it is not the
+   * leader.
+   */
   readonly #said = new Map<Member, number | null>();
   readonly #watching: Promise<void>[];
   #links: Links | undefined;
@@ -67,12 +72,12 @@ export class Cluster {
     this.#watching = this.members.map((member) => this.#watch(member));
   }
 
-  /** Where the member logs: all its lives in one file. */
+  /** Returns the path of the member's log file, which is appended to across restarts. */
   static logOf({ folder }: Member): string {
     return `${folder}.log`;
   }
 
-  /** The one that leads in the highest term, once there is one behind `term` that is not `other`. */
+  /** Resolves with a member that is the leader in a term after `term` and is not `other`. */
   leader(term = 0, other?: Member): Promise<Member> {
     return until(`${this.#program.name} has a leader behind term ${term}`, () => {
       const found = [...this.#said].find(
@@ -82,12 +87,12 @@ export class Cluster {
     });
   }
 
-  /** The highest that a leader was in. */
+  /** The highest term that a leader has reported. */
   get term(): number {
     return Math.max(0, ...this.reported.map(({ term }) => term));
   }
 
-  /** All members answer, and one of them leads. */
+  /** Resolves with the leader once all members respond and exactly one of them is the leader. */
   agreed(): Promise<Member> {
     return until(`the members of ${this.#program.name} agree on a leader`, () => {
       const [first, ...more] = [...this.#said].filter(([, said]) => said !== null);
@@ -95,7 +100,7 @@ export class Cluster {
     });
   }
 
-  /** It answers, and says that it does not lead. */
+  /** Resolves once the member reports that it is not the leader. */
   async stoodDown(member: Member): Promise<void> {
     await until(`${member.name} of ${this.#program.name} stands down`, () =>
       this.#said.get(member) === null ? true : undefined,
@@ -131,7 +136,7 @@ export class Cluster {
     this.#processes.get(member)?.kill('SIGCONT');
   }
 
-  /** Whatever state it is in. */
+  /** Kills all members and releases the cluster's resources. Safe to call in any state. */
   async end(): Promise<void> {
     this.#isOver = true;
     this.lastedMs = Math.ceil(performance.now() - this.#startedMs);
@@ -149,7 +154,7 @@ export class Cluster {
     const child = spawn(this.#program.name, args, {
       cwd: member.folder,
       stdio: ['ignore', log, log],
-      // Nothing that the user set for a cluster of his own, and no question about new versions.
+      // Do not inherit the user's settings for their own clusters, and disable update checks.
       env: { PATH, HOME, CHECKPOINT_DISABLE: '1' },
     });
     closeSync(log);

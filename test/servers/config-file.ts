@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import type { Member } from './program.ts';
 
-/** @returns its path */
+/** Writes a member's configuration file and returns its path. */
 export function configFile({ folder }: Member, config: object): string {
   const file = `${folder}.json`;
   writeFileSync(file, JSON.stringify(config));

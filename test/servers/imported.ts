@@ -1,4 +1,4 @@
-/** What `lab trace import` makes of the logs of servers. */
+/** Runs `quorum-lab trace import` on server logs and reports the result. */
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -12,13 +12,13 @@ export interface Imported {
   readonly leaders: readonly Reported[];
   readonly notes: readonly string[];
   readonly tookMs: number;
-  /** Of the processes that worked on it, the most that they had together. */
+  /** The sum of the peak memory use of the import's processes. */
   readonly peakMib: number;
-  /** Lines that told how far it was. */
+  /** The number of progress lines printed. */
   readonly told: number;
 }
 
-/** Rejects with what the command said when it did not import them. */
+/** Imports the logs. Rejects with the command's error output if the import fails. */
 export async function importedLogs(logs: readonly string[], out: string): Promise<Imported> {
   const startedMs = performance.now();
   const args = [LAB, 'trace', 'import', ...logs, '--out', out, '--force', '--json'];
@@ -55,17 +55,17 @@ function leadersIn(file: string): Reported[] {
   }
 }
 
-/** The process and its children, each at its highest. */
+/** Records the peak memory use of a process and its descendants. */
 function notePeaks(pid: number | undefined, peaks: Map<number, number>): void {
   if (pid === undefined) return;
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'latin1');
-    // One that has ended says nothing more.
+    // A process that has exited no longer reports its memory.
     const kib = Number(/^VmHWM:\s+(\d+) kB/m.exec(status)?.[1] ?? 0);
     peaks.set(pid, Math.max(kib, peaks.get(pid) ?? 0));
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'latin1');
     for (const child of children.split(' ')) if (child !== '') notePeaks(Number(child), peaks);
   } catch {
-    // It has just ended.
+    // The process has just exited.
   }
 }

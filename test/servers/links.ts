@@ -1,13 +1,13 @@
 /**
- * The links between the members of a cluster, which can be cut without privileges: who dials a member reaches it through here. Nothing in a connection tells
- * who dialled, so Linux is asked which process holds its other end.
+ * A TCP proxy between the members of a cluster, which can cut links without root privileges. A connection
+ * does not identify its sender, so the proxy looks in `/proc` for the process that owns the other end.
  */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Member } from './program.ts';
 
 interface Dialled {
-  /** undefined: a process that is no member, or ended at once. */
+  /** Undefined if the connecting process is not a member or has already exited. */
   readonly from: Member | undefined;
   readonly to: Member;
   readonly socket: Socket;
@@ -20,7 +20,7 @@ interface Connection extends Dialled {
 export class Links {
   readonly #servers: Server[] = [];
   readonly #connections = new Set<Connection>();
-  /** Who dialled while the link was cut. */
+  /** Connections that were opened while their link was cut. */
   readonly #waiting = new Set<Dialled>();
   readonly #pidOf: (member: Member) => number | undefined;
   readonly #members: readonly Member[];
@@ -47,7 +47,10 @@ export class Links {
     return links;
   }
 
-  /** Nothing reaches the member, nor comes from it, and nobody is told: connections stay, and their bytes wait, as with a cable that is unplugged. */
+  /**
+   * Silently blocks all traffic to and from the member. Connections stay open and their data is buffered, as
+   * with an unplugged cable.
+   */
   cutOff(member: Member): void {
     this.#cutOff = member;
     for (const connection of this.#connections) this.#flow(connection);
@@ -74,7 +77,7 @@ export class Links {
     const from = this.#members.find((member) => holds(this.#pidOf(member), inode));
     const dialled = { from, to, socket };
     socket.on('error', () => socket.destroy());
-    // A member that takes a connection may wait for its first bytes, and for nobody else.
+    // Delay the connection too, because a member that accepts one may block until its first bytes arrive.
     if (this.#isCut(dialled)) this.#waiting.add(dialled);
     else this.#connect(dialled);
   }
@@ -109,7 +112,7 @@ export class Links {
   }
 }
 
-/** Of the other end of a connection on this machine. */
+/** Returns the socket inode of the other end of a local connection. */
 function inodeOf({ remotePort, localPort }: Socket): string | undefined {
   const hex = (port: number | undefined): string => (port ?? 0).toString(16).toUpperCase().padStart(4, '0');
   for (const line of readFileSync('/proc/net/tcp', 'latin1').split('\n')) {
@@ -125,7 +128,7 @@ function holds(pid: number | undefined, inode: string | undefined): boolean {
   try {
     return readdirSync(folder).some((name) => targetOf(`${folder}/${name}`) === `socket:[${inode}]`);
   } catch {
-    // It has just ended.
+    // The process has just exited.
     return false;
   }
 }
@@ -134,7 +137,7 @@ function targetOf(link: string): string {
   try {
     return readlinkSync(link);
   } catch {
-    // Closed since the folder was read.
+    // The descriptor was closed after the folder was listed.
     return '';
   }
 }

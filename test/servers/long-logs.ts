@@ -1,4 +1,4 @@
-/** Whether the lab reads logs of any length in the same memory. */
+/** Checks that the memory use of an import does not grow with the size of the logs. */
 import { closeSync, copyFileSync, openSync, readFileSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { LogLineParser } from '../../src-main/trace/exchange/server-logs/log-line.ts';
@@ -11,10 +11,10 @@ import { shifted } from './shifted-logs.ts';
 const MIB = 2 ** 20;
 const WHOLE_MIB = 300;
 const MEMORY_MIB_MAX = 512;
-/** Of three times as many lines, on a machine that others use. */
+/** The maximum slowdown for three times as many lines, with a margin for a shared machine. */
 const SLOWER_MAX = 6;
 
-/** @throws at the first thing that is wrong */
+/** Imports padded logs of two sizes. Throws at the first failed check. */
 export async function checkLongLogs(cluster: Cluster, folder: string): Promise<void> {
   const short = await importedMib(WHOLE_MIB / 3, cluster, folder);
   const long = await importedMib(WHOLE_MIB, cluster, folder);
@@ -32,7 +32,7 @@ export async function checkLongLogs(cluster: Cluster, folder: string): Promise<v
   );
 }
 
-/** The logs go on with those lines of the servers that say nothing of Raft. */
+/** Pads the logs to `mib` MiB by repeating the lines that are unrelated to Raft, and imports them. */
 async function importedMib(mib: number, { members, lastedMs }: Cluster, folder: string): Promise<Imported> {
   const texts = members.map((member) => readFileSync(Cluster.logOf(member), 'utf8').split(/(?<=\n)/));
   const system = detectLogSystem(texts.flat().map((text) => text.trim()));

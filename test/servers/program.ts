@@ -1,50 +1,69 @@
-/** What the campaign asks of a program of which it runs a cluster. One file a program says how it is started and asked. */
+/**
+ * The interface between the campaign and a server program. Each program has one file that defines how to
+ * start and query it.
+ */
 
-/** A member of the cluster, and where it is reached. */
+/** A cluster member and its addresses. */
 export interface Member {
   readonly name: string;
-  /** Where the others find it, with `peerPort`: the links listen there, and the member itself on 127.0.0.1. */
+  /**
+   * The address that peers connect to, with `peerPort`. The link proxy listens there, and the member itself
+   * listens on 127.0.0.1.
+   */
   readonly host: string;
   readonly peerPort: number;
   readonly apiPort: number;
-  /** Of a program whose members gossip besides. It is no link that can be cut. */
+  /**
+   * Used by programs that also run a gossip protocol. Gossip bypasses the link proxy, so it cannot be cut.
+   */
   readonly gossipPort: number;
   /** Reserved for this run, and nothing listens on it. It replaces the default address of a service that the program would call. */
   readonly unusedPort: number;
-  /** For what it keeps on its disk. */
+  /** The member's data folder. */
   readonly folder: string;
-  /** Logs in JSON, where the program can do both: one cluster then tries both forms. */
+  /** Whether to log in JSON, if the program supports it. This lets one cluster test both log formats. */
   readonly logsJson: boolean;
 }
 
 export interface Program {
-  /** As it is called on the PATH. */
+  /** The name of the executable on the PATH. */
   readonly name: string;
   readonly versionArgs: readonly string[];
-  /** What its logs tell of a member that gave none. */
+  /** What the other members' logs reveal about a member whose log is missing. */
   readonly tells: {
-    /** Its name, also where they are written as text. */
+    /** Whether they contain its name, even in the text format. */
     readonly names: boolean;
-    /** Each term in which it led. Else only that of a leader that others lost. */
+    /**
+     * Whether they contain every term in which it was the leader. Otherwise a term appears only if the others
+     * lost contact with that leader.
+     */
     readonly terms: boolean;
   };
-  /** A leader that others replaced says soon that it leads no more. Where it does not, leaders are only killed. */
+  /**
+   * Whether a deposed leader promptly reports that it is no longer the leader. If not, the campaign only
+   * kills leaders.
+   */
   readonly noticesLoss: boolean;
   args(member: Member, all: readonly Member[]): readonly string[];
-  /** Once, when the members of a new cluster run: what a program needs before it elects anybody. */
+  /** Initializes a new cluster so that it can elect a leader. Called once, after all members have started. */
   found?(all: readonly Member[]): Promise<void>;
-  /** Each time when the member was started again. */
+  /** Called after each restart of a member. */
   reopen?(member: Member): Promise<void>;
-  /** The term in which the member says that it leads; null when it says that it does not, undefined when it gives no answer. */
+  /**
+   * Returns the term in which the member is the leader, null if it is not the leader, or undefined if it does
+   * not respond.
+   */
   leadsIn(member: Member): Promise<number | null | undefined>;
 }
 
-/** Long enough for a busy machine, and short enough for a member that is frozen. */
+/** Long enough for a busy machine, and short enough not to stall on a frozen member. */
 const ANSWER_MS_MAX = 1_000;
-/** What writes to the disks of all members takes longer. */
+/** The longer timeout for requests that write to the disks of all members. */
 export const WORK_MS_MAX = 30_000;
 
-/** @returns undefined where nobody answers, or with no JSON */
+/**
+ * Sends a request to a member's HTTP API. Returns undefined if the request fails or the response is not JSON.
+ */
 export async function asked(
   { apiPort }: Member,
   path: string,
@@ -64,7 +83,7 @@ export async function asked(
   }
 }
 
-/** What agents of Consul and Nomad say of their Raft. */
+/** Reads the leader's term from the Raft statistics of a Consul or Nomad agent. */
 export async function leadsByStats(member: Member): Promise<number | null | undefined> {
   const answer = (await asked(member, '/v1/agent/self')) as AgentSelf | undefined;
   const raft = answer?.Stats?.raft ?? answer?.stats?.raft;

@@ -1,8 +1,11 @@
-/** The logs of a cluster as they would be with other clocks, which nobody may set on a machine that others use. */
+/**
+ * Rewrites the timestamps in logs to simulate other clocks, because a test must not set the clock of a shared
+ * machine.
+ */
 
-/** How the clock of a server stands, and what it shows of it. */
+/** A server's time zone and clock offset. */
 export interface Clock {
-  /** Minutes that its time zone is ahead of UTC. */
+  /** The time zone's offset from UTC, in minutes. */
   readonly zoneMin: number;
   readonly aheadMs: number;
 }
@@ -10,7 +13,10 @@ export interface Clock {
 const MINUTE_MS = 60_000;
 const STAMP = /(\d{4})([-/])(\d\d)\2(\d\d)([ T])(\d\d:\d\d:\d\d)((?:\.\d+)?)(Z|[+-]\d\d:?\d\d)?(?=["\s])/g;
 
-/** The time that a line begins with, and that of its JSON; a zone is written only where there was one. */
+/**
+ * Shifts the timestamps in a log line, in both text and JSON logs. Writes a time zone only if the original
+ * had one.
+ */
 export function shifted(line: string, { zoneMin, aheadMs }: Clock): string {
   return line.replace(
     STAMP,
@@ -33,7 +39,7 @@ export function shifted(line: string, { zoneMin, aheadMs }: Clock): string {
   );
 }
 
-/** `+0530`, as Go's loggers write it. */
+/** Formats a time zone offset as Go's loggers do, such as `+0530`. */
 function zoneWords(zoneMin: number): string {
   const minutes = Math.abs(zoneMin);
   const digits = (count: number): string => String(count).padStart(2, '0');

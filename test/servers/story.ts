@@ -1,9 +1,9 @@
-/** What happens to the cluster: each way in which a leader is lost, and a restart. */
+/** The sequence of faults that the campaign applies: each way of losing a leader, and a restart. */
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Cluster } from './cluster.ts';
 import type { Program } from './program.ts';
 
-/** For how long a leader stands still after it was replaced, as a virtual machine does that is moved. */
+/** How long a leader stays frozen after it has been replaced, like a virtual machine during migration. */
 const FROZEN_MS = 3_000;
 
 export async function suffer({ noticesLoss }: Program, cluster: Cluster): Promise<void> {
@@ -32,7 +32,7 @@ export async function suffer({ noticesLoss }: Program, cluster: Cluster): Promis
   await cluster.agreed();
 }
 
-/** Until another leads. */
+/** Removes the current leader by calling `lose`, and waits until another member is the leader. */
 async function losing(cluster: Cluster, lose: () => Promise<void> | void): Promise<void> {
   const lost = await cluster.agreed();
   const { term } = cluster;

@@ -7,7 +7,7 @@ interface Opened {
   readonly root_token: string;
 }
 
-/** What opens the vault of a member, and lets the campaign ask it. */
+/** The unseal keys and root token for each member. */
 const opened = new Map<Member, Opened>();
 
 async function unseal(member: Member): Promise<void> {
@@ -37,7 +37,8 @@ export const vault: Program = {
   name: 'vault',
   versionArgs: ['version'],
   tells: { names: true, terms: false },
-  // Cut off or frozen, it may take itself for active minutes after its Raft has stepped down.
+  // An isolated or frozen member may report itself as active for minutes after its Raft node has stepped
+  // down.
   noticesLoss: false,
   args: (member, all) => {
     const { name, host, peerPort, apiPort, folder, logsJson } = member;
@@ -76,7 +77,7 @@ export const vault: Program = {
     });
     for (const member of all) opened.set(member, keys);
     for (const member of all) await unseal(member);
-    // Whoever joins gets a vote when it has been well for some time.
+    // A new member becomes a voter only after it has been healthy for some time.
     await until('the members of vault have votes', async () => {
       const voters = (await autopilot(first))?.voters;
       return voters?.length === all.length || undefined;

@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 
 const LOOK_MS = 50;
 
-/** Looks until there is something to be found. Rejects when that takes longer than anything on a busy machine. */
+/** Polls until `look` returns a value. The default timeout is generous enough for a busy machine. */
 export async function until<T>(
   what: string,
   look: () => Promise<T | undefined> | T | undefined,
