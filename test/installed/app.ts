@@ -62,11 +62,11 @@ export async function open(
     return browser !== undefined;
   });
   rmSync(machine.path(OWN_ENTRIES), { recursive: true });
-  if (browser === undefined) throw new Error('there is no browser');
+  if (browser === undefined) throw new Error('Cannot connect to the browser');
   const pages = () => browser?.contexts()[0]?.pages() ?? [];
   await until('a page', () => pages().length > 0);
   const [page] = pages();
-  if (page === undefined) throw new Error('there is no page');
+  if (page === undefined) throw new Error('The browser has no page');
   const errors: string[] = [];
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   page.on('pageerror', (error) => errors.push(error.message));
@@ -76,13 +76,13 @@ export async function open(
 
 async function end(machine: Machine): Promise<void> {
   const [window] = machine.appProcesses().filter(isWindow);
-  if (window === undefined) throw new Error('The app does not run.');
+  if (window === undefined) throw new Error('The app is not running.');
   process.kill(window.pid, 'SIGTERM');
-  await until('its processes to end', () => machine.appProcesses().length === 0, 20_000);
+  await until("the app's processes to exit", () => machine.appProcesses().length === 0, 20_000);
 }
 
 export async function quit(machine: Machine, { browser, errors }: Opened): Promise<void> {
-  demand(`the page's console has no error ${errors.join('; ')}`.trim(), errors.length === 0);
+  demand(`the page's console has no errors ${errors.join('; ')}`.trim(), errors.length === 0);
   await end(machine);
   await browser.close().catch(() => undefined);
 }
@@ -117,7 +117,7 @@ export async function killLeader(page: Page, when = ''): Promise<void> {
   const killedMs = performance.now();
   await page.locator(`${LEADER}:not([data-node="${first}"])`).first().waitFor({ timeout: ELECTED_MS_MAX });
   const tookMs = Math.round(performance.now() - killedMs);
-  demand(`${when}the leader ${first} was killed, and another leads after ${tookMs} ms`, true);
+  demand(`${when}the leader ${first} was killed, and a new leader was elected after ${tookMs} ms`, true);
 }
 
 export const runShown = (page: Page) => new URL(page.url()).searchParams.get('run') ?? '';

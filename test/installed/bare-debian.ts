@@ -10,7 +10,8 @@ const DISPLAYS = '/tmp/.X11-unix';
 
 function run(command: string, args: readonly string[]): number {
   const { status, error } = spawnSync(command, args, { stdio: ['ignore', 'inherit', 'inherit'] });
-  if (error !== undefined) throw new Error(`${command} cannot be started (${error.message}): install it.`);
+  if (error !== undefined)
+    throw new Error(`Cannot start ${command} (${error.message}). Install it and try again.`);
   return status ?? 1;
 }
 
@@ -25,7 +26,7 @@ export function inBareDebian(script: (root: string) => readonly string[]): numbe
   const root = path.join(folder, 'root');
   try {
     if (run('debootstrap', ['--variant=minbase', SUITE, root]) !== 0)
-      throw new Error('debootstrap failed; it says above why.');
+      throw new Error('debootstrap failed. See its output above.');
     return run('unshare', ['--mount', process.execPath, ...script(root)]);
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -42,5 +43,5 @@ export function mountSystem(root: string): void {
     ['--rbind', '/dev', path.join(root, 'dev')],
     ['--bind', DISPLAYS, path.join(root, DISPLAYS)],
   ])
-    if (run('mount', args) !== 0) throw new Error(`mount ${args.join(' ')} failed; it says above why.`);
+    if (run('mount', args) !== 0) throw new Error(`mount ${args.join(' ')} failed. See its output above.`);
 }

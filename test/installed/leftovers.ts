@@ -25,5 +25,5 @@ export function demandNothingLeft(machine: Machine): void {
   const skeleton = ['-not', '-name', '.bash*', '-not', '-name', '.profile'];
   const files = lines(machine.asRoot('find', ...written, ...own, ...skeleton));
   left.push(...files.filter((file) => !THE_PERSONS.some((known) => file.startsWith(known))));
-  demand(`after the purge nothing is left but the person's data ${left.join(' ')}`.trim(), left.length === 0);
+  demand(`only the user's data remains after the purge ${left.join(' ')}`.trim(), left.length === 0);
 }

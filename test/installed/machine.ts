@@ -30,7 +30,8 @@ export async function until(
 ): Promise<void> {
   const startedMs = performance.now();
   while (!(await isSo())) {
-    if (performance.now() - startedMs > msMax) throw new Error(`${what}: not within ${msMax / 1_000} s`);
+    if (performance.now() - startedMs > msMax)
+      throw new Error(`Timed out after ${msMax / 1_000} s waiting for ${what}`);
     await wait(50);
   }
 }
@@ -93,7 +94,7 @@ export class Machine {
     });
     const number = await new Promise<string>((resolve, reject) => {
       server.once('error', () => reject(new Error('Xvfb is not installed ("apt-get install xvfb").')));
-      server.once('exit', (code) => reject(new Error(`Xvfb ended with code ${String(code)}.`)));
+      server.once('exit', (code) => reject(new Error(`Xvfb exited with code ${String(code)}.`)));
       server.stdio[3]?.once('data', (said: Buffer) => resolve(said.toString().trim()));
     });
     this.#display = { name: `:${number}`, server };

@@ -22,7 +22,7 @@ export async function nextVersion(file: string, work: string): Promise<{ file: s
   extractAll(archive, app);
   const version = raiseVersion(path.join(app, 'package.json'), path.join(folder, 'DEBIAN/control'));
   renameBuilt(path.join(app, 'out'));
-  writeFileSync(path.join(app, 'NEWS'), 'This file moves all others.\n'.repeat(1_000));
+  writeFileSync(path.join(app, 'NEWS'), 'This file shifts the offsets of all other files.\n'.repeat(1_000));
   rmSync(archive);
   rmSync(`${archive}.unpacked`, { recursive: true });
   await createPackageWithOptions(app, archive, { unpack: '**/*.node' });

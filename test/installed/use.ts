@@ -27,16 +27,19 @@ export async function useIt(machine: Machine): Promise<void> {
   await killLeader(page);
 
   const run = runShown(page);
-  demand('a second start hands over', machine.asUser('quorum-lab; echo $?').endsWith('0'));
+  demand(
+    'a second instance defers to the first and exits with code 0',
+    machine.asUser('quorum-lab; echo $?').endsWith('0'),
+  );
   machine.asUser('quorum-lab run leader-crash --engine simulation --trace ~/incident.qlab --json 2>>~/said');
   machine.asUser('gio open incident.qlab >>~/said 2>&1');
   await until('the trace to open', () => !page.url().includes(run));
   demand('a double-click on a trace opens it in the window', true);
   machine.asUser(`gio open 'quorum-lab://run/${run}/cluster' >>~/said 2>&1`);
   await until('the link to open', () => page.url().includes(run));
-  demand('a link leads to its run', true);
+  demand('a link opens its run', true);
   await quit(machine, opened);
-  demand('after quitting no process is left', true);
+  demand('no process remains after quitting', true);
 
   const withTrace = await open(machine, 'gio open incident.qlab >>~/said 2>&1');
   await until('the trace to open', () => runShown(withTrace.page) !== '');
@@ -69,13 +72,16 @@ export async function upgradeUnderIt(machine: Machine, file: string): Promise<vo
       await page.getByRole('button', { name: view, exact: true }).first().click();
     await page.getByRole('button', { name: 'Getting started' }).click();
     await page.getByRole('heading', { name: 'Getting started' }).first().waitFor();
-    demand('it opens a trace and every view', true);
+    demand('the same window opens a trace and every view', true);
     await quit(machine, opened);
 
     const again = await open(machine, `gio open 'quorum-lab://run/${before}/timeline' >>~/said 2>&1`);
     await until('the run from before the upgrade', () => runShown(again.page) === before);
     const log = machine.asUser('cat ~/.local/share/quorum-lab/logs/*');
-    demand('the next start is the new version, and has the runs of the old one', log.includes(next.version));
+    demand(
+      'the next start runs the new version, which has the runs of the old one',
+      log.includes(next.version),
+    );
     await quit(machine, again);
   } finally {
     rmSync(work, { recursive: true, force: true });

@@ -48,7 +48,7 @@ export async function checkImports(program: Program, cluster: Cluster, folder: s
     const told = reported.filter(isTold);
     demandLeaders(`without the log of ${missing.name}`, { ...imported, leaders }, told);
     if (told.length < reported.length)
-      console.log(`    ${reported.length - told.length} of its terms stand in no other log`);
+      console.log(`    ${reported.length - told.length} of its terms appear in no other log`);
   }
 }
 
@@ -57,10 +57,10 @@ export async function checkImports(program: Program, cluster: Cluster, folder: s
  * member, which is its id if the name is unknown.
  */
 function demandMissing({ name }: Member, { notes }: Imported, isNamed: boolean): string {
-  const missing = notes.flatMap((note) => /^(\S+) gave no log\./.exec(note)?.[1] ?? []);
+  const missing = notes.flatMap((note) => /^No log was provided for (\S+)\. /.exec(note)?.[1] ?? []);
   const [called = 'nobody'] = missing;
   demand(
-    `${name} is said to be missing${called === name ? '' : `, as ${called}`}`,
+    `${name} is reported as missing${called === name ? '' : `, as ${called}`}`,
     missing.length === 1 && (called === name || !isNamed),
     notes.join('\n'),
   );
@@ -86,6 +86,6 @@ function demandLeaders(what: string, { leaders, notes }: Imported, reported: rea
   demand(
     `${what}: ${words(reported)}`,
     words(leaders) === words(reported),
-    [`The lab says: ${words(leaders)}.`, ...notes].join('\n'),
+    [`The import found: ${words(leaders)}.`, ...notes].join('\n'),
   );
 }

@@ -79,7 +79,7 @@ export class Cluster {
 
   /** Resolves with a member that is the leader in a term after `term` and is not `other`. */
   leader(term = 0, other?: Member): Promise<Member> {
-    return until(`${this.#program.name} has a leader behind term ${term}`, () => {
+    return until(`${this.#program.name} has a leader after term ${term}`, () => {
       const found = [...this.#said].find(
         ([member, said]) => member !== other && said !== null && said > term,
       );
@@ -102,7 +102,7 @@ export class Cluster {
 
   /** Resolves once the member reports that it is not the leader. */
   async stoodDown(member: Member): Promise<void> {
-    await until(`${member.name} of ${this.#program.name} stands down`, () =>
+    await until(`${member.name} of ${this.#program.name} steps down`, () =>
       this.#said.get(member) === null ? true : undefined,
     );
   }

@@ -20,15 +20,15 @@ export async function checkLongLogs(cluster: Cluster, folder: string): Promise<v
   const long = await importedMib(WHOLE_MIB, cluster, folder);
   const seconds = ({ tookMs }: Imported): string => `${(tookMs / 1_000).toFixed(1)} s`;
   demand(
-    `${WHOLE_MIB} MiB take ${Math.round(long.peakMib)} MiB of memory`,
+    `importing ${WHOLE_MIB} MiB uses ${Math.round(long.peakMib)} MiB of memory`,
     long.peakMib < MEMORY_MIB_MAX,
-    `${MEMORY_MIB_MAX} MiB would be enough.`,
+    `The limit is ${MEMORY_MIB_MAX} MiB.`,
   );
-  demand(`progress is told ${long.told} times`, long.told > 0, 'Nobody knew how long it would take.');
+  demand(`progress is reported ${long.told} times`, long.told > 0, 'The import reported no progress.');
   demand(
-    `a third of them takes ${seconds(short)}, all take ${seconds(long)}`,
+    `a third of the logs takes ${seconds(short)}, and all of them take ${seconds(long)}`,
     long.tookMs < SLOWER_MAX * short.tookMs,
-    'The time grows faster than the logs.',
+    'The import time grows faster than the size of the logs.',
   );
 }
 
@@ -45,7 +45,7 @@ async function importedMib(mib: number, { members, lastedMs }: Cluster, folder: 
       const line = reading.read(text.trim());
       return line?.atUs !== undefined && system !== undefined && parseLogFacts(system, line).length === 0;
     });
-    if (idle.length === 0) throw new Error(`${log} has no line that says nothing of Raft.`);
+    if (idle.length === 0) throw new Error(`${log} has no lines unrelated to Raft to use as padding.`);
     const out = openSync(file, 'a');
     for (let bytes = 0, aheadMs = lastedMs; bytes < (mib / members.length) * MIB; aheadMs += lastedMs)
       bytes += writeSync(out, idle.map((line) => shifted(line, { zoneMin: 0, aheadMs })).join(''));

@@ -69,7 +69,7 @@ export const vault: Program = {
   async found(all) {
     const [first] = all;
     if (first === undefined) return;
-    const keys = await until('the vault is made', async () => {
+    const keys = await until('Vault is initialized', async () => {
       const body = { secret_shares: 1, secret_threshold: 1 };
       return (await asked(first, '/v1/sys/init', { method: 'PUT', body, msMax: WORK_MS_MAX })) as
         | Opened
@@ -78,7 +78,7 @@ export const vault: Program = {
     for (const member of all) opened.set(member, keys);
     for (const member of all) await unseal(member);
     // A new member becomes a voter only after it has been healthy for some time.
-    await until('the members of vault have votes', async () => {
+    await until('all Vault members are voters', async () => {
       const voters = (await autopilot(first))?.voters;
       return voters?.length === all.length || undefined;
     });

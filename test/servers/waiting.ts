@@ -12,7 +12,8 @@ export async function until<T>(
   for (;;) {
     const found = await look();
     if (found !== undefined) return found;
-    if (performance.now() - startedMs > msMax) throw new Error(`${what}: not within ${msMax / 1_000} s`);
+    if (performance.now() - startedMs > msMax)
+      throw new Error(`Timed out after ${msMax / 1_000} s waiting until ${what}`);
     await wait(LOOK_MS);
   }
 }
