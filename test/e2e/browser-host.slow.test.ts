@@ -1,4 +1,7 @@
-/** What the browser host lets in: raw requests, as other programs and other sites on this machine may send them. */
+/**
+ * Tests access control in the browser host with raw requests, such as other programs on this machine or other
+ * websites could send.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -111,7 +114,7 @@ describe('the browser host', () => {
     expect(page.status).toBe(200);
     expect(page.headers['content-security-policy']).toMatch(/^default-src 'none'; script-src 'self'; /);
     expect(page.headers['content-security-policy']).not.toMatch(/unsafe|\*/);
-    // A second load, with the used token still in its address.
+    // Reload the page with the used token still in its URL.
     expect((await ask('GET', `/?token=${token}`, { cookie })).status).toBe(200);
   });
 

@@ -1,4 +1,4 @@
-/** The Checks view in real windows: a run that kept every rule, one that broke some, and one that goes on. */
+/** Tests the Checks view with a run that has no violations, a run that has some, and a live run. */
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright';
@@ -40,7 +40,7 @@ inAnyWindow('the checks of a run that broke a rule', (open) => {
     await expect
       .poll(() => verdictOf(page, 'lease-and-read-index').textContent(), { timeout: WAIT_MS })
       .toMatch(/violated/);
-    // What was broken stands above what held.
+    // Violated rules are listed above the rules that hold.
     const rules = await page.locator('[data-rule]').evaluateAll((rows) => rows.map((row) => row.textContent));
     expect(rules.findIndex((text) => text.includes('holds'))).toBeGreaterThan(
       rules.findLastIndex((text) => text.includes('violated')),
@@ -70,7 +70,7 @@ inAnyWindow('the checks of a run that broke a rule', (open) => {
     await page.keyboard.press('Enter');
     await page.getByRole('region', { name: 'Following' }).waitFor({ timeout: WAIT_MS });
     await shoot(window, 'checks-followed');
-    // Findings of the check can be stepped through from here.
+    // The user can step through the findings from the Timeline.
     await page.keyboard.press('Home');
     await page.keyboard.press('F');
     await expect
@@ -93,7 +93,7 @@ inWindow('desktop', 'the checks of a run that kept every rule', (open) => {
     await expect.poll(() => mark(page).textContent()).toMatch(/1 finding/);
     await expectAccessible(page);
     await shootAll(window, 'checks-clean');
-    // What a rule says in full stands in Help.
+    // The name of a rule links to its full description in Help.
     await page.getByRole('button', { name: 'Log matching' }).click();
     await page.getByRole('article', { name: 'Help' }).locator('#log-matching').waitFor();
   });

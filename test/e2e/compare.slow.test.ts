@@ -1,4 +1,7 @@
-/** Two recorded runs, one above the other: aligned at the kill of their leaders, the first difference marked, figures as the traces say. */
+/**
+ * Tests the Compare view with two recorded runs: they are aligned where their leaders are killed, the first
+ * difference is marked, and the metrics match the traces.
+ */
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findDivergence, type ComparedRun } from '../../src-main/trace/model/divergence.ts';
@@ -16,7 +19,7 @@ let files: { a: string; b: string };
 let traces: { a: OpenTrace; b: OpenTrace };
 
 beforeAll(async () => {
-  // One after the other: two clusters on one machine disturb each other.
+  // Record the runs sequentially, because two clusters on one machine affect each other's timing.
   files = { a: await recordedCrash(3), b: await recordedCrash(4) };
   traces = { a: openTrace(files.a), b: openTrace(files.b) };
 }, 120_000);
@@ -30,16 +33,16 @@ const killOf = (trace: OpenTrace): FaultRow => {
   return kill;
 };
 
-/** The window once it has both files: `b` is shown. */
+/** Opens both files and returns the window, which then shows `b`. */
 async function openBoth(look: Look): Promise<LabWindow> {
   await look(files.a);
   const window = await look(files.b);
-  // The address names it first; that it has been read is said here.
+  // The URL names the run before it has loaded, so wait for the status bar.
   await window.page.getByText('complete trace').waitFor({ timeout: WAIT_MS });
   return window;
 }
 
-/** A is the run that is shown, so the second of the two. */
+/** Opens the comparison with the keyboard. Run A is the displayed run, which is the second file. */
 async function compareByKeys(window: LabWindow): Promise<Page> {
   const { page } = window;
   await page.keyboard.press('Shift+D');
@@ -55,7 +58,10 @@ async function compareByKeys(window: LabWindow): Promise<Page> {
   return page;
 }
 
-/** Shown in the window: A is the second file, B the first. */
+/**
+ * Prepares a trace for `findDivergence`, aligned at its kill fault. In the window, A is the second file and B
+ * is the first.
+ */
 const compared = (trace: OpenTrace): ComparedRun => ({
   alignNs: killOf(trace).fromNs,
   fromNs: 0,
@@ -124,12 +130,12 @@ inOneWindow('desktop', 'two runs', (look) => {
     const { runId } = traces.a.query('info', {});
     await expect.poll(() => page.url()).toContain(`with=${runId}`);
 
-    // The first difference is gone to: it is marked in both, selected, and explained.
+    // X goes to the first difference, which is then marked, selected and explained.
     await page.keyboard.press('X');
     await page.getByTestId('parts-here').first().waitFor({ timeout: WAIT_MS });
     await page.getByRole('heading', { name: 'Event', exact: true }).waitFor({ timeout: WAIT_MS });
 
-    // B leads: stepping moves its cursor, and A goes along by as much.
+    // Make B the active run. Stepping moves its cursor, and the cursor of A moves by the same amount.
     await page.keyboard.press('B');
     const explained = () => page.getByRole('complementary').first().textContent();
     const before = await explained();
@@ -140,7 +146,7 @@ inOneWindow('desktop', 'two runs', (look) => {
     await page.keyboard.press('T');
     await page.getByTestId('figures').waitFor();
 
-    // The address says all of it.
+    // The URL holds the whole state, so it survives a reload.
     await expect.poll(() => page.url()).toMatch(/view=compare.*from=\d+/);
     await page.reload();
     await page.getByTestId('figures').waitFor({ timeout: WAIT_MS });

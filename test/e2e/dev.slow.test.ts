@@ -1,4 +1,4 @@
-/** `npm run dev`: the page comes from its sources and speaks to a lab. */
+/** Tests `npm run dev`, which serves the page from source and connects it to a lab. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,7 @@
-/** Two proposers that outbid each other, in the real windows: who outbid whom, what was chosen, and why. */
+/**
+ * Tests how the window shows two duelling proposers: which ballot preempted which, which value was chosen,
+ * and why.
+ */
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { duelTrace, type DuelTrace } from '../unit/trace/duel-trace.ts';
@@ -8,7 +11,7 @@ import { FaultWindow } from './harness/fault-window.ts';
 import { shootThemes } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
-/** Processes that share few processors with others take their time to start. */
+/** Node processes are slow to start on a busy machine with few cores. */
 const LIVE_MS = 90_000;
 
 let duel: DuelTrace;
@@ -51,7 +54,7 @@ inAnyWindow('a recorded duel', (open) => {
     await expectAccessible(page);
     await page.keyboard.press('t');
 
-    // The last ballot but the pause: n1 lies highest, and its own value comes last.
+    // Click the last ballot. It is on the top lane, because n1's own value is chosen last.
     await drawing.waitFor({ timeout: WAIT_MS });
     const box = await drawing.boundingBox();
     if (box === null) throw new Error('the drawing has no place');

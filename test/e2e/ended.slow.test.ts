@@ -1,4 +1,4 @@
-/** A trace of a run that lost its leader, opened in the real windows: how it ended, and the way to its key moments. */
+/** Tests the run summary and its key moments, with a trace in which the leader is lost. */
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';

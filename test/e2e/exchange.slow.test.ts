@@ -37,25 +37,25 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** The row of the run on Home, its figures as they stand there. */
+/** Returns the cells of the run's row on Home. */
 async function figuresOf(page: Page, title: string): Promise<string[]> {
   const row = page
     .getByRole('row')
     .filter({ has: page.getByRole('button', { name: `Open ${title}`, exact: true }) });
   await row.waitFor({ timeout: WAIT_MS });
   const cells = await row.getByRole('cell').allTextContents();
-  // All but the size of the file, which differs by how it was written.
+  // Omit the file size, which depends on how the file was written.
   return cells.slice(1, 8).map((cell) => cell.trim());
 }
 
-/** What a person would choose in the system's dialog. */
+/** Stubs the system's save dialog so that it returns `file`. */
 async function answerSaveDialog(window: LabWindow, file: string): Promise<void> {
   await window.electron?.evaluate(({ dialog }, filePath) => {
     dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath });
   }, file);
 }
 
-/** Drops files of this machine on the window: a field that nobody sees turns their paths into files. */
+/** Drops local files on the window. A hidden file input converts their paths to `File` objects. */
 async function drop(page: Page, ...files: string[]): Promise<void> {
   await page.evaluate(() => {
     const field = document.createElement('input');
@@ -87,7 +87,7 @@ async function exportFrom(page: Page, format: string, redact: boolean): Promise<
   await dialog.getByRole('button', { name: /^(Save…|Download)$/ }).click();
 }
 
-/** The file is a trace that opens, with its notes. */
+/** Asserts that the file is a complete trace and includes its notes. */
 function expectWhole(file: string): void {
   reading(file, (handed) => {
     expect(handed.query('info', {})).toMatchObject({ title: TITLE, events, status: 'complete' });
@@ -161,7 +161,7 @@ inOneWindow('desktop', 'a trace that leaves and comes back', (look) => {
       .waitFor({ timeout: WAIT_MS });
 
     await drop(page, out);
-    // The window goes to the run once it is open.
+    // The window switches to the run once it has been imported.
     await expect.poll(() => page.url(), { timeout: WAIT_MS }).toContain('view=cluster');
     await page.keyboard.press('Shift+H');
     expect(await figuresOf(page, TITLE)).toEqual(before);

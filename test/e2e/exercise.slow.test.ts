@@ -1,4 +1,4 @@
-/** An exercise is done by mouse on a real cluster, and another one is shown by the lab. */
+/** Tests solving an exercise with the mouse on a real cluster, and the tools for teachers. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright';
@@ -32,7 +32,7 @@ inAnyWindow('an exercise', (open) => {
     await expectAccessible(page);
     await press(page, 'Begin See an election');
 
-    // Nothing can be done before the guess, and the reason says so.
+    // Actions are rejected, with an explanation, until the student has answered the question.
     await panel(page).getByText('A wrong guess costs nothing').waitFor({ timeout: WAIT_MS });
     await press(page, /^n\d .*leader/);
     await press(page, /^Kill/);
@@ -55,7 +55,7 @@ inAnyWindow('an exercise', (open) => {
     await expectAccessible(page);
     await shootThemes(window, 'exercise-solved');
 
-    // The saved run says the same, and leads to the moment.
+    // The saved run shows the same result, with links to the events that solved the exercise.
     await press(page, 'Stop run');
     await page.getByText('LIVE', { exact: true }).waitFor({ state: 'detached', timeout: WAIT_MS });
     await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
@@ -103,7 +103,7 @@ inEveryWindow('an exercise', (open) => {
     expect(name).toMatch(/^results-[A-Z0-9]{4}\.json$/);
     const saved = readResults(name, readFileSync(own, 'utf8'));
     expect(saved.name).toBe('Ada');
-    // Somebody else has done what Ada has.
+    // Another student submits the same run as Ada.
     await give(name, serializeResults({ ...saved, attempts: [SOLVED] }));
     await give('b.json', serializeResults({ ...saved, seat: 'B', name: '<b>Bo</b>', attempts: [SOLVED] }));
     const table = page.getByRole('region', { name: 'Results of the group' });

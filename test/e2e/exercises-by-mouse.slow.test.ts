@@ -1,4 +1,7 @@
-/** Exercises on real clusters, solved as a person does who has read the hints. `exercise.slow.test.ts` looks closer at one. */
+/**
+ * Solves exercises on real clusters with the mouse, as a student who has read the hints would.
+ * `exercise.slow.test.ts` tests one exercise in more detail.
+ */
 import type { Page } from 'playwright';
 import { it } from 'vitest';
 import { isFullSize } from '../full-size.ts';
@@ -11,9 +14,9 @@ const WAIT_MS = 40_000;
 interface Solving {
   readonly title: string;
   readonly guess: string;
-  /** What is pressed, one after the other; a record waits for what the panel says first. */
+  /** The buttons to click, in order. A `{ says }` item waits for that text to appear in the panel. */
   readonly presses: readonly Press[];
-  /** Once it is solved. */
+  /** The steps of the bonus task, which follow once the exercise is solved. */
   readonly bonus?: readonly Press[];
 }
 type Press = string | RegExp | { readonly says: string };
@@ -107,7 +110,10 @@ const EXERCISES: readonly Solving[] = [
   },
 ];
 
-/** Together they use held messages, node buttons, the exercise's own buttons and a bonus task. The unit tests solve every exercise. */
+/**
+ * Together, these two cover held messages, node buttons, an exercise's own buttons and a bonus task. The unit
+ * tests solve every exercise.
+ */
 const SAMPLE = ['An election, message by message', 'Ask the old leader'];
 
 inWindow('browser', 'an exercise is solved by mouse:', (open) => {

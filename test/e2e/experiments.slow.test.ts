@@ -1,4 +1,6 @@
-/** The Experiments view in a real window: an experiment is run, its figures are looked at, and a trial leads to its trace. */
+/**
+ * Tests the Experiments view: running an experiment, viewing its results, and opening the trace of a trial.
+ */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -35,7 +37,7 @@ inWindow('desktop', 'an experiment', (open) => {
     await expectAccessible(page);
     await shootAll(window, 'experiment', 1);
 
-    // What is drawn can be taken along, and says the same.
+    // The chart can be exported, and the exported data matches it.
     const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-charts-'));
     const kept = (form: string): string => path.join(folder, form);
     const chart = 'Until another leader took office';
@@ -56,7 +58,7 @@ inWindow('desktop', 'an experiment', (open) => {
       .getByRole('button', { name: /^Open the trace of trial/ })
       .first()
       .press('Enter');
-    // The trace of a simulated trial is made when it is asked for; it opens where the leader was lost.
+    // The trace of a simulated trial is generated on demand. It opens where the leader was lost.
     await page.getByText(/^Election latency, range 150-300, trial \d$/).waitFor({ timeout: WAIT_MS });
     await expect.poll(() => page.url(), { timeout: WAIT_MS }).toMatch(/view=timeline.*select=election/);
 
@@ -97,7 +99,7 @@ quantiles: [50]
 measures: [election]
 `;
 
-/** As a person does who drags it from a file manager. */
+/** Drops a file on the window, as if it were dragged from a file manager. */
 async function drop(page: Page, name: string, text: string): Promise<void> {
   const dropped = await page.evaluateHandle(
     ([called, content]) => {

@@ -1,4 +1,7 @@
-/** How faults look: on the topology, in the inspector, in dialogs, while a node is dragged, and on the Timeline. */
+/**
+ * Tests how faults are displayed: on the topology, in the inspector, in dialogs, while a node is dragged, and
+ * on the Timeline.
+ */
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
@@ -32,9 +35,9 @@ inWindow('desktop', 'faults', (open) => {
     await page.locator('[data-fault-form] button[type=submit]').click();
     await page.getByTestId('inject-dialog').waitFor({ state: 'detached' });
 
-    // Writes are for what follows; before it they would only slow the window.
+    // Start the workload only now, because earlier it would just slow the window down.
     await window.load(8);
-    // A clock that drifts may have made another leader meanwhile.
+    // The clock drift may have caused a leader change in the meantime.
     const leads = await window.leader();
     await window.onLinks([`${leads}>${leads === c ? leader : c}`], 'hold', {
       'type append': 'AppendEntries',

@@ -1,10 +1,10 @@
-/** Every fault of connections and disks is done in the window, by mouse or by key, and its effect is seen. */
+/** Injects each connection fault from the window, by mouse or keyboard, and checks its effect. */
 import { expect, it } from 'vitest';
 import { itInCampaign } from '../full-size.ts';
 import type { FaultWindow } from './harness/fault-window.ts';
 import { inCluster } from './harness/in-cluster.ts';
 
-/** What a node said of its connections. */
+/** Returns the reasons that a node recorded for its links going down. */
 async function linkReasons(window: FaultWindow, node: string, fromNs: number): Promise<string[]> {
   const { events } = await window.query('events', {
     fromNs,
@@ -23,7 +23,7 @@ inCluster('faults on connections', (whole) => {
     'are done to links and show in frames refused, connections lost and messages that never arrive',
     async () => {
       const window = await whole(8);
-      /** Nodes stand for another leader when they hear too little from theirs, so each fault finds the one of its time. */
+      /** A fault can trigger an election, so look up the current leader before each one. */
       const begin = async () => {
         await window.heal();
         const leader = await window.leader();
@@ -74,7 +74,7 @@ inCluster('faults on connections', (whole) => {
       await window.until('messages written into a connection that is forgotten', async () => {
         const rows = await messages(forgotten.follower, forgotten.leader, forgotten.fromNs);
         const heard = rows.filter(({ arrivedNs }) => arrivedNs !== null).map(({ sentNs }) => sentNs);
-        // Messages that were sent last may still be on their way.
+        // The most recent messages may still be in flight.
         const [lastHeardNs, secondAgoNs] = [Math.max(0, ...heard), (await window.now()) - 1e9];
         const unheard = rows.filter(({ sentNs }) => sentNs > lastHeardNs && sentNs < secondAgoNs);
         return unheard.length >= 5 || undefined;

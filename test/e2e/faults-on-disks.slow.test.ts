@@ -1,4 +1,7 @@
-/** Every fault of disks is done in the window, by mouse or by key; what the node says of its disk, and that it stays out, is seen. */
+/**
+ * Injects each disk fault from the window, by mouse or keyboard. Checks the error that the node reports, and
+ * that a node with a bad disk stays out of the cluster.
+ */
 import { expect, it } from 'vitest';
 import { itInCampaign } from '../full-size.ts';
 import { inWindow } from './harness/every-window.ts';
@@ -70,7 +73,8 @@ inCluster('faults on disks', (whole) => {
       expect(found.lastIndex).toBeLessThan(diedWith);
       await window.heal();
 
-      // Its leader believes that it has what it lost; the next one asks it again.
+      // The current leader believes that the node still has the lost entries. A new leader probes its log
+      // again.
       const [next = ''] = (await window.followers()).filter((node) => node !== c);
       await window.box(next).click();
       await page.keyboard.press('m');
@@ -104,7 +108,7 @@ inCluster('faults on disks', (whole) => {
       const node = (await window.state()).nodes.find(({ id }) => id === b);
       return (node && node.lastIndex > copiedAt + 20) || undefined;
     });
-    // All that follows needs no writes; what is shown would only lag behind them.
+    // The remaining steps need no writes, and a workload would only make the window lag.
     await window.load(0);
 
     await window.onNode(a, 'bit-rot');
@@ -127,7 +131,7 @@ inCluster('faults on disks', (whole) => {
 
     await window.box(a).click();
     await page.keyboard.press('Alt+j');
-    // With what the window says meanwhile: a refusal would stand there.
+    // Include the current announcement, so that a failure shows why the command was rejected.
     const roleAndWords = async () =>
       `${await window.box(a).getAttribute('data-role')}: ${await page.getByTestId('announcement').textContent()}`;
     await expect.poll(roleAndWords, { timeout: WAIT_MS }).toMatch(/^learner: /);

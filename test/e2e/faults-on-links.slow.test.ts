@@ -1,4 +1,4 @@
-/** Partitions are made by dragging nodes, by the dialog and by key, and end as easily. */
+/** Tests creating partitions by dragging nodes, with the dialog and with the keyboard, and healing them. */
 import { expect, it } from 'vitest';
 import type { FaultWindow } from './harness/fault-window.ts';
 import { inCluster } from './harness/in-cluster.ts';
@@ -98,7 +98,7 @@ inCluster('partitions', (whole) => {
       await dialog.waitFor({ state: 'detached' });
       await expect.poll(cutNow, { message: shape }).toBe(links);
     }
-    // It begins before the old one ends, so that nothing slips through.
+    // The new partition starts before the old one ends, so that no message slips through.
     await expect
       .poll(async () => (await window.state()).faults.length, { message: 'a new one ends the old' })
       .toBe(1);

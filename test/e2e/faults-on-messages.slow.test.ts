@@ -1,4 +1,4 @@
-/** Every fault of messages is done in the window, by mouse or by key, and its effect is seen. */
+/** Injects each message fault from the window, by mouse or keyboard, and checks its effect. */
 import type { Locator } from 'playwright';
 import { expect, it } from 'vitest';
 import type { MessageRow } from '../../src-main/trace/model/rows.ts';
@@ -6,7 +6,7 @@ import { itInCampaign } from '../full-size.ts';
 import type { FaultWindow } from './harness/fault-window.ts';
 import { inCluster } from './harness/in-cluster.ts';
 
-/** Messages over a link since a moment, newest known. */
+/** Returns the messages that have been sent over a link since `fromNs`. */
 async function along(window: FaultWindow, link: string, fromNs: number): Promise<MessageRow[]> {
   const [from, to] = link.split('>');
   const { rows } = await window.query('messages', {
@@ -22,7 +22,7 @@ async function along(window: FaultWindow, link: string, fromNs: number): Promise
 const tookMs = ({ sentNs, deliveredNs }: MessageRow): number =>
   deliveredNs === null ? 0 : (deliveredNs - sentNs) / 1e6;
 
-/** A message that came in more than once, that many milliseconds apart at least. */
+/** Returns whether any message was delivered twice, at least `apartMs` apart. */
 async function cameTwice(
   window: FaultWindow,
   link: string,
@@ -46,11 +46,12 @@ async function cameTwice(
 }
 
 inCluster('faults on messages', (whole) => {
-  // The unit tests of the doors cover these effects, and `faults-drawn.slow.test.ts` covers the forms.
+  // The unit tests of the inbound fault filters cover these effects, and `faults-drawn.slow.test.ts` covers
+  // the forms.
   itInCampaign('are done to links and show in what comes over them', async () => {
     const window = await whole(8);
     const startedNs = await window.now();
-    /** Who hears too little stands for another leader, so each fault finds the one of its time. */
+    /** A fault can trigger an election, so look up the current leader before each one. */
     const begin = async (which: number) => {
       const leader = await window.leader();
       const follower = (await window.followers(leader))[which] ?? '';
@@ -152,11 +153,11 @@ inCluster('faults on messages', (whole) => {
     const [a = ''] = await window.followers(leader);
     await window.byKey('hold', 'Alt+h', [`${leader}>${a}`]);
     const held = page.getByTestId('held').getByRole('listitem');
-    // Heartbeats say the same, and fold.
+    // Identical heartbeats are collapsed into one row.
     await held.getByText(/^\d+ heartbeats/).waitFor({ timeout: 15_000 });
     await page.getByRole('button', { name: 'Each heartbeat' }).click();
     await expect.poll(() => held.count(), { timeout: 15_000 }).toBeGreaterThan(3);
-    // Whoever hears nothing soon stands for another leader, and is in a later term then.
+    // A follower that receives no heartbeats soon starts an election, and is then in a later term.
     const effect = new RegExp(`^${a} (hears that ${leader} leads|refuses: it is in term)`);
     await held.first().getByText(effect).waitFor();
     const ids = await held.evaluateAll((rows) =>
@@ -222,7 +223,7 @@ inCluster('faults on messages', (whole) => {
 
     await page.getByLabel('Key-value command').fill('put lamp on');
     await page.keyboard.press('Enter');
-    // A client that waits in vain asks again, and then more of them are sent.
+    // A client that times out retries, so there may be more than four messages.
     await expect
       .poll(() => ofType('AppendEntries').count(), { message: 'an entry for each follower' })
       .toBeGreaterThanOrEqual(4);
@@ -239,7 +240,7 @@ inCluster('faults on messages', (whole) => {
     const answered = page.getByRole('log', { name: 'Answers' }).getByText(/^ok/);
     await window.until('a majority has answered', async () => {
       if (await answered.isVisible()) return true;
-      // Answers first: what is asked again meanwhile would keep them waiting.
+      // Deliver replies first, because retried requests would otherwise keep them waiting.
       if ((await held.count()) > 0) await letIn((await replies.count()) > 0 ? replies.first() : held.first());
       return undefined;
     });
