@@ -100,7 +100,7 @@ afterAll(async () => {
 });
 
 describe('the browser host', () => {
-  it('lets nobody in who has no cookie, and changes a token for one once', async () => {
+  it('rejects requests without a cookie, and exchanges the token for a cookie only once', async () => {
     expect((await ask('GET', '/')).status).toBe(403);
     expect((await ask('GET', '/?token=wrong')).status).toBe(403);
     const admitted = await ask('GET', `/?token=${token}`);
@@ -118,14 +118,14 @@ describe('the browser host', () => {
     expect((await ask('GET', `/?token=${token}`, { cookie })).status).toBe(200);
   });
 
-  it('answers to its own names only, so that no other name can be pointed at it', async () => {
+  it('accepts only its own host names, which prevents DNS rebinding', async () => {
     for (const name of ['evil.example', `evil.example:${port}`, '127.0.0.1', `127.0.0.1:${port + 1}`]) {
       expect((await ask('GET', '/', { cookie, host: name })).status).toBe(403);
     }
     expect((await ask('GET', '/', { cookie, host: `localhost:${port}` })).status).toBe(200);
   });
 
-  it('gives no file from outside the window', async () => {
+  it('serves no files from outside the UI folder', async () => {
     for (const place of [
       '/../package.json',
       '/%2e%2e/%2e%2e/package.json',
@@ -136,7 +136,7 @@ describe('the browser host', () => {
     }
   });
 
-  it('opens a WebSocket for its own page alone', async () => {
+  it('accepts WebSocket connections only from its own page', async () => {
     const origin = `http://127.0.0.1:${port}`;
     expect((await webSocket({ cookie, origin })).status).toBe(101);
     expect((await webSocket({ origin })).status).toBe(403);
@@ -145,7 +145,7 @@ describe('the browser host', () => {
     expect((await webSocket({ cookie, origin: `http://127.0.0.1:${port + 1}` })).status).toBe(403);
   });
 
-  it('takes uploads from its own page alone, and says by name what is no trace', async () => {
+  it('accepts uploads only from its own page, and names an uploaded file that is not a trace', async () => {
     const origin = `http://127.0.0.1:${port}`;
     const body = 'x'.repeat(500);
     expect((await ask('POST', '/upload', { origin }, body)).status).toBe(403);
@@ -158,7 +158,7 @@ describe('the browser host', () => {
     expect((await ask('DELETE', '/', { cookie })).status).toBe(405);
   });
 
-  it('goes on when a connection is torn down in the middle of a refusal', async () => {
+  it('keeps running when a connection is reset while it is being rejected', async () => {
     for (let time = 0; time < 20; time++) {
       const socket = connect(port, '127.0.0.1');
       socket.on('error', () => undefined);
@@ -174,17 +174,17 @@ describe('the browser host', () => {
   });
 });
 
-describe('lab serve says in one sentence, with exit 2,', () => {
+describe('quorum-lab serve prints a one-line error and exits with code 2', () => {
   it.each([
     [
-      'that a port is in use',
+      'if the port is in use',
       () => ['--port', String(port)],
-      /^Port \d+ on 127\.0\.0\.1 is in use\. Name another with --port/,
+      /^Port \d+ on 127\.0\.0\.1 is in use\. Choose another with --port/,
     ],
-    ['that a port is none', () => ['--port', '99999'], /^--port must be a whole number from 0 to 65535/],
-    ['that a trace is none', () => [cli], /main\.ts is not a trace/],
-    ['that a file is missing', () => ['missing.qlab'], /^There is no file .*missing\.qlab/],
-    ['that a link is none', () => ['quorum-lab://run/nonsense'], /is no link of Quorum Lab/],
+    ['if the port is invalid', () => ['--port', '99999'], /^--port must be an integer from 0 to 65535/],
+    ['if the file is not a trace', () => [cli], /main\.ts is not a trace/],
+    ['if the file does not exist', () => ['missing.qlab'], /missing\.qlab does not exist/],
+    ['if the link is invalid', () => ['quorum-lab://run/nonsense'], /is not a valid Quorum Lab link/],
   ])('%s', async (_what, args, sentence) => {
     const { code, stdout, stderr } = await ended(serve(...args()));
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });

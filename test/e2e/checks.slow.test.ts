@@ -33,8 +33,8 @@ async function openChecks(window: LabWindow): Promise<Page> {
   return page;
 }
 
-inAnyWindow('the checks of a run that broke a rule', (open) => {
-  it('say which, with the events that show it, and lead from the contradiction into the Timeline', async () => {
+inAnyWindow('the Checks view for a run with a violation', (open) => {
+  it('shows the violated rule and its evidence, and links from the contradiction to the Timeline', async () => {
     const window = await open({ open: [broken] });
     const page = await openChecks(window);
     await expect
@@ -57,7 +57,7 @@ inAnyWindow('the checks of a run that broke a rule', (open) => {
 
     const drawing = page.getByTestId('contradiction');
     await drawing.scrollIntoViewIfNeeded();
-    await drawing.getByText('no order from here on').waitFor();
+    await drawing.getByText('no valid order from here').waitFor();
     await shoot(window, 'checks-contradiction');
     await page.keyboard.press('T');
     await page.getByRole('region', { name: 'Operations that contradict each other' }).waitFor();
@@ -65,7 +65,7 @@ inAnyWindow('the checks of a run that broke a rule', (open) => {
     await shoot(window, 'checks-contradiction-table');
     await page.keyboard.press('T');
 
-    const operations = drawing.getByRole('button', { name: /no order has a place for it/ });
+    const operations = drawing.getByRole('button', { name: /fits no valid order/ });
     await operations.focus();
     await page.keyboard.press('Enter');
     await page.getByRole('region', { name: 'Following' }).waitFor({ timeout: WAIT_MS });
@@ -81,8 +81,8 @@ inAnyWindow('the checks of a run that broke a rule', (open) => {
   });
 });
 
-inWindow('desktop', 'the checks of a run that kept every rule', (open) => {
-  it('say so for each, and how much was compared', async () => {
+inWindow('desktop', 'the Checks view for a run without violations', (open) => {
+  it('shows that no rule is violated', async () => {
     const window = await open({ open: [clean] });
     const page = await openChecks(window);
     await expect
@@ -98,14 +98,14 @@ inWindow('desktop', 'the checks of a run that kept every rule', (open) => {
     await page.getByRole('article', { name: 'Help' }).locator('#log-matching').waitFor();
   });
 
-  it('are made of a live run when somebody asks', async () => {
+  it('checks a live run on request', async () => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Nodes', { exact: true }).fill('3');
-    await page.getByLabel('Clients writing').fill('2');
+    await page.getByLabel('Writing clients').fill('2');
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).writeCalmly(2);
-    const boxes = page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
+    const boxes = page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button');
     await boxes.filter({ hasText: 'leader' }).first().waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Shift+A');
     await page.getByRole('button', { name: /Check now|Check in full/ }).click();

@@ -29,7 +29,7 @@ afterAll(() => {
 
 const killOf = (trace: OpenTrace): FaultRow => {
   const kill = trace.query('faults', {}).faults.find(({ type }) => type === 'kill');
-  if (!kill) throw new Error('nobody was killed');
+  if (!kill) throw new Error('the trace has no kill fault');
   return kill;
 };
 
@@ -76,8 +76,8 @@ async function figure(page: Page, name: string, group: string): Promise<string[]
 
 const count = (value: number): string => new Intl.NumberFormat('en').format(value);
 
-inOneWindow('desktop', 'two runs', (look) => {
-  it('stand one above the other, aligned at the kill, with the first difference and the figures of both', async () => {
+inOneWindow('desktop', 'comparing two runs', (look) => {
+  it('aligns the runs at the kill, and shows the first difference and the metrics of both', async () => {
     const window = await openBoth(look);
     const page = await compareByKeys(window);
 
@@ -95,7 +95,7 @@ inOneWindow('desktop', 'two runs', (look) => {
       scope: 'everything',
     });
     const words = (await page.getByTestId('divergence').textContent()) ?? '';
-    expect(words).toContain(`First difference, ${found?.first.source}.`);
+    expect(words).toContain(`First difference (${found?.first.source}):`);
     if (found?.first.a) expect(words).toContain(found.first.a.text);
     if (found?.first.b) expect(words).toContain(found.first.b.text);
 
@@ -124,7 +124,7 @@ inOneWindow('desktop', 'two runs', (look) => {
     await shootAll(window, 'compare');
   });
 
-  it('are compared, moved through and left from the keyboard alone', async () => {
+  it('can be opened, navigated and closed with the keyboard alone', async () => {
     const window = await openBoth(look);
     const page = await compareByKeys(window);
     const { runId } = traces.a.query('info', {});
@@ -155,15 +155,15 @@ inOneWindow('desktop', 'two runs', (look) => {
     await page.getByRole('region', { name: /^Run B/ }).waitFor({ state: 'detached' });
   });
 
-  it('are chosen on Home, too', async () => {
+  it('can be started by selecting two runs on Home', async () => {
     const window = await openBoth(look);
     const { page } = window;
     await page.keyboard.press('Shift+H');
-    const boxes = page.getByRole('checkbox', { name: /for comparing$/ });
+    const boxes = page.getByRole('checkbox', { name: /for comparison$/ });
     await expect.poll(() => boxes.count(), { timeout: WAIT_MS }).toBe(2);
     for (const box of await boxes.all()) await box.check();
     await shoot(window, 'compare-home');
-    await page.getByRole('button', { name: 'Compare the two chosen' }).click();
+    await page.getByRole('button', { name: 'Compare selected runs' }).click();
     await page.getByTestId('figures').waitFor({ timeout: WAIT_MS });
   });
 });

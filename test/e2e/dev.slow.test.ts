@@ -8,7 +8,7 @@ import { skipIfMissing } from '../runner/missing.ts';
 import { serving } from './harness/launch.ts';
 import './harness/provided.ts';
 
-it('shows the window from its sources, with a lab behind it', async (context) => {
+it('serves the window from source and connects it to a lab', async (context) => {
   const found = inject('chromium');
   if (!found.available) return skipIfMissing(context, found);
   const home = await mkdtemp(path.join(os.tmpdir(), 'quorum-lab-e2e-'));

@@ -21,7 +21,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(duel.folder, { recursive: true, force: true }));
 
 inAnyWindow('a recorded duel', (open) => {
-  it('is told ballot by ballot, by keys, by mouse and in a table', async () => {
+  it('can be inspected ballot by ballot with the keyboard, with the mouse and in a table', async () => {
     const window = await open({ open: [duel.file] });
     const { page } = window;
     const timeline = page.getByRole('button', { name: 'Timeline', exact: true }).first();
@@ -32,13 +32,13 @@ inAnyWindow('a recorded duel', (open) => {
 
     await page.keyboard.press('Home');
     await page.keyboard.press('e');
-    await inspector.getByRole('heading', { name: '1.n1: outbid by 1.n2' }).waitFor({ timeout: WAIT_MS });
-    await inspector.getByRole('button', { name: 'Show 1.n2, which outbid it' }).click();
-    await inspector.getByRole('heading', { name: '1.n2: outbid by 2.n1' }).waitFor({ timeout: WAIT_MS });
+    await inspector.getByRole('heading', { name: '1.n1: preempted by 1.n2' }).waitFor({ timeout: WAIT_MS });
+    await inspector.getByRole('button', { name: 'Show 1.n2, which preempted it' }).click();
+    await inspector.getByRole('heading', { name: '1.n2: preempted by 2.n1' }).waitFor({ timeout: WAIT_MS });
     await shootThemes(window, 'duel');
 
     await page.keyboard.press('t');
-    const table = page.getByRole('grid', { name: 'ballots of the shown stretch' });
+    const table = page.getByRole('grid', { name: 'ballots in the visible time range' });
     const won = table.getByRole('row', {
       name: /n1 proposed put colour green for slot 1 .*; it was chosen after/,
     });
@@ -47,7 +47,7 @@ inAnyWindow('a recorded duel', (open) => {
     const chosen = inspector.getByRole('heading', { name: /^\d+\.n1: put colour green is chosen$/ });
     await chosen.waitFor({ timeout: WAIT_MS });
     expect(await inspector.getByTestId('ballot-value').innerText()).toMatch(
-      /^It had to propose put colour green, that of ballot \d+\.n\d, which n\d accepted/,
+      /^The node had to propose put colour green \(the value that n\d accepted in ballot \d+\.n\d\)/,
     );
     const phases = inspector.getByTestId('ballot-phase');
     await phases.filter({ hasText: 'promises' }).waitFor();
@@ -57,7 +57,7 @@ inAnyWindow('a recorded duel', (open) => {
     // Click the last ballot. It is on the top lane, because n1's own value is chosen last.
     await drawing.waitFor({ timeout: WAIT_MS });
     const box = await drawing.boundingBox();
-    if (box === null) throw new Error('the drawing has no place');
+    if (box === null) throw new Error('the Timeline is not visible');
     const lane = box.y + box.height * 0.24;
     await expect
       .poll(
@@ -72,16 +72,16 @@ inAnyWindow('a recorded duel', (open) => {
   }, 240_000);
 });
 
-inWindow('browser', 'a running cluster without a leader', (open) => {
-  it('shows its ballots as they come, and has no command for who is to lead', async () => {
+inWindow('browser', 'a live basic Paxos cluster', (open) => {
+  it('shows ballots as they happen, and offers no leadership commands', async () => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Nodes', { exact: true }).fill('3');
-    await page.getByLabel('Clients writing').fill('3');
+    await page.getByLabel('Writing clients').fill('3');
     await page.getByLabel('Protocol').selectOption('basic-paxos');
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).load(8);
-    const boxes = page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
+    const boxes = page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button');
     await boxes.filter({ hasText: 'proposer' }).first().click({ timeout: LIVE_MS });
     const inspector = page.getByRole('complementary');
     await inspector.getByRole('button', { name: 'Snapshot' }).waitFor({ timeout: WAIT_MS });
@@ -91,7 +91,7 @@ inWindow('browser', 'a running cluster without a leader', (open) => {
     await inspector.getByRole('heading', { name: /^\d+\.n\d: / }).waitFor({ timeout: LIVE_MS });
     await page.keyboard.press('t');
     await page
-      .getByRole('grid', { name: 'ballots of the shown stretch' })
+      .getByRole('grid', { name: 'ballots in the visible time range' })
       .getByRole('row', { name: /it was chosen after/ })
       .first()
       .waitFor({ timeout: LIVE_MS });

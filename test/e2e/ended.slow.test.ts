@@ -21,17 +21,17 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(path.dirname(file), { recursive: true, force: true }));
 
-inAnyWindow('a run that is over', (open) => {
-  it('opens where its leader was lost, and leads to its other key moments by mouse and by keys', async () => {
+inAnyWindow('a finished run', (open) => {
+  it('opens where the leader was lost, and goes to the other key moments by mouse and keyboard', async () => {
     const window = await open({ open: [file] });
     const { page } = window;
     const atNs = (): number => Number(new URL(page.url()).searchParams.get('at'));
-    const ending = page.getByRole('region', { name: 'How the run went' });
+    const ending = page.getByRole('region', { name: 'Run summary' });
     const moment = (name: RegExp) => ending.getByRole('button', { name });
 
     await moment(/leader n\d lost/).waitFor({ timeout: WAIT_MS });
     await expect.poll(atNs, { timeout: WAIT_MS }).toBe(moments.leaderLost?.atNs);
-    expect(await page.getByText('No node runs yet').count()).toBe(0);
+    expect(await page.getByText('No node is running yet').count()).toBe(0);
     await expectAccessible(page);
     await shootThemes(window, 'ended');
     await window.resize(1024, 700);

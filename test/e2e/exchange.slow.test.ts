@@ -18,7 +18,7 @@ import { inOneWindow } from './harness/shared-window.ts';
 
 const WAIT_MS = 20_000;
 const TITLE = 'A sample';
-const NOTE = 'Here the old leader still answers';
+const NOTE = 'The old leader still responds here';
 
 let folder: string;
 let trace: string;
@@ -101,8 +101,8 @@ function expectRedacted(file: string): void {
   expect(text).not.toMatch(/"k\d/);
 }
 
-inOneWindow('desktop', 'a trace that leaves and comes back', (look) => {
-  it('is redacted when asked to', async () => {
+inOneWindow('desktop', 'exporting and importing a trace', (look) => {
+  it('redacts the export on request', async () => {
     const window = await look(trace);
     const { page } = window;
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
@@ -113,7 +113,7 @@ inOneWindow('desktop', 'a trace that leaves and comes back', (look) => {
     expectRedacted(out);
   });
 
-  it('is handed over as a trace, with its notes, and shown in its folder', async () => {
+  it('exports a trace with its notes, and shows the file in its folder', async () => {
     const window = await look(trace);
     const { page, electron } = window;
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
@@ -136,11 +136,11 @@ inOneWindow('desktop', 'a trace that leaves and comes back', (look) => {
     const link = `quorum-lab://run/${sampleHeader().runId}/`;
     await page.getByTestId('exported').filter({ hasText: link }).waitFor({ timeout: WAIT_MS });
     await page.getByRole('radio', { name: 'A report' }).check();
-    await page.getByRole('button', { name: 'Choose what it holds…' }).click();
+    await page.getByRole('button', { name: 'Choose contents…' }).click();
     await page.getByRole('dialog', { name: 'Report', exact: true }).waitFor({ timeout: WAIT_MS });
   });
 
-  it('is exported from the window and dropped on it, and opens with the same figures', async () => {
+  it('imports a dropped export, which has the same metrics as the original run', async () => {
     const window = await look(trace);
     const { page } = window;
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
@@ -153,7 +153,7 @@ inOneWindow('desktop', 'a trace that leaves and comes back', (look) => {
     await page.keyboard.press('Escape');
     await page.keyboard.press('Shift+H');
     const before = await figuresOf(page, TITLE);
-    await page.getByRole('button', { name: `More for ${TITLE}` }).click();
+    await page.getByRole('button', { name: `More actions for ${TITLE}` }).click();
     await page.getByRole('menuitem', { name: 'Delete…' }).click();
     await page.getByRole('button', { name: 'Delete', exact: true }).click();
     await page
@@ -168,7 +168,7 @@ inOneWindow('desktop', 'a trace that leaves and comes back', (look) => {
     expect(before.join(' ')).toMatch(new RegExp(`complete .* ${events.toLocaleString('en')}`));
   });
 
-  it('makes one run of the logs of servers that are dropped together, and says who gave none', async () => {
+  it('merges server logs that are dropped together into one run, and names the node whose log is missing', async () => {
     const window = await look();
     const { page } = window;
     const logs = ['ada', 'bob'].map((name) => path.join(folder, `${name}.log`));
@@ -176,16 +176,16 @@ inOneWindow('desktop', 'a trace that leaves and comes back', (look) => {
     await drop(page, ...logs);
     await page.getByRole('heading', { name: 'ada.log, bob.log (imported)' }).waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Shift+T');
-    await page.getByText('eve gave no log.', { exact: true }).waitFor({ timeout: WAIT_MS });
+    await page.getByText('No log was provided for eve.', { exact: true }).waitFor({ timeout: WAIT_MS });
     await page.getByRole('button', { name: /leader ada lost/ }).click();
     await page
       .getByRole('region', { name: 'What happened' })
-      .getByText(/^ada probably crashed at .*: its log ends without a word\./)
+      .getByText(/^ada probably crashed at .*: its log stops with no shutdown message\./)
       .waitFor({ timeout: WAIT_MS });
     await shoot(window, 'imported-logs');
   });
 
-  it('shows what somebody else’s history says, and why a file is none', async () => {
+  it('imports an external history, and explains why another file cannot be imported', async () => {
     const window = await look();
     const { page } = window;
     const history = path.join(folder, 'history.edn');
@@ -203,13 +203,13 @@ inOneWindow('desktop', 'a trace that leaves and comes back', (look) => {
     await drop(page, diary);
     const refusal = page
       .getByRole('alert')
-      .filter({ hasText: 'is not a trace, nor anything that could be imported' });
+      .filter({ hasText: 'is not a trace or a file in a supported format' });
     await refusal.waitFor({ timeout: WAIT_MS });
   });
 });
 
 inWindow('browser', 'exporting', (open) => {
-  it('redacts when asked to, and hands the file out as a download', async () => {
+  it('delivers the file as a download, redacted on request', async () => {
     const { page } = await open({ open: [trace] });
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
     const out = path.join(folder, 'redacted.edn');

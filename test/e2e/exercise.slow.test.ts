@@ -24,7 +24,7 @@ const press = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name }).first().click({ timeout: WAIT_MS });
 
 inAnyWindow('an exercise', (open) => {
-  it('is begun, guessed at, done and explained, and can be begun again', async () => {
+  it('can be started, predicted, solved, explained and restarted', async () => {
     const window = await open();
     const { page } = window;
     await press(page, 'Do an exercise');
@@ -33,25 +33,27 @@ inAnyWindow('an exercise', (open) => {
     await press(page, 'Begin See an election');
 
     // Actions are rejected, with an explanation, until the student has answered the question.
-    await panel(page).getByText('A wrong guess costs nothing').waitFor({ timeout: WAIT_MS });
+    await panel(page).getByText('There is no penalty for a wrong guess').waitFor({ timeout: WAIT_MS });
     await press(page, /^n\d .*leader/);
     await press(page, /^Kill/);
     await page.getByRole('alert').getByText('Answer the question first').waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
-    await press(page, 'At once, because the others are told');
+    await press(page, 'Immediately, because the other nodes are notified');
 
     await panel(page).getByText('Next: kill the leader').waitFor({ timeout: WAIT_MS });
     await press(page, 'Hint');
     await panel(page).getByText('Which node has the star?').waitFor();
     await press(page, 'I am stuck');
     await expect.poll(() => page.title()).toBe('STUCK · Quorum Lab');
-    await press(page, 'I can go on');
+    await press(page, 'No longer stuck');
     await press(page, /^Kill/);
-    await panel(page).getByText('Next: start a dead node again').waitFor({ timeout: WAIT_MS });
+    await panel(page).getByText('Next: restart a node that is down').waitFor({ timeout: WAIT_MS });
     await press(page, /^Restart/);
     await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
     const guess = page.getByTestId('exercise-guess');
-    expect(await guess.textContent()).toContain('In fact: After a second or more of silence.');
+    expect(await guess.textContent()).toContain(
+      'Correct answer: After a second or more without a heartbeat.',
+    );
     await expectAccessible(page);
     await shootThemes(window, 'exercise-solved');
 
@@ -65,39 +67,39 @@ inAnyWindow('an exercise', (open) => {
       .click();
     await expect.poll(() => new URL(page.url()).searchParams.get('at')).not.toBeNull();
 
-    await panel(page).getByRole('button', { name: 'See it slowly' }).focus();
+    await panel(page).getByRole('button', { name: 'Replay in slow motion' }).focus();
     await page.keyboard.press('Enter');
     await expect.poll(() => new URL(page.url()).searchParams.get('view')).toBe('timeline');
-    await page.getByRole('button', { name: /^Lens \S+: shown \d+× slower/ }).waitFor();
+    await page.getByRole('button', { name: /^Speed \S+: shown \d+× slower/ }).waitFor();
     await page.getByRole('button', { name: 'Pause the view' }).waitFor();
     await shootThemes(window, 'exercise-slowly');
 
-    await press(page, 'Begin again');
-    await panel(page).getByText('A wrong guess costs nothing').waitFor({ timeout: WAIT_MS });
+    await press(page, 'Restart exercise');
+    await panel(page).getByText('There is no penalty for a wrong guess').waitFor({ timeout: WAIT_MS });
     await press(page, 'Exercises');
     await page.getByRole('img', { name: 'solved' }).or(page.getByLabel('solved')).first().waitFor();
   });
 });
 
 // Each host saves files in its own way.
-inEveryWindow('an exercise', (open) => {
-  it('is handed in, and whoever teaches lays the results together', async () => {
+inEveryWindow('exercise packs and results', (open) => {
+  it('loads a pack, saves results, and combines the results of a group', async () => {
     const window = await open();
     const { page } = window;
     await press(page, 'Exercises');
-    const field = page.getByLabel('A pack, or results');
+    const field = page.getByLabel('Exercise pack or results files');
     const give = (file: string, text: string) =>
       field.setInputFiles({ name: file, mimeType: 'text/plain', buffer: Buffer.from(text) });
 
     await give('pack.yaml', `${PACK}exercises: [duel, nobody]\n`);
-    await page.getByRole('alert').getByText('pack.yaml:4:19: there is no exercise "nobody"').waitFor();
+    await page.getByRole('alert').getByText('pack.yaml:4:19: unknown exercise "nobody"').waitFor();
     await give('pack.yaml', `${PACK}exercises: [duel]\n`);
     await page.getByRole('heading', { name: 'An evening' }).waitFor();
     expect(await page.getByRole('button', { name: /^Begin / }).count()).toBe(1);
-    await press(page, "Back to the lab's own course");
+    await press(page, 'Back to the built-in course');
     await page.getByRole('button', { name: 'Begin See an election' }).waitFor();
 
-    await page.getByRole('textbox', { name: 'Name, if you like' }).fill('Ada');
+    await page.getByRole('textbox', { name: 'Name (optional)' }).fill('Ada');
     const own = path.join(window.home, 'saved.json');
     const name = await keepHandedOut(window, () => press(page, 'Save results'), own);
     expect(name).toMatch(/^results-[A-Z0-9]{4}\.json$/);
@@ -106,9 +108,9 @@ inEveryWindow('an exercise', (open) => {
     // Another student submits the same run as Ada.
     await give(name, serializeResults({ ...saved, attempts: [SOLVED] }));
     await give('b.json', serializeResults({ ...saved, seat: 'B', name: '<b>Bo</b>', attempts: [SOLVED] }));
-    const table = page.getByRole('region', { name: 'Results of the group' });
+    const table = page.getByRole('region', { name: 'Group results' });
     await table.getByRole('cell', { name: '<b>Bo</b>' }).waitFor();
-    await table.getByText('was handed in at several seats').waitFor();
+    await table.getByText('was submitted from several seats').waitFor();
     await table.getByRole('cell', { name: '2 of 2' }).first().waitFor();
     await expectAccessible(page);
     await shootThemes(window, 'group-results');

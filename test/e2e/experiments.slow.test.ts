@@ -16,34 +16,34 @@ const TRIALS = 4;
 const POINTS = 10;
 
 async function takeAlong(page: Page, chart: string, form: string): Promise<void> {
-  await page.getByRole('button', { name: `Take along: ${chart}` }).press('Enter');
+  await page.getByRole('button', { name: `Export: ${chart}` }).press('Enter');
   await page.getByRole('menuitem', { name: form }).press('Enter');
 }
 
 inWindow('desktop', 'an experiment', (open) => {
-  it('is run from the keyboard, shows its figures over the published ones, and leads to the trace of a trial', async () => {
+  it('can be run with the keyboard, plots its results over the published ones, and opens the trace of a trial', async () => {
     const window = await open();
     const { page } = window;
     await page.keyboard.press('Shift+M');
     await page.getByLabel('Experiment', { exact: true }).selectOption('election-latency');
-    await page.getByLabel('Trials at each point').fill(String(TRIALS));
+    await page.getByLabel('Trials per configuration').fill(String(TRIALS));
     await page.keyboard.press('Enter');
 
     const trials = page.getByText(`${TRIALS * POINTS} trials`, { exact: true });
     await trials.waitFor({ timeout: WAIT_MS });
-    const points = page.getByRole('region', { name: 'Points' }).getByRole('row');
+    const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
     await expect.poll(() => points.count(), { timeout: WAIT_MS }).toBe(POINTS + 1);
-    await page.getByRole('img', { name: /distributions at 6 points/ }).waitFor();
+    await page.getByRole('img', { name: /distributions for 6 configurations/ }).waitFor();
     await expectAccessible(page);
     await shootAll(window, 'experiment', 1);
 
     // The chart can be exported, and the exported data matches it.
     const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-charts-'));
     const kept = (form: string): string => path.join(folder, form);
-    const chart = 'Until another leader took office';
+    const chart = 'Time to elect a new leader';
     await keepHandedOut(window, () => takeAlong(page, chart, 'SVG'), kept('svg'));
     expect(readFileSync(kept('svg'), 'utf8')).toMatch(/<svg .*<path d="M[^"]+" fill="none" stroke="#/s);
-    await keepHandedOut(window, () => takeAlong(page, chart, 'CSV figures'), kept('csv'));
+    await keepHandedOut(window, () => takeAlong(page, chart, 'CSV chart data'), kept('csv'));
     const rows = readFileSync(kept('csv'), 'utf8').trim().split('\r\n');
     expect(rows).toHaveLength(POINTS + 1);
     expect(rows.find((row) => row.startsWith('150-300'))).toMatch(/^150-300,4,\d+/);
@@ -63,7 +63,7 @@ inWindow('desktop', 'an experiment', (open) => {
     await expect.poll(() => page.url(), { timeout: WAIT_MS }).toMatch(/view=timeline.*select=election/);
 
     await page.keyboard.press('Shift+L');
-    await page.getByLabel('Distribution of', { exact: true }).selectOption('election');
+    await page.getByLabel('Metric', { exact: true }).selectOption('election');
     await page.keyboard.press('Shift+Y');
     await page.getByRole('button', { name: '150-300 ms' }).press('Enter');
     await page.getByRole('button', { name: 'Done' }).press('Enter');
@@ -112,8 +112,8 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('#app', 'drop', { dataTransfer: dropped });
 }
 
-inEveryWindow("an experiment of one's own", (open, kind) => {
-  it('is refused with line and column, taken in once it is mended, run, and found again', async () => {
+inEveryWindow('a custom experiment file', (open, kind) => {
+  it('is rejected with a line and column, and once fixed can be loaded, run and found after a reload', async () => {
     const { page } = await open();
     await drop(page, 'My study.yaml', OWN.replace('kill: leader', 'kil: leader'));
     await page
@@ -122,16 +122,16 @@ inEveryWindow("an experiment of one's own", (open, kind) => {
       .waitFor();
 
     await page
-      .getByLabel('An experiment file')
+      .getByLabel('Experiment file')
       .setInputFiles({ name: 'My study.yaml', mimeType: 'application/yaml', buffer: Buffer.from(OWN) });
     const chosen = page.getByLabel('Experiment', { exact: true });
     await expect.poll(() => chosen.inputValue(), { timeout: WAIT_MS }).toBe('my-study');
-    expect(await page.getByLabel('Trials at each point').inputValue()).toBe('6');
+    expect(await page.getByLabel('Trials per configuration').inputValue()).toBe('6');
     expect(await page.getByRole('alert').count()).toBe(0);
     if (kind === 'desktop') await expectAccessible(page);
     await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
     await page.getByText('12 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
-    const points = page.getByRole('region', { name: 'Points' }).getByRole('row');
+    const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
     await expect.poll(() => points.last().innerText(), { timeout: WAIT_MS }).toMatch(/^\s*5\s+\d+/);
 
     await page.reload();

@@ -9,7 +9,7 @@ import { FaultWindow } from './harness/fault-window.ts';
 import { shootThemes } from './harness/pictures.ts';
 
 inWindow('desktop', 'faults', (open) => {
-  it('are drawn where they act, and everything that does them can be reached', async () => {
+  it('are drawn on their targets, and all their controls are accessible', async () => {
     const opened = await open();
     const window = new FaultWindow(opened);
     const { page } = window;
@@ -55,12 +55,12 @@ inWindow('desktop', 'faults', (open) => {
     await page.keyboard.press('Escape');
 
     const from = await window.box(d).boundingBox();
-    if (!from) throw new Error(`${d} is not drawn`);
+    if (!from) throw new Error(`${d} is not visible`);
     await page.mouse.move(from.x + 40, from.y + 20);
     await page.mouse.down();
     await page.mouse.move(from.x + 60, from.y + 60);
     const zone = await page.locator('[data-zone="alone"]').boundingBox();
-    if (!zone) throw new Error('there is no place to be alone');
+    if (!zone) throw new Error('the drop zone that isolates a node is not visible');
     await page.mouse.move(zone.x + 20, zone.y + 10);
     await page.mouse.move(zone.x + zone.width - 90, zone.y + 10);
     await expectAccessible(page);

@@ -10,10 +10,10 @@ import { inCluster } from './harness/in-cluster.ts';
 
 const WAIT_MS = 20_000;
 
-inCluster('faults on disks', (whole) => {
+inCluster('disk faults', (whole) => {
   // `test/cluster/disk-faults.slow.test.ts` covers these effects, and the next test covers the forms.
   itInCampaign(
-    'slow it, fail it, fill it, take what was not synced, and kill at a point of a write',
+    'slow a disk, fail an fsync, fill a disk, lose unsynced data, and kill a node during a write',
     async () => {
       const window = await whole(8);
       const { page } = window;
@@ -21,8 +21,11 @@ inCluster('faults on disks', (whole) => {
       const status = (node: string) => window.box(node).getAttribute('data-status');
       const inspector = page.getByRole('complementary', { name: 'Inspector' });
 
-      await window.onNode(a, 'slow-disk', { 'longer by: form': 'fixed', 'longer by: milliseconds': '300' });
-      await window.until('a write that took that long', async () => {
+      await window.onNode(a, 'slow-disk', {
+        'extra delay: distribution': 'fixed',
+        'extra delay: milliseconds': '300',
+      });
+      await window.until('a write takes at least 300 ms', async () => {
         const node = (await window.state()).nodes.find(({ id }) => id === a);
         return (node?.lastSyncNs ?? 0) >= 300e6 || undefined;
       });
@@ -35,7 +38,7 @@ inCluster('faults on disks', (whole) => {
       await page.keyboard.press('Escape');
       await page.keyboard.press(c.slice(1));
       await inspector
-        .getByText(/a write failed \(EIO.*so it is unknown what is durable/)
+        .getByText(/a write failed \(EIO.*so it is unknown which data is durable/)
         .first()
         .waitFor();
       await window.heal();
@@ -43,24 +46,24 @@ inCluster('faults on disks', (whole) => {
       await window.onNode(d, 'full-disk');
       await expect.poll(() => status(d), { timeout: WAIT_MS }).toBe('failed');
       await inspector
-        .getByText(/full.*Free space on that disk/)
+        .getByText(/full.*Free up space on that disk/)
         .first()
         .waitFor();
 
       await window.onNode(c, 'lying-disk');
       await page.getByTestId('node-fault').filter({ hasText: 'lying disk' }).waitFor();
       const lengthBefore = (await window.state()).nodes.find(({ id }) => id === c)?.lastIndex ?? 0;
-      await window.until('writes that it has only said to be synced', async () => {
+      await window.until('the disk reports unsynced writes as synced', async () => {
         const node = (await window.state()).nodes.find(({ id }) => id === c);
         return (node && node.lastIndex > lengthBefore + 20) || undefined;
       });
-      await window.byKey('power-loss', 'Alt+Shift+P', [c], { 'of the unsynced, stays': '0' });
+      await window.byKey('power-loss', 'Alt+Shift+P', [c], { 'unsynced data kept': '0' });
       await expect.poll(() => status(c), { timeout: WAIT_MS }).toBe('killed');
       const diedWith = (await window.state()).nodes.find(({ id }) => id === c)?.lastIndex ?? 0;
       const fromNs = await window.now();
       await page.keyboard.press(c.slice(1));
       await page.keyboard.press('r');
-      const found = await window.until('what it finds when the power is back', async () => {
+      const found = await window.until('the node starts after the power loss', async () => {
         const { events } = await window.query('events', {
           fromNs,
           toNs: await window.now(),
@@ -79,14 +82,14 @@ inCluster('faults on disks', (whole) => {
       await window.box(next).click();
       await page.keyboard.press('m');
       await expect.poll(() => window.leader(), { timeout: WAIT_MS }).toBe(next);
-      await window.until('what it had lost', async () => {
+      await window.until('the node recovers the entries that it lost', async () => {
         const node = (await window.state()).nodes.find(({ id }) => id === c);
         return (node && node.lastIndex >= diedWith) || undefined;
       });
     },
   );
 
-  it('damage it, turn it back and empty it: the node says so, stays out, and comes back on a new disk as a learner', async () => {
+  it('a node with a corrupt, stale or wiped disk refuses to start, and rejoins as a learner on a new disk', async () => {
     const window = await whole(8);
     const { page } = window;
     const [a = '', b = '', c = ''] = await window.followers();
@@ -99,12 +102,12 @@ inCluster('faults on disks', (whole) => {
 
     await window.box(b).click();
     await page.keyboard.press('Alt+s');
-    await window.until('the copy', async () => {
+    await window.until('the disk is copied', async () => {
       const text = await page.getByRole('status').allInnerTexts();
       return text.some((said) => said.includes(`The disk of ${b} was copied`)) || undefined;
     });
     const copiedAt = (await window.state()).nodes.find(({ id }) => id === b)?.lastIndex ?? 0;
-    await window.until('writes after the copy', async () => {
+    await window.until('the log grows after the copy', async () => {
       const node = (await window.state()).nodes.find(({ id }) => id === b);
       return (node && node.lastIndex > copiedAt + 20) || undefined;
     });
@@ -148,7 +151,7 @@ inCluster('faults on disks', (whole) => {
 });
 
 inWindow('desktop', 'operators', (open) => {
-  it('add a node, promote it, hand over to it, have it save a snapshot, and remove another', async () => {
+  it('can add a node, promote it, transfer leadership to it, take a snapshot on it, and remove another node', async () => {
     const window = new FaultWindow(await open());
     const { page } = window;
     await window.start(8);
@@ -164,7 +167,7 @@ inWindow('desktop', 'operators', (open) => {
     await page.keyboard.press('m');
     await expect.poll(() => window.leader(), { timeout: WAIT_MS }).toBe('n6');
     await page.keyboard.press('s');
-    await window.until('a snapshot', async () => {
+    await window.until('n6 has a snapshot', async () => {
       const node = (await window.state()).nodes.find(({ id }) => id === 'n6');
       return node?.snapshot ? true : undefined;
     });
@@ -175,7 +178,7 @@ inWindow('desktop', 'operators', (open) => {
     const [other = ''] = (await window.followers()).filter((node) => node !== a);
     await window.box(other).click();
     await page.keyboard.press('t');
-    await window.until('a term that rises, or a wish to', async () => {
+    await window.until('the node starts an election or a pre-vote', async () => {
       const { events } = await window.query('events', {
         fromNs: 0,
         toNs: await window.now(),

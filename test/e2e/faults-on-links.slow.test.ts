@@ -6,12 +6,12 @@ import { inCluster } from './harness/in-cluster.ts';
 async function dragTo(window: FaultWindow, node: string, zone: string): Promise<void> {
   const { page } = window;
   const box = await window.box(node).boundingBox();
-  if (!box) throw new Error(`${node} is not drawn`);
+  if (!box) throw new Error(`${node} is not visible`);
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
   await page.mouse.down();
   await page.mouse.move(box.x + box.width / 2 + 12, box.y + box.height / 2 + 12);
   const place = await page.locator(zone).boundingBox();
-  if (!place) throw new Error(`there is no ${zone} to drop on`);
+  if (!place) throw new Error(`the drop zone ${zone} is not visible`);
   await page.mouse.move(place.x + place.width / 2 - 5, place.y + place.height / 2);
   await page.mouse.move(place.x + place.width / 2, place.y + place.height / 2);
 }
@@ -20,7 +20,7 @@ const shapes = async (window: FaultWindow): Promise<string[]> =>
   (await window.state()).faults.map(({ parameters }) => (parameters as { shape?: string }).shape ?? '');
 
 inCluster('partitions', (whole) => {
-  it('are made by dragging nodes into groups, which says beforehand what it cuts', async () => {
+  it('can be created by dragging nodes into groups, with a preview of the blocked links', async () => {
     const window = await whole();
     const { page } = window;
     const leader = await window.leader();
@@ -28,7 +28,7 @@ inCluster('partitions', (whole) => {
 
     await dragTo(window, leader, '[data-zone="alone"]');
     const said = page.getByTestId('partition-tray').getByRole('status');
-    await expect.poll(() => said.innerText()).toMatch(/Cuts 8 links; .* keep the quorum\./);
+    await expect.poll(() => said.innerText()).toMatch(/Blocks 8 links; .* keep a quorum\./);
     await page.mouse.up();
     await expect.poll(() => shapes(window)).toEqual([[leader, [a, ...others].join(' ')].sort().join(' | ')]);
     const stopped = page.getByTestId('topology');
@@ -36,11 +36,11 @@ inCluster('partitions', (whole) => {
     const sides = [[leader], [a, ...others]].map((side) => side.sort().join(' ')).sort();
     expect(await stopped.getAttribute('data-sides')).toBe(sides.join(' | '));
     await page
-      .getByLabel('Broken now')
+      .getByLabel('Active faults')
       .getByText(/partition/)
       .waitFor();
 
-    await window.until('another leader on the side of the majority', async () => {
+    await window.until('the majority side elects a new leader', async () => {
       const { nodes } = await window.state();
       return (
         nodes.some(({ id, role, status }) => id !== leader && role === 'leader' && status === 'running') ||
@@ -50,14 +50,14 @@ inCluster('partitions', (whole) => {
 
     await dragTo(window, a, `button[data-node="${leader}"]`);
     await page.mouse.up();
-    await window.until('one partition, of new groups', async () => {
+    await window.until('a single partition with the new groups is active', async () => {
       const [shape, ...more] = await shapes(window);
       const pair = [a, leader].sort().join(' ');
       return (more.length === 0 && shape?.split(' | ').includes(pair)) || undefined;
     });
 
     const { faults } = await window.state();
-    const dropped = await window.until('messages that the partition dropped', async () => {
+    const dropped = await window.until('the partition drops a message', async () => {
       const { rows } = await window.query('messages', {
         fromNs: 0,
         toNs: await window.now(),
@@ -74,7 +74,7 @@ inCluster('partitions', (whole) => {
     await window.leader();
   });
 
-  it('are made in every shape by the dialog, and one way only, from the keyboard', async () => {
+  it('can be created with the keyboard in every shape that the dialog offers, including one-way', async () => {
     const window = await whole();
     const { page } = window;
     const leader = await window.leader();
@@ -93,14 +93,16 @@ inCluster('partitions', (whole) => {
       await page.keyboard.press('Space');
       await expect
         .poll(() => dialog.getByTestId('cut-sentence').innerText())
-        .toContain(`Cuts ${links} links`);
+        .toContain(`Blocks ${links} links`);
       await page.keyboard.press('Enter');
       await dialog.waitFor({ state: 'detached' });
       await expect.poll(cutNow, { message: shape }).toBe(links);
     }
     // The new partition starts before the old one ends, so that no message slips through.
     await expect
-      .poll(async () => (await window.state()).faults.length, { message: 'a new one ends the old' })
+      .poll(async () => (await window.state()).faults.length, {
+        message: 'a new partition ends the previous one',
+      })
       .toBe(1);
     await window.heal();
 

@@ -45,10 +45,10 @@ async function cameTwice(
   });
 }
 
-inCluster('faults on messages', (whole) => {
+inCluster('message faults', (whole) => {
   // The unit tests of the inbound fault filters cover these effects, and `faults-drawn.slow.test.ts` covers
   // the forms.
-  itInCampaign('are done to links and show in what comes over them', async () => {
+  itInCampaign('affect the messages on the links that they target', async () => {
     const window = await whole(8);
     const startedNs = await window.now();
     /** A fault can trigger an election, so look up the current leader before each one. */
@@ -60,18 +60,18 @@ inCluster('faults on messages', (whole) => {
 
     const delayed = await begin(0);
     await window.onLinks([delayed.there, delayed.back], 'delay', {
-      'by: form': 'fixed',
+      'by: distribution': 'fixed',
       'by: milliseconds': '250',
     });
-    await window.until('delayed both ways by 250 ms', async () => {
+    await window.until('messages are delayed by 250 ms in both directions', async () => {
       for (const link of [delayed.there, delayed.back])
         if (!(await along(window, link, delayed.fromNs)).some((row) => tookMs(row) >= 249)) return undefined;
       return true;
     });
 
     const reordered = await begin(1);
-    await window.onLinks([reordered.there], 'reorder', { of: '30', waiting: '300' });
-    await window.until('a message that was overtaken', async () => {
+    await window.onLinks([reordered.there], 'reorder', { 'share of messages': '30', 'delayed by': '300' });
+    await window.until('a message is overtaken', async () => {
       const rows = (await along(window, reordered.there, reordered.fromNs)).filter(
         ({ deliveredNs }) => deliveredNs !== null,
       );
@@ -84,8 +84,11 @@ inCluster('faults on messages', (whole) => {
     });
 
     const lossy = await begin(1);
-    await window.byKey('loss', 'Alt+l', [lossy.back], { of: '100', 'type of reply': 'AppendEntriesReply' });
-    const lost = await window.until('replies lost', async () => {
+    await window.byKey('loss', 'Alt+l', [lossy.back], {
+      'share of messages': '100',
+      'type of reply': 'AppendEntriesReply',
+    });
+    const lost = await window.until('replies are dropped', async () => {
       const dropped = (await along(window, lossy.back, lossy.fromNs)).filter(
         ({ fate }) => fate === 'dropped',
       );
@@ -95,22 +98,22 @@ inCluster('faults on messages', (whole) => {
     expect(lost[0]?.reason).toMatch(/^loss \(f\d+\)$/);
 
     const doubled = await begin(2);
-    await window.onLinks([doubled.there], 'duplicate', { of: '100' });
+    await window.onLinks([doubled.there], 'duplicate', { 'share of messages': '100' });
     await window.until(
-      'a message that came twice',
+      'a message is delivered twice',
       async () => (await cameTwice(window, doubled.there, doubled.fromNs, 0)) || undefined,
     );
 
     const replayed = await begin(2);
-    await window.byKey('replay', 'Alt+y', [replayed.back], { of: '100', after: '700' });
+    await window.byKey('replay', 'Alt+y', [replayed.back], { 'share of messages': '100', after: '700' });
     await window.until(
-      'a message that came again later',
+      'a message is replayed later',
       async () => (await cameTwice(window, replayed.back, replayed.fromNs, 600)) || undefined,
     );
 
     const clogged = await begin(3);
     await window.byKey('clog', 'Alt+g', [clogged.back], { for: '2.5' });
-    await window.until('a burst when the clog ended by itself', async () => {
+    await window.until('messages arrive in a burst when the clog ends', async () => {
       const rows = (await along(window, clogged.back, clogged.fromNs)).filter((row) => tookMs(row) > 200);
       const [one] = rows;
       return (
@@ -124,7 +127,7 @@ inCluster('faults on messages', (whole) => {
     const narrowed = await begin(3);
     await window.onLinks([narrowed.there], 'rate', { to: '3000' });
     await window.until(
-      'a queue before a thin link',
+      'messages queue up on the rate-limited link',
       async () =>
         (await along(window, narrowed.there, narrowed.fromNs)).some((row) => tookMs(row) > 400) || undefined,
     );
@@ -138,7 +141,7 @@ inCluster('faults on messages', (whole) => {
 
     await window.heal();
     const healedNs = await window.now();
-    await window.until('everything in time again', async () => {
+    await window.until('messages arrive on time again', async () => {
       const leader = await window.leader();
       const [follower = ''] = await window.followers(leader);
       const rows = await along(window, `${leader}>${follower}`, healedNs);
@@ -146,7 +149,7 @@ inCluster('faults on messages', (whole) => {
     });
   });
 
-  it('are held, and released one by one in any order', async () => {
+  it('hold messages, which can be released one by one in any order', async () => {
     const window = await whole();
     const { page } = window;
     const leader = await window.leader();
@@ -155,10 +158,12 @@ inCluster('faults on messages', (whole) => {
     const held = page.getByTestId('held').getByRole('listitem');
     // Identical heartbeats are collapsed into one row.
     await held.getByText(/^\d+ heartbeats/).waitFor({ timeout: 15_000 });
-    await page.getByRole('button', { name: 'Each heartbeat' }).click();
+    await page.getByRole('button', { name: 'Expand heartbeats' }).click();
     await expect.poll(() => held.count(), { timeout: 15_000 }).toBeGreaterThan(3);
     // A follower that receives no heartbeats soon starts an election, and is then in a later term.
-    const effect = new RegExp(`^${a} (hears that ${leader} leads|refuses: it is in term)`);
+    const effect = new RegExp(
+      `^${a} (learns that ${leader} is the leader|rejects it: it is already in term)`,
+    );
     await held.first().getByText(effect).waitFor();
     const ids = await held.evaluateAll((rows) =>
       rows.map((row) => (row as HTMLElement).dataset['held'] ?? ''),
@@ -174,31 +179,34 @@ inCluster('faults on messages', (whole) => {
     await act(third, 'Deliver');
     await page.locator(`[data-held="${third}"]`).waitFor({ state: 'detached' });
     expect((await fate(third))?.fate).toBe('delivered');
-    expect(await page.locator(`[data-held="${first}"]`).count(), 'those before it still wait').toBe(1);
+    expect(await page.locator(`[data-held="${first}"]`).count(), 'earlier messages are still held').toBe(1);
 
     await act(second, 'Drop');
     await page.locator(`[data-held="${second}"]`).waitFor({ state: 'detached' });
-    await expect.poll(async () => (await fate(second))?.reason).toMatch(/dropped by hand/);
+    await expect.poll(async () => (await fate(second))?.reason).toMatch(/dropped manually/);
 
-    await act(fourth, 'Double');
+    await act(fourth, 'Duplicate');
     await expect.poll(async () => (await fate(fourth))?.fate).toBe('delivered');
-    expect(await page.locator(`[data-held="${fourth}"]`).count(), 'a copy still waits').toBe(1);
+    expect(await page.locator(`[data-held="${fourth}"]`).count(), 'a copy is still held').toBe(1);
 
     await page.keyboard.press('Shift+N');
     await page.locator(`[data-held="${first}"]`).waitFor({ state: 'detached' });
     expect((await fate(first))?.fate).toBe('delivered');
 
-    await page.locator('[data-chip]').getByRole('button', { name: /End f/ }).click();
+    await page
+      .locator('[data-chip]')
+      .getByRole('button', { name: /Heal f/ })
+      .click();
     await expect.poll(() => page.getByTestId('held').count()).toBe(0);
   });
 
-  it('go one at a time while the whole cluster is frozen, and nobody times out', async () => {
+  it('deliver one message at a time while the cluster is frozen, and no node times out', async () => {
     const window = await whole();
     const { page } = window;
     const runningNs = await window.now();
     await page.keyboard.press('Shift+O');
     const banner = page.getByTestId('frozen');
-    await banner.getByText(/Every clock stands still/).waitFor();
+    await banner.getByText(/All clocks are stopped/).waitFor();
     await page.locator('[data-chip="stepping"]').waitFor();
     const leader = await window.leader();
 
@@ -209,7 +217,7 @@ inCluster('faults on messages', (whole) => {
       await one.getByRole('button', { name: /^Deliver / }).click();
       await one.waitFor({ state: 'detached' });
     };
-    await window.until('nothing is left of what was on its way', async () => {
+    await window.until('no messages are in flight', async () => {
       if ((await held.count()) > 0) await letIn(held.first());
       const { rows } = await window.query('messages', {
         fromNs: runningNs,
@@ -233,18 +241,20 @@ inCluster('faults on messages', (whole) => {
     await page.keyboard.press('Shift+N');
     await page.locator(`[data-held="${first}"]`).waitFor({ state: 'detached' });
     const replies = ofType('AppendEntriesReply');
-    await expect.poll(() => replies.count(), { message: 'its answer' }).toBeGreaterThan(0);
+    await expect
+      .poll(() => replies.count(), { message: 'the reply to the delivered message' })
+      .toBeGreaterThan(0);
     const { nodes } = await window.state();
     expect(nodes.find(({ id }) => id === leader)?.role).toBe('leader');
 
-    const answered = page.getByRole('log', { name: 'Answers' }).getByText(/^ok/);
-    await window.until('a majority has answered', async () => {
+    const answered = page.getByRole('log', { name: 'Console output' }).getByText(/^ok/);
+    await window.until('a majority has replied', async () => {
       if (await answered.isVisible()) return true;
       // Deliver replies first, because retried requests would otherwise keep them waiting.
       if ((await held.count()) > 0) await letIn((await replies.count()) > 0 ? replies.first() : held.first());
       return undefined;
     });
-    await banner.getByRole('button', { name: /Go on/ }).click();
+    await banner.getByRole('button', { name: /Resume/ }).click();
     await banner.waitFor({ state: 'detached' });
     await expect.poll(async () => (await window.state()).faults).toEqual([]);
   });
