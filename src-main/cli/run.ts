@@ -223,7 +223,7 @@ function createLeaderReporter(protocol: string): (snapshot: LiveSnapshot) => voi
     const at = formatTimestamp(snapshot.atNs);
     const term = snapshot.state.nodes.find(({ id }) => id === leader)?.term ?? 0;
     printProgress(
-      `${at}: ${leader === undefined ? 'no leader' : `${leader} is leader of ${getVocabulary(protocol).named(term)}`}`,
+      `${at}: ${leader === undefined ? 'no leader' : `${leader} is the leader of ${getVocabulary(protocol).named(term)}`}`,
     );
   };
 }
