@@ -1,4 +1,4 @@
-/** Every fault of processes and clocks is done in the window, by mouse or by key, and its effect is seen. */
+/** Injects each process and clock fault from the window, by mouse or keyboard, and checks its effect. */
 import { expect, it } from 'vitest';
 import type { EventDetail } from '../../src-main/trace/model/rows.ts';
 import type { EventKind } from '../../src-main/trace/model/events.ts';
@@ -23,7 +23,7 @@ async function eventsOf(
   return events;
 }
 
-/** The node stands for election, or asks whether it could. */
+/** Returns true if the node has started an election or a pre-vote since `fromNs`. */
 async function stands(window: FaultWindow, node: string, fromNs: number): Promise<true | undefined> {
   const roles = await eventsOf(window, node, ['role'], fromNs);
   return roles.some(({ event }) => event.kind === 'role' && event.to.endsWith('candidate')) || undefined;
@@ -38,7 +38,8 @@ inCluster('faults on processes', (whole) => {
 
     await window.byKey('stop', 'Alt+q', [a]);
     await expect.poll(() => status(a), { timeout: WAIT_MS }).toBe('stopped');
-    // The window shows for a second that it is paused, and a busy machine may not look as often.
+    // Check the trace: the window shows the pause for only a second, and polling on a busy machine can miss
+    // it.
     const pausedNs = await window.now();
     await window.onNode(b, 'pause', { for: '1' });
     await window.until('a pause that ends by itself', async () => {
@@ -81,11 +82,13 @@ inCluster('faults on processes', (whole) => {
   itInCampaign('are done to clocks and show in who times out', async () => {
     const window = await whole();
     const { page } = window;
-    // Who stood may lead by now, and a leader does not time out: each fault is done to a follower who did not stand last.
+    // A node that started an election may be the leader by now, and a leader does not time out. So each fault
+    // targets a follower other than the last candidate.
     let stood = '';
     const bystander = async () => (await window.followers()).find((node) => node !== stood) ?? '';
 
-    // A heartbeat that comes in the same moment is taken in first and sets the timeout anew: then the step is made again.
+    // A heartbeat that arrives at the same time is processed first and resets the timeout. In that case, step
+    // the clock again.
     await window.until('its timeout is due at once', async () => {
       const follower = (stood = await bystander());
       const steppedNs = await window.now();

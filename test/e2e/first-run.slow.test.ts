@@ -1,4 +1,4 @@
-/** What somebody meets who has never recorded anything. */
+/** Tests what a new user sees before recording any run. */
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
@@ -12,7 +12,7 @@ const watch = (page: Page) => page.getByRole('button', { name: 'Watch a leader c
 const guide = (page: Page) => page.getByRole('region', { name: 'About this sample' });
 const rows = (page: Page) => page.getByRole('button', { name: `Open ${TITLE}` });
 
-/** The cursor's moment, as the address has it. */
+/** Returns the cursor time from the URL. */
 const atNs = (page: Page) => Number(new URL(page.url()).searchParams.get('at'));
 
 inAnyWindow('the first run', (open) => {

@@ -17,7 +17,10 @@ afterAll(() => rm(path.dirname(trace), { recursive: true, force: true }));
 
 const cursorOf = async (page: Page) => parseFloat((await page.getByTestId('cursor').textContent()) ?? '');
 const said = (page: Page) => page.getByTestId('announcement').textContent();
-/** Where the last step led, once the cursor is written there: its figure follows up to a tenth of a second later. */
+/**
+ * Returns the time of the last step, in seconds, once the cursor shows it. The displayed time lags by up to
+ * 100 ms.
+ */
 async function arrived(page: Page): Promise<number> {
   const atS = parseFloat((await said(page)) ?? '');
   await expect.poll(() => cursorOf(page)).toBeCloseTo(atS, 6);
@@ -26,21 +29,21 @@ async function arrived(page: Page): Promise<number> {
 const steps = (page: Page) => page.getByRole('list', { name: 'Steps' }).getByRole('button');
 const filterField = (page: Page) => page.getByRole('combobox', { name: /^Filter by/ });
 
-/** The Timeline of the trace, its drawing there. */
+/** Waits until the Timeline of the trace is drawn, and returns the page. */
 async function onTimeline(window: LabWindow): Promise<Page> {
   await window.page.getByRole('img', { name: /^Timeline.* from .* 3 lanes/ }).waitFor();
   await expect.poll(() => window.page.getByText('put k c').count()).toBe(0);
   return window.page;
 }
 
-/** What the drawing says of a stretch of microseconds, once it is drawn. */
+/** Waits until the Timeline is zoomed in to microseconds, and returns its accessible label. */
 async function closeUp(page: Page): Promise<string> {
   const words = () => page.getByRole('img', { name: /^Timeline/ }).getAttribute('aria-label');
   await expect.poll(words).toMatch(/from \d+\.\d{6} s/);
   return (await words()) ?? '';
 }
 
-/** How many of how many messages pass the filter. */
+/** Returns the number of messages that match the filter, and the total. */
 async function passing(page: Page): Promise<[number, number]> {
   const text = (await page.getByTestId('filter-count').textContent()) ?? '';
   const [few, all] = text.split(' of ').map((part) => Number(part.replaceAll(',', '')));
@@ -54,7 +57,7 @@ async function filterBy(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** Slower and faster by their keys, until the lens says this. */
+/** Sets the playback speed to `label` with the keyboard. */
 async function lens(page: Page, label: string): Promise<void> {
   const button = page.getByRole('button', { name: /^Lens/ });
   for (let key = 0; key < 10; key++) await page.keyboard.press('.');
@@ -162,7 +165,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await shoot(window, 'timeline-entry');
     await expectAccessible(page);
 
-    // By a cell of the logs: while the leader is cut off, what it takes goes nowhere.
+    // Follow an entry from a cell in the logs. Entries that the isolated leader appends are never committed.
     await page.keyboard.press('Home');
     await page.keyboard.press('e');
     await expect.poll(() => said(page)).toMatch(/leader of term 1/);
@@ -258,7 +261,8 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await page.keyboard.press('Home');
     let at = 0;
     for (const [key, words] of stops) {
-      // Each says another moment, so that what the step before said is not taken for what this one says.
+      // Each announcement has a different timestamp. Wait for it to change, so that the previous one is not
+      // checked by mistake.
       const before = await said(page);
       await page.keyboard.press(key);
       await expect.poll(() => said(page), { message: key }).not.toBe(before);
@@ -272,7 +276,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
   it('plays forwards and backwards from 1/10,000 to 100 times; topology, logs and inspector follow', async () => {
     const window = await look(trace);
     const page = await onTimeline(window);
-    // Elected at about 0.2 s: before that no log holds anything.
+    // The first leader is elected at about 0.2 s. Before that, all logs are empty.
     await page.keyboard.press('Home');
     await page.keyboard.press('e');
     await page.keyboard.press('Shift+C');
@@ -390,7 +394,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
       .toBe(shown);
     await page.getByRole('heading', { name: /enters term 2/ }).waitFor();
 
-    // The address says the same.
+    // The URL holds the same location, so it survives a reload.
     await expect
       .poll(() => new URL(page.url()).searchParams.get('at'))
       .toBe(new URL(link).searchParams.get('at'));
@@ -425,7 +429,7 @@ inWindow('desktop', 'a live run', (open) => {
       .getByText(/^Operation /)
       .waitFor();
     await page.getByText('put lamp on: ok').waitFor();
-    // What the others learn of it later joins the story while the run goes on.
+    // Later steps on the other nodes are added to the list while the run continues.
     for (const node of ['n1', 'n2', 'n3', 'n4', 'n5'])
       await steps(page)
         .filter({ hasText: `${node} applied` })
@@ -462,7 +466,7 @@ inWindow('browser', 'a link', (open) => {
     expect(await filterField(second).inputValue()).toBe('type:RequestVoteReply');
     await second.close();
 
-    // One that was sent by hand.
+    // Paste a link into the prompt.
     await page.keyboard.press('Shift+U');
     await page.getByRole('textbox', { name: 'Link' }).fill('https://example.org');
     await page.keyboard.press('Enter');

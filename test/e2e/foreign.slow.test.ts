@@ -46,7 +46,7 @@ async function record(name: string, number: number, sql: string): Promise<string
   return file;
 }
 
-/** What a person does with the system's dialog: choose this file. */
+/** Opens a file through the system's open dialog, which is stubbed to return it. */
 async function openByDialog(window: LabWindow, file: string): Promise<void> {
   await window.electron?.evaluate(({ dialog }, chosen) => {
     dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [chosen] });
@@ -54,7 +54,10 @@ async function openByDialog(window: LabWindow, file: string): Promise<void> {
   await window.page.getByRole('button', { name: 'Open a trace or logs…' }).click({ timeout: WAIT_MS });
 }
 
-/** Every text that the mark has had since, because a small file is soon read. */
+/**
+ * Records every text that the verification badge shows from now on, because a small file is verified too
+ * quickly for polling.
+ */
 async function watchMark(page: Page): Promise<() => Promise<string[]>> {
   await page.evaluate(() => {
     const seen: string[] = [];

@@ -1,4 +1,7 @@
-/** Forking in the desktop window: a live cluster goes on from its leader's death in a new one, a simulated run with other timers. */
+/**
+ * Tests forking in the desktop app: a live cluster after a node is killed, and a simulated run with different
+ * timers.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-/** A live run that breaks a rule, and is frozen there for somebody to look at. */
+/** Tests that a live run freezes for inspection when it violates a rule. */
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
@@ -11,7 +11,7 @@ inWindow('desktop', 'a run that is to stop at the first finding', (open) => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Freeze the cluster at the first finding').check();
-    // No bug is needed: this clock is far out of the bound that leases rely on.
+    // No planted bug is needed: the clock drift in this scenario far exceeds the bound that leases rely on.
     await page.getByRole('button', { name: 'Run Lease reads and a clock far out of bound' }).click();
     const note = page.getByTestId('frozen');
     await note.getByText('Frozen at a finding: Lease and ReadIndex.').waitFor({ timeout: WAIT_MS });

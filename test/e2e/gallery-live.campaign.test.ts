@@ -1,4 +1,4 @@
-/** Pictures of the largest cluster while it runs. */
+/** Takes screenshots of a live cluster of the maximum size. */
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';

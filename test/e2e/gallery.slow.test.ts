@@ -1,4 +1,7 @@
-/** Pictures of every view of recorded runs, for people to look at; and what a picture alone cannot show: nothing is clipped, axe is content. */
+/**
+ * Takes screenshots of every view of recorded runs for visual review. Also checks that nothing is clipped and
+ * that axe finds no serious problems.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
@@ -18,9 +21,9 @@ const root = path.resolve(import.meta.dirname, '../..');
 const WAIT_MS = 30_000;
 
 let folder: string;
-/** A closed trace of the leader-crash scenario. */
+/** A complete trace of the leader-crash scenario. */
 let crash: string;
-/** The same run, its lab killed in the middle. */
+/** A truncated trace of the same scenario, whose lab was killed during the run. */
 let cutOff: string;
 
 beforeAll(async () => {
@@ -31,7 +34,7 @@ beforeAll(async () => {
 }, 90_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Starts a run and kills its lab in the middle: once the first leader is gone, or the next one is there. */
+/** Starts a run, and kills its lab as soon as the first leader is lost or a second one is elected. */
 async function recordAndKill(trace: string): Promise<void> {
   const lab: ChildProcess = spawn(
     process.execPath,
@@ -58,11 +61,11 @@ async function openRecent(page: Page, title: string): Promise<void> {
     .click();
 }
 
-/** What happens to a file that is no trace, and what the window says of it. */
+/** Drops a file that is not a trace, and checks the error that the window shows. */
 async function refusesNotes(window: LabWindow): Promise<void> {
   const { page } = window;
   await dropFile(page, 'no-trace.qlab', Buffer.from('this is a text, not a trace'));
-  // In the desktop a file is opened by its place, and one made by a page has none.
+  // The desktop app opens files by path, and a file that the page created has no path.
   const reason = window.kind === 'desktop' ? /on this machine/ : /no-trace\.qlab/;
   await page.getByRole('alert').filter({ hasText: reason }).waitFor({ timeout: WAIT_MS });
   await shootAll(window, 'home-refused');
@@ -70,7 +73,7 @@ async function refusesNotes(window: LabWindow): Promise<void> {
 }
 
 inOneWindow('desktop', 'the gallery', (look) => {
-  // The browser test below covers the refusal.
+  // The browser test below covers the rejection.
   itInCampaign('shows Home while it is empty, and a refused file with the reason', async () => {
     const window = await look();
     await window.page
@@ -126,7 +129,8 @@ inOneWindow('desktop', 'the gallery', (look) => {
   });
 });
 
-// A page cannot make a file that has a place on the disk, which is how the desktop opens one; there it comes as an argument.
+// This test needs a browser: the desktop app opens files by path, and a page cannot create a file that has
+// one. The desktop tests pass files as arguments.
 inWindow('browser', 'a file that is dropped', (open) => {
   it('is refused with the reason when it is no trace; a trace opens, and stands among the recent ones', async () => {
     const window = await open();

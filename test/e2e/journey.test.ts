@@ -1,4 +1,7 @@
-/** The one window test of the quick suite. `keyboard-journey.slow.test.ts` does the same job by keyboard. */
+/**
+ * The only window test in the quick suite. `keyboard-journey.slow.test.ts` runs the same workflow with the
+ * keyboard.
+ */
 import { expect, it } from 'vitest';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';

@@ -44,7 +44,8 @@ inAnyWindow('the main job', (open) => {
     const again = await lab('run', scenario, '--engine', 'simulation', '--trace', trace, '--json');
     const result = JSON.parse(again.stdout) as { elections: { leader: string }[] };
     expect(result).toMatchObject({ ok: true, failure: null, nodes: 5 });
-    // It is the leader that dies again; whether there is time for another one depends on their timers.
+    // The scenario kills the leader again. Whether a new one is elected before the run ends depends on the
+    // timers.
     const leaders = result.elections.map(({ leader }) => leader);
     expect(leaders.slice(-2)).toContain(`n${first.number}`);
   });

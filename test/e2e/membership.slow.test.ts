@@ -1,4 +1,7 @@
-/** A trace in which membership changes, opened in a real window: the learner, the configurations, the snapshot and the hand-over are seen. */
+/**
+ * Tests how the window shows membership changes: a learner, the configurations, a snapshot and a leadership
+ * transfer.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -27,7 +30,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const box = (page: Page, node: string) => page.locator(`button[data-node="${node}"]`);
 
-/** Goes to the moment of an event, as a reader of the list does. */
+/** Goes to an event by clicking it in the list of events. */
 async function goTo(page: Page, sentence: RegExp): Promise<void> {
   await page.keyboard.press('End');
   await page.getByRole('listitem').getByRole('button', { name: sentence }).first().click();

@@ -1,4 +1,4 @@
-/** Every view of a recorded run of Paxos, read through: its texts, what a screen reader is told, and what shows when something is pointed at. */
+/** Checks that no view of a Paxos run uses Raft terms in its text, accessible labels or tooltips. */
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright';
@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(path.dirname(trace.file), { recursive: true, force: true }));
 
-/** Within the open window, as back and forward do it: no page is loaded. */
+/** Navigates without loading a page, as the Back and Forward buttons do. */
 async function go(page: Page, query: Record<string, string>): Promise<void> {
   await page.evaluate((wanted) => {
     const there = new URL(location.href);
@@ -32,7 +32,7 @@ async function go(page: Page, query: Record<string, string>): Promise<void> {
   }, query);
 }
 
-/** Words of Raft in what is written on the page, and in what only titles and labels say, once `sign` is there. */
+/** Waits for `sign`, then returns the Raft terms in the page's text, titles and labels. */
 async function misspoken(page: Page, sign: Locator): Promise<string[]> {
   await sign.first().waitFor({ timeout: WAIT_MS });
   const texts = await page.evaluate(() =>

@@ -1,4 +1,4 @@
-/** A recorded run of Paxos in the real desktop window: it is told in ballots, promises and slots. */
+/** Tests that the window describes a Paxos run in terms of ballots, promises and slots. */
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright';
@@ -11,7 +11,7 @@ import { LIVE_LOOKS_MAX, shoot, shootThemes } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
 const WAIT_MS = 30_000;
-/** Processes that share few processors with others take their time to start and to elect. */
+/** Node processes are slow to start and to elect a leader on a busy machine with few cores. */
 const LIVE_MS = 90_000;
 
 let trace: PaxosTrace;
@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(path.dirname(trace.file), { recursive: true, force: true }));
 
-/** Shows a place in the Timeline of the trace that is open. */
+/** Goes to a location in the Timeline of the open trace. */
 async function goTo(page: Page, place: Readonly<Record<string, string | number>>): Promise<void> {
   const there = new URL(page.url());
   for (const [name, value] of Object.entries({ view: 'timeline', ...place }))

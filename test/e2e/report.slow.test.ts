@@ -1,4 +1,4 @@
-/** Reports from real windows: made of a recorded run with two marked moments, saved where the save dialog says, and read like a page. */
+/** Tests creating a report on a recorded run with two bookmarks, saving it, and opening it as a page. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -45,7 +45,7 @@ async function openWithTwoMarks(window: LabWindow): Promise<Page> {
   return page;
 }
 
-/** What the person answers to the system's save dialog; null: cancel. */
+/** Stubs the system's save dialog so that it returns `file`, or is cancelled if `file` is null. */
 async function answerSaveDialog(window: LabWindow, file: string | null): Promise<void> {
   await window.electron?.evaluate(({ dialog }, given) => {
     dialog.showSaveDialog = ((_window: unknown, options: { defaultPath?: string }) => {
@@ -95,7 +95,7 @@ inOneWindow('desktop', 'a report', (look) => {
     const { pages, images, titles } = structureOf(bytes);
     expect(pages).toBeGreaterThanOrEqual(2);
     expect(images).toBeGreaterThanOrEqual(2);
-    // The outline holds the headings, so those of the marked moments.
+    // The PDF outline lists the headings, which include the bookmark titles.
     expect(titles).toContain('1. Kill & silence');
     expect(titles).toContain('2. A new leader');
     expect(window.electron?.windows()).toHaveLength(1);
@@ -137,7 +137,7 @@ inWindow('browser', 'a report', (open) => {
     expect(await pictures.count()).toBe(2);
     for (const picture of await pictures.all()) {
       const size = await picture.evaluate((image: HTMLImageElement) => [image.naturalWidth, image.width]);
-      // Twice as fine as it is shown.
+      // The image has twice the resolution at which it is displayed.
       expect(size[0]).toBeGreaterThanOrEqual(2 * (size[1] ?? Infinity) - 2);
     }
     const wide = await shown.evaluate(
@@ -156,7 +156,7 @@ describe('the reading of a PDF in these tests', () => {
   });
 });
 
-/** Pages, pictures and titles of the outline, as the objects of the file say. */
+/** Returns the number of pages and images and the outline titles, read from the objects in the PDF. */
 function structureOf(pdf: Buffer): { pages: number; images: number; titles: string[] } {
   const text = pdf.toString('latin1');
   const titles = [...text.matchAll(/\/Title\s*(?:\(((?:[^()\\]|\\.)*)\)|<([0-9A-Fa-f]+)>)/g)].map(
