@@ -24,13 +24,13 @@ async function eventsOf(
 }
 
 /** Returns true if the node has started an election or a pre-vote since `fromNs`. */
-async function stands(window: FaultWindow, node: string, fromNs: number): Promise<true | undefined> {
+async function startedElection(window: FaultWindow, node: string, fromNs: number): Promise<true | undefined> {
   const roles = await eventsOf(window, node, ['role'], fromNs);
   return roles.some(({ event }) => event.kind === 'role' && event.to.endsWith('candidate')) || undefined;
 }
 
-inCluster('faults on processes', (whole) => {
-  it('are done to nodes and show in what becomes of them', async () => {
+inCluster('process and clock faults', (whole) => {
+  it('stop, pause, stall and kill the nodes that they target', async () => {
     const window = await whole(8);
     const { page } = window;
     const [a = '', b = '', c = '', d = ''] = await window.followers();
@@ -42,7 +42,7 @@ inCluster('faults on processes', (whole) => {
     // it.
     const pausedNs = await window.now();
     await window.onNode(b, 'pause', { for: '1' });
-    await window.until('a pause that ends by itself', async () => {
+    await window.until('the pause ends automatically', async () => {
       const events = await eventsOf(window, 'lab', ['process-paused', 'process-resumed'], pausedNs);
       const was = (kind: EventKind) =>
         events.some(({ event }) => event.kind === kind && 'node' in event && event.node === b);
@@ -56,7 +56,7 @@ inCluster('faults on processes', (whole) => {
     await expect.poll(() => status(a), { timeout: WAIT_MS }).toBe('running');
 
     await window.onNode(c, 'slow-apply');
-    await window.until('commits that are not applied', async () => {
+    await window.until('committed entries are not applied', async () => {
       const node = (await window.state()).nodes.find(({ id }) => id === c);
       return (node && node.commit > node.applied + 50) || undefined;
     });
@@ -64,7 +64,7 @@ inCluster('faults on processes', (whole) => {
 
     const stalledNs = await window.now();
     await window.onNode(d, 'cpu-stall', { 'busy for': '400', every: '900' });
-    await window.until('timers that fire late', async () => {
+    await window.until('timers fire late', async () => {
       const fired = await eventsOf(window, d, ['timer-fired', 'deliver'], stalledNs);
       const times = fired.map(({ event }) => event.atNs);
       return times.some((atNs, at) => at > 0 && atNs - (times[at - 1] ?? atNs) > 300e6) || undefined;
@@ -79,7 +79,7 @@ inCluster('faults on processes', (whole) => {
   });
 
   // `test/cluster/faults.slow.test.ts` covers these effects, and the test above covers the forms.
-  itInCampaign('are done to clocks and show in who times out', async () => {
+  itInCampaign('clock faults make nodes time out', async () => {
     const window = await whole();
     const { page } = window;
     // A node that started an election may be the leader by now, and a leader does not time out. So each fault
@@ -89,40 +89,43 @@ inCluster('faults on processes', (whole) => {
 
     // A heartbeat that arrives at the same time is processed first and resets the timeout. In that case, step
     // the clock again.
-    await window.until('its timeout is due at once', async () => {
+    await window.until('the election timeout expires immediately', async () => {
       const follower = (stood = await bystander());
       const steppedNs = await window.now();
       await window.onNode(follower, 'clock-step', { by: '5000' });
-      for (let look = 0; look < 6; look++) if (await stands(window, follower, steppedNs)) return true;
+      for (let look = 0; look < 6; look++)
+        if (await startedElection(window, follower, steppedNs)) return true;
       return undefined;
     });
-    expect((await window.state()).faults, 'a step is over at once').toEqual([]);
+    expect((await window.state()).faults, 'a clock step is instantaneous').toEqual([]);
 
     const b = (stood = await bystander());
     const driftNs = await window.now();
-    await window.byKey('clock-drift', 'Alt+Shift+D', [b], { at: '40' });
+    await window.byKey('clock-drift', 'Alt+Shift+D', [b], { speed: '40' });
     await page.getByTestId('node-fault').filter({ hasText: 'clock drift 40 ×' }).waitFor();
-    await window.until('a fast clock times out before any heartbeat', () => stands(window, b, driftNs));
+    await window.until('a node with a fast clock times out before the next heartbeat', () =>
+      startedElection(window, b, driftNs),
+    );
     await window.heal();
 
     const c = await bystander();
     const strobeNs = await window.now();
     await window.onNode(c, 'clock-strobe', { by: '6000', every: '150' });
-    await window.until('a clock that jumps times out', () => stands(window, c, strobeNs));
+    await window.until('a node with a strobing clock times out', () => startedElection(window, c, strobeNs));
     await window.heal();
 
     const frozen = await window.leader();
     const frozenNs = await window.now();
     await window.byKey('clock-freeze', 'Alt+Shift+F', [frozen]);
-    await window.until('somebody stands against a leader without a clock', async () => {
+    await window.until('a follower starts an election while the leader’s clock is frozen', async () => {
       const others = ['n1', 'n2', 'n3', 'n4', 'n5'].filter((node) => node !== frozen);
-      for (const node of others) if (await stands(window, node, frozenNs)) return true;
+      for (const node of others) if (await startedElection(window, node, frozenNs)) return true;
       return undefined;
     });
     await window.heal();
   });
 
-  it('are refused in place, in a sentence, where they cannot be done, and what was refused is in the trace', async () => {
+  it('are rejected with a message in the form if they cannot be injected, and the trace records the rejection', async () => {
     const window = await whole();
     const { page } = window;
     const fromNs = await window.now();
@@ -133,9 +136,9 @@ inCluster('faults on processes', (whole) => {
     const { x, y } = await window.onLine(`${a}>${b}`);
     await page.mouse.click(x, y);
     await page.locator('[data-fault="delay"]').click();
-    await form.getByLabel('by: form').selectOption('fixed');
+    await form.getByLabel('by: distribution').selectOption('fixed');
     await form.getByLabel('by: milliseconds').fill('-5');
-    await expect.poll(() => refusal.innerText()).toBe('A delay is not negative.');
+    await expect.poll(() => refusal.innerText()).toBe('The delay must not be negative.');
     await form.locator('button[type=submit]').click();
     await expect.poll(() => refusal.getAttribute('role')).toBe('alert');
 
@@ -145,15 +148,19 @@ inCluster('faults on processes', (whole) => {
     await page.locator('[data-fault="hold"]').click();
     await expect
       .poll(() => refusal.innerText())
-      .toMatch(new RegExp(`^hold on ${a}>${b} contradicts the fault f\\d+, clog on the same link`));
+      .toMatch(
+        new RegExp(
+          `^Cannot inject hold on ${a}>${b}: it conflicts with fault f\\d+ \\(clog\\) on the same link`,
+        ),
+      );
 
     await window.execute({ kind: 'kill', node: b });
     await window.onNodeForm(b, 'slow-apply');
     await form.locator('button[type=submit]').click();
     await expect
       .poll(() => refusal.innerText())
-      .toMatch(new RegExp(`^${b} is down; slow-apply needs a node that runs`));
-    const refused = await window.until('both refusals in the trace', async () => {
+      .toMatch(new RegExp(`^${b} is down, and slow-apply needs a running node`));
+    const refused = await window.until('both rejections are in the trace', async () => {
       const { events } = await window.query('events', {
         fromNs,
         toNs: await window.now(),
@@ -164,7 +171,7 @@ inCluster('faults on processes', (whole) => {
       return found.length < 2 ? undefined : found;
     });
     expect(refused.map(({ text }) => text)).toEqual([
-      expect.stringContaining('not negative') as string,
+      expect.stringContaining('must not be negative') as string,
       expect.stringContaining('is down') as string,
     ]);
     await window.heal();

@@ -15,8 +15,8 @@ const rows = (page: Page) => page.getByRole('button', { name: `Open ${TITLE}` })
 /** Returns the cursor time from the URL. */
 const atNs = (page: Page) => Number(new URL(page.url()).searchParams.get('at'));
 
-inAnyWindow('the first run', (open) => {
-  it('shows a recorded crash by one click, plays it with its captions, and leads to a cluster of one’s own', async () => {
+inAnyWindow('the first launch', (open) => {
+  it('opens the sample crash with one click, plays it with captions, and offers to start a cluster', async () => {
     const window = await open();
     const { page } = window;
     await watch(page).waitFor({ timeout: WAIT_MS });
@@ -32,14 +32,18 @@ inAnyWindow('the first run', (open) => {
     await shoot(window, 'sample');
 
     await guide(page).getByRole('button', { name: 'Play' }).click();
-    for (const caption of ['Nobody tells the others', 'is the new leader', 'is started again'])
+    for (const caption of [
+      'The other nodes are not notified',
+      'is the new leader',
+      'becomes a follower and catches up',
+    ])
       await guide(page).getByText(caption).waitFor({ timeout: WAIT_MS });
     await guide(page).getByRole('button', { name: 'Start a cluster' }).click({ timeout: WAIT_MS });
     await page.getByText('LIVE', { exact: true }).waitFor({ timeout: WAIT_MS });
     expect(await guide(page).count()).toBe(0);
   });
 
-  it('needs the keyboard alone: Enter opens the sample and Space plays it; it stays within reach, and there is one of it', async () => {
+  it('opens the sample with Enter, plays it with Space, and reopens it without creating a duplicate', async () => {
     const { page } = await open();
     await watch(page).waitFor({ timeout: WAIT_MS });
     await expect.poll(() => watch(page).evaluate((it) => it === document.activeElement)).toBe(true);
@@ -48,7 +52,7 @@ inAnyWindow('the first run', (open) => {
     await expect.poll(() => atNs(page)).toBeGreaterThan(0);
     const begunNs = atNs(page);
     await page.keyboard.press('Space');
-    await guide(page).getByText('Nobody tells the others').waitFor({ timeout: WAIT_MS });
+    await guide(page).getByText('The other nodes are not notified').waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Space');
 
     await page.keyboard.press('Control+K');
@@ -60,7 +64,7 @@ inAnyWindow('the first run', (open) => {
     await page.keyboard.press('Shift+H');
     await rows(page).waitFor({ timeout: WAIT_MS });
     expect(await rows(page).count()).toBe(1);
-    await page.getByRole('button', { name: `More for ${TITLE}` }).press('Enter');
+    await page.getByRole('button', { name: `More actions for ${TITLE}` }).press('Enter');
     await page.getByRole('menuitem', { name: 'Delete…' }).press('Enter');
     await page.getByRole('button', { name: 'Delete', exact: true }).press('Enter');
     await watch(page).press('Enter', { timeout: WAIT_MS });

@@ -58,8 +58,8 @@ async function filterBy(page: Page, line: string): Promise<void> {
 }
 
 /** Sets the playback speed to `label` with the keyboard. */
-async function lens(page: Page, label: string): Promise<void> {
-  const button = page.getByRole('button', { name: /^Lens/ });
+async function setSpeed(page: Page, label: string): Promise<void> {
+  const button = page.getByRole('button', { name: /^Speed/ });
   for (let key = 0; key < 10; key++) await page.keyboard.press('.');
   for (let key = 0; key < 10 && (await button.textContent())?.trim() !== label; key++)
     await page.keyboard.press(',');
@@ -70,11 +70,11 @@ async function showTable(page: Page, rows: 'Events' | 'Messages' | 'Operations')
   const table = page.getByRole('grid');
   if ((await table.count()) === 0) await page.keyboard.press('t');
   await page.getByRole('radio', { name: rows }).click();
-  await page.getByRole('grid', { name: new RegExp(`^${rows.toLowerCase()} of`) }).waitFor();
+  await page.getByRole('grid', { name: new RegExp(`^${rows.toLowerCase()} in the visible`) }).waitFor();
 }
 
-inOneWindow('desktop', 'finding the cause of what one did not witness', (look) => {
-  it('filters by node, type, term, fate and text: arrows, table and steps, and says how many of how many', async () => {
+inOneWindow('desktop', 'investigating a recorded run', (look) => {
+  it('filters arrows, the table and stepping by node, type, term, fate and text, and shows the number of matches', async () => {
     const window = await look(trace);
     const page = await onTimeline(window);
     await filterBy(page, 'type:RequestVote term:2');
@@ -92,16 +92,16 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await page.keyboard.press('ArrowRight');
     await expect.poll(() => said(page)).toMatch(/removes entr/);
     await page.keyboard.press('ArrowRight');
-    await expect.poll(() => said(page)).toMatch(/no event that passes the filter after/);
+    await expect.poll(() => said(page)).toMatch(/no event matching the filter after/);
 
     await filterBy(page, 'colour:red');
-    await page.getByRole('alert').getByText('“colour:” is nothing to filter by').waitFor();
+    await page.getByRole('alert').getByText('Unknown filter “colour:”').waitFor();
     await expectAccessible(page);
     await page.getByRole('button', { name: 'Clear the filter' }).click();
     await expect.poll(() => page.getByRole('grid').getByRole('row').count()).toBeGreaterThan(100);
   });
 
-  it('completes a filter as it is typed, from the keyboard', async () => {
+  it('autocompletes a filter with the keyboard', async () => {
     const page = await onTimeline(await look(trace));
     await page.keyboard.press('/');
     await page.keyboard.type('fa');
@@ -114,7 +114,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await expect.poll(() => filterField(page).inputValue()).toBe('fate:lost ');
   });
 
-  it('follows a message to its cause and effects, pinned while one steps through them', async () => {
+  it('pins the causes and effects of a message while the user steps through them', async () => {
     const window = await look(trace);
     const page = await onTimeline(window);
     await filterBy(page, 'type:RequestVote term:2');
@@ -127,18 +127,18 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
       .toMatch(/^[1-9]/);
     await page
       .getByTestId('followed')
-      .getByText(/sends RequestVote of term 2/)
+      .getByText(/sends RequestVote \(term 2\)/)
       .waitFor();
     await page.keyboard.press('Shift+Q');
     await expect.poll(() => said(page)).toMatch(/timer fires/);
     await page.keyboard.press('q');
-    await expect.poll(() => said(page)).toMatch(/enters term 2|RequestVote/);
+    await expect.poll(() => said(page)).toMatch(/moves from term \d+ to 2|RequestVote/);
     const before = await arrived(page);
     for (let step = 0; step < 6; step++) await page.keyboard.press('j');
     await expect.poll(() => cursorOf(page)).toBeGreaterThanOrEqual(before);
     await page
       .getByTestId('followed')
-      .getByText(/sends RequestVote of term 2/)
+      .getByText(/sends RequestVote \(term 2\)/)
       .waitFor();
     await page.keyboard.press('z');
     await shoot(window, 'timeline-chain');
@@ -146,7 +146,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await page.getByTestId('followed').waitFor({ state: 'detached' });
   });
 
-  it('follows one log entry on every node, and says what is missing', async () => {
+  it('follows a log entry on every node, and lists the steps that never happened', async () => {
     const window = await look(trace);
     const page = await onTimeline(window);
     await page.keyboard.press('i');
@@ -173,23 +173,23 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await expect.poll(() => said(page)).toMatch(/leader of term 2/);
     await page.locator('td[title*="of term 1"][title*="not committed"]').last().click();
     await page
-      .getByRole('list', { name: 'What never happened' })
-      .getByText(/never committed: it had been durable on 1 of 3/)
+      .getByRole('list', { name: 'Steps that never happened' })
+      .getByText(/never committed: it was durable on 1 of 3/)
       .waitFor();
     await page
-      .getByText(/never replicated to n\d and n\d: .* never came in \(partition \(f1\)\)/)
+      .getByText(/never replicated to n\d and n\d: .* never arrived \(partition \(f1\)\)/)
       .first()
       .waitFor();
-    await page.getByTestId('fates').getByText('nobody has it').waitFor();
-    await page.getByRole('button', { name: 'What its client saw' }).click();
+    await page.getByTestId('fates').getByText('no node has it').waitFor();
+    await page.getByRole('button', { name: 'Follow the client operation' }).click();
     await page
       .getByTestId('outcome')
-      .getByText(/^It took effect, and its client was told/)
+      .getByText(/^It took effect, and the client got the reply/)
       .waitFor();
     await shoot(window, 'timeline-entry-lost');
   });
 
-  it('follows a message’s entry, and a client’s operation from call to reply with its retries', async () => {
+  it('follows the entry in a message, and a client operation from call to reply, including its retries', async () => {
     const window = await look(trace);
     const page = await onTimeline(window);
     await showTable(page, 'Messages');
@@ -199,7 +199,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
       .getByText(/, 1 entry/)
       .first()
       .click();
-    await page.getByRole('list', { name: 'Entries that it carries' }).getByRole('button').first().click();
+    await page.getByRole('list', { name: 'Entries in this message' }).getByRole('button').first().click();
     await page
       .getByTestId('followed')
       .getByText(/^Entry \d+ of term 1/)
@@ -226,37 +226,37 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     const words = (await steps(page).allTextContents()).join('\n');
     for (const step of [
       'client called',
-      'asked',
+      'received',
       'created',
       'committed',
       'applied',
-      'answered',
+      'replied',
       'client completed',
     ])
       expect(words).toContain(step);
-    expect(words.match(/asked/g)?.length).toBeGreaterThan(1);
+    expect(words.match(/received/g)?.length).toBeGreaterThan(1);
     await page.keyboard.press('t');
     await page.keyboard.press('j');
     await shoot(window, 'timeline-operation');
   });
 
-  it('steps by event, message, change of term, election, fault and finding both ways', async () => {
+  it('steps forwards and backwards by event, message, term change, election, fault and finding', async () => {
     const page = await onTimeline(await look(trace));
     const stops: [string, RegExp][] = [
-      ['w', /enters term 1/],
-      ['w', /enters term 2/],
-      ['Shift+W', /enters term 1/],
+      ['w', /moves from term \d+ to 1/],
+      ['w', /moves from term \d+ to 2/],
+      ['Shift+W', /moves from term \d+ to 1/],
       ['e', /becomes leader of term 1/],
       ['e', /becomes leader of term 2/],
       ['Shift+E', /becomes leader of term 1/],
-      ['g', /fault .* begins: partition/],
-      ['g', /fault .* begins: kill/],
-      ['Shift+G', /fault .* begins: partition/],
+      ['g', /Fault .* starts: partition/],
+      ['g', /Fault .* starts: kill/],
+      ['Shift+G', /Fault .* starts: partition/],
       ['f', /two nodes took writes at once/],
-      ['Shift+G', /fault .* begins: partition/],
+      ['Shift+G', /Fault .* starts: partition/],
       ['f', /two nodes took writes at once/],
-      ['Shift+ArrowRight', /sends \w+ of term/],
-      ['Shift+ArrowLeft', /sends \w+ of term/],
+      ['Shift+ArrowRight', /sends \w+ \(term/],
+      ['Shift+ArrowLeft', /sends \w+ \(term/],
     ];
     await page.keyboard.press('Home');
     let at = 0;
@@ -273,7 +273,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await expect.poll(() => cursorOf(page)).toBeGreaterThan(at);
   });
 
-  it('plays forwards and backwards from 1/10,000 to 100 times; topology, logs and inspector follow', async () => {
+  it('plays forwards and backwards at speeds from 1/10,000 to 100×, and updates the topology and the logs', async () => {
     const window = await look(trace);
     const page = await onTimeline(window);
     // The first leader is elected at about 0.2 s. Before that, all logs are empty.
@@ -287,7 +287,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
       ['1/10,000', 'Space'],
       ['1/10,000', 'Shift+Space'],
     ] as const) {
-      await lens(page, label);
+      await setSpeed(page, label);
       const from = await cursorOf(page);
       await page.keyboard.press(key);
       await expect.poll(flights, { message: `${label} ${key}` }).toBeGreaterThan(0);
@@ -299,7 +299,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     }
 
     await page.keyboard.press('Shift+T');
-    await lens(page, '1×');
+    await setSpeed(page, '1×');
     const logged = () => page.locator('td[title*="entry "]').count();
     const ends = () => page.getByRole('table').filter({ hasText: 'commit' }).first().textContent();
     const here = await ends();
@@ -310,26 +310,26 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await expect.poll(() => cursorOf(page), { timeout: 15_000 }).toBe(0);
     await expect.poll(logged).toBe(0);
 
-    await lens(page, '100×');
+    await setSpeed(page, '100×');
     await page.keyboard.press('Space');
     await expect.poll(() => cursorOf(page)).toBeCloseTo(4, 1);
     await page.keyboard.press('Shift+Space');
     await expect.poll(() => cursorOf(page)).toBe(0);
   });
 
-  it('keeps bookmarks and notes with the run: marked, stepped between, edited, and there again', async () => {
+  it('adds, steps between, edits and removes bookmarks, and keeps them after a reload', async () => {
     const window = await look(trace);
     const page = await onTimeline(window);
     await page.keyboard.press('Home');
     await page.keyboard.press('g');
     await expect.poll(() => cursorOf(page)).toBeCloseTo(0.8, 3);
     await page.keyboard.press('n');
-    await page.getByRole('textbox', { name: 'Title' }).fill('The leader is cut off');
-    await page.getByRole('textbox', { name: 'Note' }).fill('It goes on to take writes.');
+    await page.getByRole('textbox', { name: 'Title' }).fill('The leader is isolated');
+    await page.getByRole('textbox', { name: 'Note' }).fill('It keeps accepting writes.');
     await shoot(window, 'bookmark-dialog');
     await page.keyboard.press('Control+Enter');
     const panel = page.getByRole('list', { name: 'Bookmarks' });
-    await panel.getByText('It goes on to take writes.').waitFor();
+    await panel.getByText('It keeps accepting writes.').waitFor();
     await expect.poll(() => page.getByTestId('bookmark-flag').count()).toBe(2);
     await page.keyboard.press('End');
     await page.keyboard.press('n');
@@ -348,25 +348,25 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await page.reload();
     await panel.getByText('The end').waitFor();
     await page.keyboard.press('Home');
-    await panel.getByText('The leader is cut off').click();
+    await panel.getByText('The leader is isolated').click();
     await expect.poll(() => cursorOf(page)).toBeCloseTo(0.8, 3);
     for (const [title, left] of [
       ['The end', 1],
-      ['The leader is cut off', 0],
+      ['The leader is isolated', 0],
     ] as const) {
       await panel.getByRole('button', { name: `Remove “${title}”` }).click();
       await expect.poll(() => panel.getByRole('listitem').count()).toBe(left);
     }
   });
 
-  it('goes by a link exactly where it was copied, and says so where the run is not here', async () => {
+  it('restores the exact location from a copied link, and shows an error if the run is not found', async () => {
     const window = await look(trace);
     const page = await onTimeline(window);
     await page.keyboard.press('Home');
     await page.keyboard.press('w');
-    await expect.poll(() => said(page)).toMatch(/enters term 1/);
+    await expect.poll(() => said(page)).toMatch(/moves from term \d+ to 1/);
     await page.keyboard.press('w');
-    await expect.poll(() => said(page)).toMatch(/enters term 2/);
+    await expect.poll(() => said(page)).toMatch(/moves from term \d+ to 2/);
     const moment = await arrived(page);
     await page.keyboard.press('z');
     await filterBy(page, 'type:RequestVote');
@@ -392,7 +392,7 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
     await expect
       .poll(() => page.getByRole('img', { name: /^Timeline/ }).getAttribute('aria-label'))
       .toBe(shown);
-    await page.getByRole('heading', { name: /enters term 2/ }).waitFor();
+    await page.getByRole('heading', { name: /moves from term \d+ to 2/ }).waitFor();
 
     // The URL holds the same location, so it survives a reload.
     await expect
@@ -400,25 +400,23 @@ inOneWindow('desktop', 'finding the cause of what one did not witness', (look) =
       .toBe(new URL(link).searchParams.get('at'));
     await page.reload();
     await expect.poll(() => cursorOf(page)).toBe(moment);
-    await page.getByRole('heading', { name: /enters term 2/ }).waitFor();
+    await page.getByRole('heading', { name: /moves from term \d+ to 2/ }).waitFor();
 
     await follow(link.replace(/run\/[^/]+/, 'run/01890a5d-ac96-774b-bcce-000000000000'));
     await page
       .getByRole('alert')
-      .getByText(/There is no run 01890a5d-ac96-774b-bcce-000000000000 here/)
+      .getByText(/The run 01890a5d-ac96-774b-bcce-000000000000 was not found/)
       .waitFor();
     await page.getByRole('button', { name: 'Open its trace file…' }).waitFor();
   });
 });
 
 inWindow('desktop', 'a live run', (open) => {
-  it('lets an operation of the console be followed, and keeps a bookmark made while it runs', async () => {
+  it('lets the user follow a console operation, and keeps a bookmark that is added during the run', async () => {
     const window = await open();
     const { page } = window;
     await page.getByRole('button', { name: 'Start a cluster' }).click();
-    const box = page
-      .getByRole('group', { name: 'Nodes of the cluster' })
-      .getByRole('button', { name: /leader/ });
+    const box = page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button', { name: /leader/ });
     await box.first().waitFor({ timeout: 20_000 });
     const field = page.getByRole('textbox', { name: 'Key-value command' });
     await field.fill('put lamp on');
@@ -450,7 +448,7 @@ inWindow('desktop', 'a live run', (open) => {
 });
 
 inWindow('browser', 'a link', (open) => {
-  it('in the address leads a second page to the same moment, selection and filter', async () => {
+  it('in the URL opens a second page at the same time, with the same selection and filter', async () => {
     const window = await open({ open: [trace] });
     const page = await onTimeline(window);
     await page.keyboard.press('Home');
@@ -470,7 +468,7 @@ inWindow('browser', 'a link', (open) => {
     await page.keyboard.press('Shift+U');
     await page.getByRole('textbox', { name: 'Link' }).fill('https://example.org');
     await page.keyboard.press('Enter');
-    await page.getByRole('alert').getByText('This is no link of Quorum Lab').waitFor();
+    await page.getByRole('alert').getByText('This is not a Quorum Lab link').waitFor();
     const run = new URL(page.url()).searchParams.get('run') ?? '';
     await page.getByRole('textbox', { name: 'Link' }).fill(`quorum-lab://run/${run}/timeline?at=1500000000`);
     await page.keyboard.press('Enter');

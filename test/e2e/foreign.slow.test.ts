@@ -70,8 +70,8 @@ async function watchMark(page: Page): Promise<() => Promise<string[]>> {
   return () => page.evaluate(() => (window as unknown as { seenMarks: string[] }).seenMarks);
 }
 
-inOneWindow('desktop', 'a trace from elsewhere', (look) => {
-  it('is shown while it is verified, and the mark goes once it is known to be sound', async () => {
+inOneWindow('desktop', 'an external trace', (look) => {
+  it('is shown during verification, and the badge disappears once the trace is verified', async () => {
     const window = await look();
     const { page } = window;
     const marks = await watchMark(page);
@@ -79,27 +79,27 @@ inOneWindow('desktop', 'a trace from elsewhere', (look) => {
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
     await expect
       .poll(async () => (await marks()).join(), { timeout: WAIT_MS })
-      .toMatch(/not verified yet|verifying \d+ %/);
+      .toMatch(/not verified yet|verifying \d+%/);
     await page.getByTestId('verification').waitFor({ state: 'detached', timeout: WAIT_MS });
   });
 
-  it('says what is damaged in it and that what is shown may be incomplete', async () => {
+  it('that is damaged opens with a warning that the data may be incomplete', async () => {
     const window = await look();
     const { page } = window;
     await openByDialog(window, damaged);
     const mark = page.getByTestId('verification');
     await expect
       .poll(() => mark.innerText().catch(() => ''), { timeout: WAIT_MS })
-      .toMatch(/^damaged: .*not of a trace's form.*What is shown may be incomplete\.$/);
+      .toMatch(/^damaged: .*malformed row.*The displayed data may be incomplete\.$/);
     await shoot(window, 'foreign-damaged');
   });
 
-  it('that is made to do harm is refused with the reason, and the next one opens', async () => {
+  it('with an unexpected schema is rejected with the reason, and the next trace still opens', async () => {
     const window = await look();
     const { page } = window;
     await openByDialog(window, hostile);
     await page
-      .getByText(/hostile\.qlab is damaged: its tables are not those of a trace/)
+      .getByText(/hostile\.qlab is damaged: its tables do not match the trace schema/)
       .first()
       .waitFor({ timeout: WAIT_MS });
     await shoot(window, 'foreign-refused');

@@ -33,11 +33,11 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const boxes = (page: Page) => page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
+const boxes = (page: Page) => page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button');
 const leader = (page: Page) => page.getByRole('button', { name: /^n\d.*\bleader\b/ });
 
 inWindow('desktop', 'forking a run', (open) => {
-  it('goes on from a moment of a live run, in a new cluster whose dead node stays dead', async () => {
+  it('continues a live run in a new cluster, in which the killed node stays down', async () => {
     const window = await open();
     const { page } = window;
     await page.getByRole('button', { name: 'Start a cluster' }).click();
@@ -57,12 +57,12 @@ inWindow('desktop', 'forking a run', (open) => {
     await dialog.getByRole('button', { name: 'Fork', exact: true }).click();
     const answer = page.getByRole('dialog', { name: 'Forked' });
     await answer.waitFor({ timeout: WAIT_MS });
-    await answer.getByText(/An office is not on disk/).waitFor();
+    await answer.getByText(/Leadership is not stored on disk/).waitFor();
     await expect
       .poll(() => answer.textContent())
-      .toMatch(/committed in the first run, (is|are) the same on n\d/);
+      .toMatch(/committed in the original run, (is|are) identical on n\d/);
     await shoot(window, 'fork-answer');
-    await answer.getByRole('button', { name: 'Go on' }).click();
+    await answer.getByRole('button', { name: 'Continue' }).click();
     await expect.poll(() => new URL(page.url()).searchParams.get('run')).not.toBe(first);
     await killed.waitFor({ timeout: WAIT_MS });
     await expect.poll(() => leader(page).count(), { timeout: WAIT_MS }).toBe(1);
@@ -78,11 +78,11 @@ inWindow('desktop', 'forking a run', (open) => {
   });
 
   // `test/cluster/paxos-fork.slow.test.ts` covers these forks, and the test above covers the dialog.
-  itInCampaign('goes on where nobody leads, and asks for no time of elections', async () => {
+  itInCampaign('continues a basic Paxos run, and does not ask for an election timeout', async () => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Protocol').selectOption({ label: 'Basic Paxos' });
-    await page.getByLabel('Clients writing').fill('2');
+    await page.getByLabel('Writing clients').fill('2');
     await page.getByLabel('Heartbeat').fill('60');
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).writeCalmly(2);
@@ -94,12 +94,12 @@ inWindow('desktop', 'forking a run', (open) => {
     expect(await dialog.getByLabel(/^Election timeout/).count()).toBe(0);
     await dialog.getByRole('button', { name: 'Fork', exact: true }).click();
     const answer = page.getByRole('dialog', { name: 'Forked' });
-    await answer.getByText(/^Slots? 1\b.* (is|are) the same on n\d/).waitFor({ timeout: WAIT_MS });
-    await answer.getByRole('button', { name: 'Go on' }).click();
+    await answer.getByText(/^Slots? 1\b.* (is|are) identical on n\d/).waitFor({ timeout: WAIT_MS });
+    await answer.getByRole('button', { name: 'Continue' }).click();
     await acknowledged.first().waitFor({ timeout: WAIT_MS });
   });
 
-  it('replays a simulated run up to the cursor and goes on with other timers', async () => {
+  it('replays a simulated run up to the cursor and continues with different timers', async () => {
     const window = await open({ open: [simulated] });
     const { page } = window;
     await page.getByText('complete trace').waitFor({ timeout: WAIT_MS });
@@ -109,7 +109,7 @@ inWindow('desktop', 'forking a run', (open) => {
     await expect.poll(() => page.getByTestId('cursor').textContent(), { timeout: WAIT_MS }).toContain('2.5');
     await page.getByRole('button', { name: 'Fork from here…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Fork from here' });
-    await dialog.getByText(/the run is replayed, event for event/).waitFor();
+    await dialog.getByText(/The run is replayed event by event/).waitFor();
     await dialog.getByLabel('to', { exact: true }).fill('10');
     await dialog.getByRole('alert').waitFor();
     await dialog.getByLabel('to', { exact: true }).fill('900');
@@ -117,7 +117,7 @@ inWindow('desktop', 'forking a run', (open) => {
     await dialog.getByRole('button', { name: 'Fork', exact: true }).click();
     const answer = page.getByRole('dialog', { name: 'Forked' });
     await answer
-      .getByText(/^All \d+ events up to the moment are the same as in the first run\.$/)
+      .getByText(/^All \d+ events before the fork are identical to those of the original run\.$/)
       .waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Escape');
     await answer.waitFor({ state: 'detached' });

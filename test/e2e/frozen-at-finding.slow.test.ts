@@ -6,19 +6,19 @@ import { shoot, shootThemes } from './harness/pictures.ts';
 
 const WAIT_MS = 30_000;
 
-inWindow('desktop', 'a run that is to stop at the first finding', (open) => {
-  it('stands still when a rule is broken, says which, leads to what shows it, and goes on when it is let', async () => {
+inWindow('desktop', 'a run that is set to freeze at the first finding', (open) => {
+  it('freezes when a rule is violated, names the rule, links to the evidence, and can be resumed', async () => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Freeze the cluster at the first finding').check();
     // No planted bug is needed: the clock drift in this scenario far exceeds the bound that leases rely on.
-    await page.getByRole('button', { name: 'Run Lease reads and a clock far out of bound' }).click();
+    await page.getByRole('button', { name: 'Run Lease reads with excessive clock drift' }).click();
     const note = page.getByTestId('frozen');
     await note.getByText('Frozen at a finding: Lease and ReadIndex.').waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
     await shootThemes(window, 'frozen-at-finding');
 
-    await note.getByRole('button', { name: 'What was found' }).click();
+    await note.getByRole('button', { name: 'Show finding' }).click();
     const finding = page.locator('[data-finding="lease-and-read-index"]').first();
     await finding.waitFor({ timeout: WAIT_MS });
     await shoot(window, 'frozen-checks');
@@ -29,7 +29,7 @@ inWindow('desktop', 'a run that is to stop at the first finding', (open) => {
 
     await page.getByRole('button', { name: 'Cluster', exact: true }).first().click();
     await page.keyboard.press('End');
-    await note.getByRole('button', { name: 'Go on' }).click();
+    await note.getByRole('button', { name: 'Resume' }).click();
     await expect.poll(() => note.count(), { timeout: WAIT_MS }).toBe(0);
   });
 });

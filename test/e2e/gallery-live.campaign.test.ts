@@ -6,19 +6,19 @@ import { FaultWindow } from './harness/fault-window.ts';
 import { LIVE_LOOKS_MAX, shoot, shootAll } from './harness/pictures.ts';
 
 const LONG_NAME =
-  'A workshop run with a name that somebody wrote while thinking aloud about partitions and elections';
+  'A workshop run with a very long name that describes all of its partitions and elections in great detail';
 const WAIT_MS = 30_000;
 
 inWindow('desktop', 'the gallery', (open) => {
-  it('shows nine nodes with a long name: live, electing, with faults', async () => {
+  it('shows a live nine-node run with a long name before, during and after a failover', async () => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Nodes', { exact: true }).fill('9');
-    await page.getByLabel('Clients writing').fill('8');
-    await page.getByLabel('Name, if you like').fill(LONG_NAME);
+    await page.getByLabel('Writing clients').fill('8');
+    await page.getByLabel('Name (optional)').fill(LONG_NAME);
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).writeCalmly(8);
-    const boxes = page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
+    const boxes = page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button');
     const leader = boxes.filter({ hasText: 'leader' }).first();
     await leader.waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);

@@ -45,7 +45,7 @@ async function recordAndKill(trace: string): Promise<void> {
     let told = '';
     lab.stderr?.setEncoding('utf8').on('data', (text: string) => {
       told += text;
-      if (/no leader|leads.*leads/s.test(told)) lab.kill('SIGKILL');
+      if (/no leader|is leader.*is leader/s.test(told)) lab.kill('SIGKILL');
     });
     lab.once('exit', () => resolve());
   });
@@ -66,7 +66,7 @@ async function refusesNotes(window: LabWindow): Promise<void> {
   const { page } = window;
   await dropFile(page, 'no-trace.qlab', Buffer.from('this is a text, not a trace'));
   // The desktop app opens files by path, and a file that the page created has no path.
-  const reason = window.kind === 'desktop' ? /on this machine/ : /no-trace\.qlab/;
+  const reason = window.kind === 'desktop' ? /Only local files/ : /no-trace\.qlab/;
   await page.getByRole('alert').filter({ hasText: reason }).waitFor({ timeout: WAIT_MS });
   await shootAll(window, 'home-refused');
   await page.getByRole('heading', { name: 'Watch a cluster lose its leader' }).waitFor();
@@ -74,7 +74,7 @@ async function refusesNotes(window: LabWindow): Promise<void> {
 
 inOneWindow('desktop', 'the gallery', (look) => {
   // The browser test below covers the rejection.
-  itInCampaign('shows Home while it is empty, and a refused file with the reason', async () => {
+  itInCampaign('shows an empty Home, and the reason why a file was rejected', async () => {
     const window = await look();
     await window.page
       .getByRole('heading', { name: 'Watch a cluster lose its leader' })
@@ -96,7 +96,7 @@ inOneWindow('desktop', 'the gallery', (look) => {
       await shootAll(window, `${view.toLowerCase()}-replay`);
     }
     await page.keyboard.press('Control+K');
-    await page.getByRole('listbox', { name: 'Found' }).waitFor();
+    await page.getByRole('listbox', { name: 'Results' }).waitFor();
     await shootAll(window, 'palette');
     await page.keyboard.press('Escape');
     await page.keyboard.press('?');
@@ -119,10 +119,10 @@ inOneWindow('desktop', 'the gallery', (look) => {
     await shootAll(window, 'home');
   });
 
-  it('shows a run that was cut off, and says so', async () => {
+  it('marks a truncated run as truncated', async () => {
     const window = await look(cutOff);
     const { page } = window;
-    await page.getByText('CUT OFF', { exact: true }).waitFor({ timeout: WAIT_MS });
+    await page.getByText('TRUNCATED', { exact: true }).waitFor({ timeout: WAIT_MS });
     await go(page, 'Timeline');
     await expectAccessible(page);
     await shootAll(window, 'timeline-cut-off');
@@ -131,8 +131,8 @@ inOneWindow('desktop', 'the gallery', (look) => {
 
 // This test needs a browser: the desktop app opens files by path, and a page cannot create a file that has
 // one. The desktop tests pass files as arguments.
-inWindow('browser', 'a file that is dropped', (open) => {
-  it('is refused with the reason when it is no trace; a trace opens, and stands among the recent ones', async () => {
+inWindow('browser', 'a dropped file', (open) => {
+  it('is rejected with a reason if it is not a trace, and otherwise opens and appears in the list of runs', async () => {
     const window = await open();
     const { page } = window;
     await page

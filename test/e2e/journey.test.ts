@@ -7,8 +7,8 @@ import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
 import { ACTIONS_MAX, leaderAfter, MS_MAX, Person, WAIT_MS } from './harness/person.ts';
 
-inAnyWindow('the main job', (open) => {
-  it('starts a cluster, kills its leader by key, sees the new one, stops, reopens the trace and steps to the election', async () => {
+inAnyWindow('the main workflow', (open) => {
+  it('starts a cluster, kills the leader, waits for a new one, stops the run, reopens the trace and steps to the election', async () => {
     const { page } = await open();
     const person = new Person(page);
     await person.click(page.getByRole('button', { name: 'Start a cluster' }));

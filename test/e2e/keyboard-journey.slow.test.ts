@@ -7,8 +7,8 @@ import { keepHandedOut } from './harness/handed-out.ts';
 import { ACTIONS_MAX, leaderAfter, Person, WAIT_MS } from './harness/person.ts';
 import { shoot } from './harness/pictures.ts';
 
-inAnyWindow('the main job', (open) => {
-  it('can be done from the keyboard alone, and what was done is saved as a scenario that does it again', async () => {
+inAnyWindow('the main workflow', (open) => {
+  it('can be completed with the keyboard alone, and saved as a scenario that reproduces it', async () => {
     const window = await open();
     const { page } = window;
     const person = new Person(page);

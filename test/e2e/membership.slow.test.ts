@@ -36,8 +36,8 @@ async function goTo(page: Page, sentence: RegExp): Promise<void> {
   await page.getByRole('listitem').getByRole('button', { name: sentence }).first().click();
 }
 
-inOneWindow('desktop', 'a trace in which membership changes', (look) => {
-  it('shows the learner and its snapshot, the joint configuration, and who is left', async () => {
+inOneWindow('desktop', 'a trace with membership changes', (look) => {
+  it('shows the learner and its snapshot, the joint configuration, and the node that was removed', async () => {
     const window = await look(trace);
     const { page } = window;
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
@@ -45,7 +45,7 @@ inOneWindow('desktop', 'a trace in which membership changes', (look) => {
     await page.getByRole('button', { name: 'Cluster', exact: true }).first().click();
     await box(page, 'n1').waitFor({ timeout: WAIT_MS });
 
-    await goTo(page, /n4 installs the snapshot of entry 12/);
+    await goTo(page, /n4 installs the snapshot at entry 12/);
     await expect.poll(() => box(page, 'n4').getAttribute('data-role'), { timeout: WAIT_MS }).toBe('learner');
     await box(page, 'n1').click();
     const inspector = page.getByRole('complementary', { name: 'Inspector' });
@@ -71,7 +71,7 @@ inOneWindow('desktop', 'a trace in which membership changes', (look) => {
     await shootThemes(window, 'membership-left');
   });
 
-  it('shows the same on the Timeline, with what a snapshot holds in the logs', async () => {
+  it('shows the changes on the Timeline, and the compacted entries in the logs', async () => {
     const window = await look(trace);
     const { page } = window;
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
@@ -82,15 +82,15 @@ inOneWindow('desktop', 'a trace in which membership changes', (look) => {
     await expect.poll(() => blocks.count(), { timeout: WAIT_MS }).toBe(2);
     await expect
       .poll(() => blocks.last().getAttribute('title'))
-      .toMatch(/entries 1 to 12 .*snapshot of entry 12/);
+      .toMatch(/entries 1 to 12 .*snapshot at entry 12/);
     await expectAccessible(page);
     await shootThemes(window, 'membership-timeline');
     await window.zoom(1.5);
     await shootThemes(window, 'membership-timeline-zoom150');
     await window.zoom(1);
     await page.keyboard.press('T');
-    await page.getByLabel('Only this kind').selectOption('snapshots');
-    await page.getByText('n4 installs the snapshot of entry 12').first().waitFor({ timeout: WAIT_MS });
+    await page.getByLabel('Event kind').selectOption('snapshots');
+    await page.getByText('n4 installs the snapshot at entry 12').first().waitFor({ timeout: WAIT_MS });
     await shoot(window, 'membership-table');
   });
 });

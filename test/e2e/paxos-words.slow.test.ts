@@ -33,7 +33,7 @@ async function go(page: Page, query: Record<string, string>): Promise<void> {
 }
 
 /** Waits for `sign`, then returns the Raft terms in the page's text, titles and labels. */
-async function misspoken(page: Page, sign: Locator): Promise<string[]> {
+async function findRaftTerms(page: Page, sign: Locator): Promise<string[]> {
   await sign.first().waitFor({ timeout: WAIT_MS });
   const texts = await page.evaluate(() =>
     [...document.querySelectorAll('body *')].flatMap((element) => [
@@ -46,8 +46,8 @@ async function misspoken(page: Page, sign: Locator): Promise<string[]> {
   return [...new Set(texts.flatMap(wordsOfRaft))];
 }
 
-inOneWindow('desktop', 'a run of Paxos', (look) => {
-  it('has no word of Raft in any view', async () => {
+inOneWindow('desktop', 'a Paxos run', (look) => {
+  it('uses no Raft terms in any view', async () => {
     const { page } = await look(trace.file);
     const at = String(2_000e6);
     const leader =
@@ -55,37 +55,39 @@ inOneWindow('desktop', 'a run of Paxos', (look) => {
     const button = (name: string): Locator => page.getByRole('button', { name });
 
     await go(page, { view: 'cluster', at, select: `node:${leader}` });
-    expect(await misspoken(page, page.getByText(`leader of ballot`))).toEqual([]);
+    expect(await findRaftTerms(page, page.getByText(`leader of ballot`))).toEqual([]);
     await go(page, { view: 'cluster', at });
-    expect(await misspoken(page, page.getByText(`${leader} leads ballot`))).toEqual([]);
+    expect(await findRaftTerms(page, page.getByText(`${leader} leads ballot`))).toEqual([]);
 
     await go(page, { view: 'timeline', at });
     const slots = page.getByRole('region', { name: 'Slots of all nodes at the cursor' });
-    expect(await misspoken(page, slots.getByRole('button', { name: /of ballot/ }))).toEqual([]);
-    await button('More of the Timeline').click();
-    expect(await misspoken(page, page.getByRole('menuitem', { name: /Follow a slot/ }))).toEqual([]);
+    expect(await findRaftTerms(page, slots.getByRole('button', { name: /of ballot/ }))).toEqual([]);
+    await button('More Timeline actions').click();
+    expect(await findRaftTerms(page, page.getByRole('menuitem', { name: /Follow a slot/ }))).toEqual([]);
     await page.keyboard.press('Escape');
-    await button('What the forms on the lanes mean').click();
-    expect(await misspoken(page, page.getByText('more slots known as chosen'))).toEqual([]);
+    await button('Legend').click();
+    expect(await findRaftTerms(page, page.getByText('chosen prefix advances'))).toEqual([]);
     await page.keyboard.press('Escape');
     await page.keyboard.press('Control+k');
-    expect(await misspoken(page, page.getByTestId('palette').getByRole('option'))).toEqual([]);
+    expect(await findRaftTerms(page, page.getByTestId('palette').getByRole('option'))).toEqual([]);
     await page.keyboard.press('Escape');
     await page.keyboard.press('t');
-    await page.getByLabel('Only this kind').selectOption('elections');
-    expect(await misspoken(page, page.getByRole('row', { name: /promised .* promises ballot/ }))).toEqual([]);
+    await page.getByLabel('Event kind').selectOption('elections');
+    expect(await findRaftTerms(page, page.getByRole('row', { name: /promised .* promises ballot/ }))).toEqual(
+      [],
+    );
 
     await go(page, { view: 'latency', at });
-    expect(await misspoken(page, page.getByLabel('Distribution of'))).toEqual([]);
+    expect(await findRaftTerms(page, page.getByLabel('Metric'))).toEqual([]);
     await go(page, { view: 'checks', at });
     const judged = page.locator('[data-rule="election-safety"]', { hasText: 'holds' });
-    expect(await misspoken(page, judged)).toEqual([]);
+    expect(await findRaftTerms(page, judged)).toEqual([]);
     await page.keyboard.press('Shift+R');
-    expect(await misspoken(page, page.getByRole('dialog'))).toEqual([]);
+    expect(await findRaftTerms(page, page.getByRole('dialog'))).toEqual([]);
     await page.keyboard.press('Escape');
   });
 
-  it('explains every kind of event and of message in its own words', async () => {
+  it('explains every event kind and message type in Paxos terms', async () => {
     const { page } = await look(trace.file);
     const inspector = page.getByRole('complementary');
     const seen = new Set<string>();
@@ -100,7 +102,7 @@ inOneWindow('desktop', 'a run of Paxos', (look) => {
         select: `${type ? 'message' : 'event'}:${id}`,
       });
       const heading = inspector.getByRole('heading', { name: type ?? text, exact: true });
-      expect(await misspoken(page, heading), what).toEqual([]);
+      expect(await findRaftTerms(page, heading), what).toEqual([]);
     }
     expect([...seen]).toEqual(expect.arrayContaining(['Promise', 'Accepted', 'vote', 'accept', 'choose']));
   });

@@ -28,25 +28,23 @@ async function goTo(page: Page, place: Readonly<Record<string, string | number>>
   await page.goto(there.href);
 }
 
-inOneWindow('desktop', 'a run of Paxos', (look) => {
-  it('shows slots where Raft has logs, and a hole as a hole', async () => {
+inOneWindow('desktop', 'a Paxos run', (look) => {
+  it('shows slots instead of logs, and marks holes', async () => {
     const window = await look(trace.file);
     const { page } = window;
     const { node, slot, fromNs, toNs } = trace.hole;
     await goTo(page, { at: Math.floor((fromNs + toNs) / 2) });
     const slots = page.getByRole('region', { name: 'Slots of all nodes at the cursor' });
-    await slots
-      .getByText(`${node}, slot ${slot}: a hole, nothing is there yet`)
-      .waitFor({ timeout: WAIT_MS });
+    await slots.getByText(`${node}, slot ${slot}: a hole, still empty`).waitFor({ timeout: WAIT_MS });
     const behind = slots.getByRole('button', { name: `Follow ${node}, slot ${slot + 1} of ballot` });
     expect(await behind.getAttribute('aria-label')).toMatch(/of ballot \d+\.n[123].*\(chosen\)$/);
-    const marks = slots.getByRole('list', { name: 'Marks of the slots' });
+    const marks = slots.getByRole('list', { name: 'Slot legend' });
     expect(await marks.getByRole('listitem').count()).toBeGreaterThan(5);
     await expectAccessible(page);
     await shootThemes(window, 'paxos-slots');
   });
 
-  it('says the same in words where the Timeline is a table', async () => {
+  it('describes the slots in words in the table view', async () => {
     const window = await look(trace.file);
     const { page } = window;
     const { node, slot, fromNs, toNs } = trace.hole;
@@ -56,7 +54,7 @@ inOneWindow('desktop', 'a run of Paxos', (look) => {
       .getByText(`${node}, slot ${slot}: a hole`)
       .waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('t');
-    const table = page.getByRole('table', { name: 'Slots in words' });
+    const table = page.getByRole('table', { name: 'Slots as a table' });
     const row = table
       .getByRole('row')
       .filter({ has: page.getByRole('button', { name: `Follow slot ${slot}` }) });
@@ -79,12 +77,12 @@ inOneWindow('desktop', 'a run of Paxos', (look) => {
     const steps = page.getByRole('list', { name: 'Steps' });
     await steps.getByText(/^n\d proposed in \d+\.n\d$/).waitFor({ timeout: WAIT_MS });
     const told = await steps.getByRole('listitem').allInnerTexts();
-    for (const step of ['proposed again in', 'accepted in', 'chosen', 'applied'])
+    for (const step of ['re-proposed in', 'accepted in', 'chosen', 'applied'])
       expect(told.join('\n')).toContain(step);
     await shootThemes(window, 'paxos-followed');
   });
 
-  it('says in its inspector who won which ballot, and how it fills as the cursor moves', async () => {
+  it('shows in the inspector which node won a ballot, and its progress as the cursor moves', async () => {
     const window = await look(trace.file);
     const { page } = window;
     const { atNs, slot } = trace.adopted;
@@ -101,9 +99,9 @@ inOneWindow('desktop', 'a run of Paxos', (look) => {
     await promises?.getByText('1 of 2 needed').waitFor({ timeout: WAIT_MS });
     await acceptances?.getByText('nothing proposed').waitFor();
     await inspector.getByRole('button', { name: 'Replay this election' }).click();
-    await promises?.getByText('A quorum has answered.').waitFor({ timeout: WAIT_MS });
-    await acceptances?.getByRole('button', { name: /^of slot \d+$/ }).waitFor({ timeout: WAIT_MS });
-    const again = inspector.getByTestId('taken-up').filter({ hasText: 'proposed again' });
+    await promises?.getByText('Quorum reached.').waitFor({ timeout: WAIT_MS });
+    await acceptances?.getByRole('button', { name: /^for slot \d+$/ }).waitFor({ timeout: WAIT_MS });
+    const again = inspector.getByTestId('taken-up').filter({ hasText: 're-proposed' });
     await again
       .getByRole('button', { name: String(slot) })
       .first()
@@ -112,7 +110,7 @@ inOneWindow('desktop', 'a run of Paxos', (look) => {
     await shootThemes(window, 'paxos-ballot');
   });
 
-  it('tells how far a ballot came where one of its events is selected', async () => {
+  it('shows the progress of a ballot when one of its events is selected', async () => {
     const { page } = await look(trace.file);
     const { atNs, event } = trace.adopted;
     await goTo(page, { select: `event:${event}`, at: atNs });
@@ -122,16 +120,16 @@ inOneWindow('desktop', 'a run of Paxos', (look) => {
   });
 });
 
-inAnyWindow('a running cluster of Paxos', (open) => {
-  it('fills slots and ballots while it runs, and outlives its leader', async () => {
+inAnyWindow('a live Paxos cluster', (open) => {
+  it('updates slots and ballots while it runs, and survives the loss of its leader', async () => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Nodes', { exact: true }).fill('3');
-    await page.getByLabel('Clients writing').fill('2');
+    await page.getByLabel('Writing clients').fill('2');
     await page.getByLabel('Protocol').selectOption('paxos');
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).load(8);
-    const boxes = page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
+    const boxes = page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button');
     const leader = boxes.filter({ hasText: 'leader' }).first();
     await leader.click({ timeout: LIVE_MS });
     await page.keyboard.press('K');
@@ -151,7 +149,7 @@ inAnyWindow('a running cluster of Paxos', (open) => {
     await page.getByText('LIVE', { exact: true }).waitFor({ timeout: LIVE_MS });
     await phases
       .filter({ hasText: 'acceptances' })
-      .getByRole('button', { name: /^of slot/ })
+      .getByRole('button', { name: /^for slot/ })
       .waitFor({ timeout: LIVE_MS });
     await shoot(window, 'paxos-live', LIVE_LOOKS_MAX);
   }, 300_000);

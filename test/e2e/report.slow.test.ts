@@ -28,7 +28,7 @@ async function mark(page: Page, step: string, title: string, note: string): Prom
   await page.keyboard.press(step);
   await expect.poll(() => page.getByTestId('cursor').textContent(), { timeout: WAIT_MS }).not.toBe(before);
   await page.keyboard.press('N');
-  const dialog = page.getByRole('dialog', { name: 'Bookmark this moment' });
+  const dialog = page.getByRole('dialog', { name: 'Add bookmark' });
   await dialog.getByLabel('Title').fill(title);
   await dialog.getByLabel('Note').fill(note);
   await page.keyboard.press('Control+Enter');
@@ -58,7 +58,7 @@ const offered = (window: LabWindow) =>
   window.electron?.evaluate(() => (globalThis as { offered?: string }).offered);
 
 inOneWindow('desktop', 'a report', (look) => {
-  it('is saved as a page and as PDF where the dialog says, with notes, pictures and figures', async () => {
+  it('is saved as HTML or PDF at the chosen path, with notes and pictures', async () => {
     const window = await look(crash);
     const page = await openWithTwoMarks(window);
     const file = path.join(folder, 'report.html');
@@ -101,7 +101,7 @@ inOneWindow('desktop', 'a report', (look) => {
     expect(window.electron?.windows()).toHaveLength(1);
   });
 
-  it('cannot be written where nobody may write, and says so in the dialog', async () => {
+  it('shows an error in the dialog if the file cannot be written', async () => {
     const window = await look(crash);
     const { page } = window;
     await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
@@ -110,18 +110,18 @@ inOneWindow('desktop', 'a report', (look) => {
     await page.keyboard.press('Enter');
     const refusal = page.getByRole('dialog', { name: 'Report' }).getByRole('alert');
     await refusal.waitFor({ timeout: WAIT_MS });
-    expect(await refusal.textContent()).toMatch(/could not be written \(ENOENT\)/);
+    expect(await refusal.textContent()).toMatch(/Cannot write report\.html \(ENOENT\)/);
   });
 });
 
 inWindow('browser', 'a report', (open) => {
-  it('comes as a download, reads without scripts, and axe finds nothing serious in it', async () => {
+  it('is downloaded in a browser, opens as a standalone page, and has no serious accessibility problems', async () => {
     const window = await open({ open: [crash] });
     const page = await openWithTwoMarks(window);
     await page.keyboard.press('Shift+R');
     const dialog = page.getByRole('dialog', { name: 'Report' });
     expect(await dialog.getByRole('radio', { name: 'PDF' }).isDisabled()).toBe(true);
-    await dialog.getByText('A browser makes PDF itself').waitFor();
+    await dialog.getByText('To get a PDF in a browser').waitFor();
     const [download] = await Promise.all([
       page.waitForEvent('download', { timeout: WAIT_MS }),
       dialog.getByRole('button', { name: 'Save report…' }).click(),
@@ -150,8 +150,8 @@ inWindow('browser', 'a report', (open) => {
   });
 });
 
-describe('the reading of a PDF in these tests', () => {
-  it('finds nothing in what is no PDF', () => {
+describe('the PDF parser of these tests', () => {
+  it('finds nothing in a file that has no PDF objects', () => {
     expect(structureOf(Buffer.from('%PDF-1.4 nothing'))).toEqual({ pages: 0, images: 0, titles: [] });
   });
 });
