@@ -1,4 +1,7 @@
-/** A run of Raft once more with Paxos, from the row on Home, the run's own menu and the palette, and both compared then. */
+/**
+ * Tests repeating a run with the other protocol, from the run's menu and from its row on Home, and comparing
+ * the two runs.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

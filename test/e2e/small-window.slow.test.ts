@@ -1,18 +1,21 @@
-/** What a small window has no room for is cut nowhere: it gives way, or one sees where it is. */
+/**
+ * Tests that a small window clips nothing: content that does not fit is either hidden completely or pointed
+ * to by a hint.
+ */
 import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { inOneWindow } from './harness/shared-window.ts';
 
 const WAIT_MS = 20_000;
 
-/** How far a row of the Timeline's drawing is from being seen, pixels. */
+/** Returns how many pixels of the Timeline are hidden below its frame. */
 const hiddenPx = (page: Page) =>
   page.getByRole('img', { name: /^Timeline/ }).evaluate((drawing) => {
     const frame = drawing.parentElement?.getBoundingClientRect();
     return Math.max(0, drawing.getBoundingClientRect().bottom - (frame?.bottom ?? 0));
   });
 
-/** Names and buttons of a bar that end beyond it, or whose words do not fit into them. */
+/** Returns the text of the headings and buttons that overflow the bar or whose text is clipped. */
 const cutIn = (bar: Locator) =>
   bar.evaluate((it) => {
     const { right, bottom } = it.getBoundingClientRect();
@@ -67,7 +70,7 @@ inOneWindow('browser', 'a small window', (look) => {
       }
     }
 
-    // The projector's letters are half as large again, and a wide window has the names of the views beside the bar.
+    // Projector density makes text 50% larger, and a wide window also shows the view names beside the bar.
     const changeDensity = async (): Promise<void> => {
       await page.keyboard.press('Control+K');
       await page.keyboard.type('projector density');
@@ -81,7 +84,8 @@ inOneWindow('browser', 'a small window', (look) => {
     await expect.poll(() => cutIn(bar), { message: 'on a projector' }).toEqual([]);
     await changeDensity();
 
-    // Once it is stopped, nothing comes under the pointer; what else can be done stands in a menu, too.
+    // After the run stops, no other button moves under the pointer. The remaining actions are also available
+    // in a menu.
     await window.resize(1280, 800);
     const stop = bar.getByRole('button', { name: 'Stop run' });
     const place = await stop.boundingBox();

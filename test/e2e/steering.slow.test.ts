@@ -1,4 +1,4 @@
-/** What Space does after a button has steered the cursor. */
+/** Tests what Space does after a button has moved the cursor. */
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from 'playwright';
@@ -13,7 +13,7 @@ afterAll(() => rm(path.dirname(trace), { recursive: true, force: true }));
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const cursorOf = async (page: Page) => parseFloat((await page.getByTestId('cursor').textContent()) ?? '');
 
-/** Steps to the first election from the start, once there is something to step through. */
+/** Waits for the trace to load, then steps from the start to the first election. */
 async function toElection(page: Page): Promise<void> {
   await page.getByText('of 4.000 s').waitFor();
   await page.keyboard.press('Home');

@@ -1,4 +1,4 @@
-/** Questions that somebody brings to the window, each answered by mouse within some presses. */
+/** Tests that typical user questions can be answered with a few clicks. */
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright';
@@ -28,7 +28,7 @@ inWindow('browser', 'a question', (open) => {
     await moment(page, /leader n\d lost/).click({ timeout: WAIT_MS });
     const happened = page.getByRole('region', { name: 'What happened' });
     await happened
-      // On a busy machine a leader may be lost before the scenario kills one.
+      // On a busy machine, a leader may be lost before the scenario kills one.
       .getByText(
         /^n\d (?:was killed|could no longer commit) at [\d.]+ s; .* stood for election [\d.,]+ ms later \(detection\)\./,
       )
@@ -50,7 +50,7 @@ inWindow('browser', 'a question', (open) => {
       .getByTestId('outcome')
       .getByText(/^It took effect, and its client was told after [\d.]+ ms\.$/)
       .waitFor({ timeout: WAIT_MS });
-    // The Timeline has left the live edge for the write.
+    // The Timeline has stopped following live in order to show the write.
     await page.getByRole('button', { name: /^Follow\s*(End)?$/ }).waitFor();
     const fates = page.getByTestId('fates');
     await fates.getByText(/Committed at [\d.]+ s, [\d.]+ .?s after n\d wrote it\./).waitFor();
@@ -64,7 +64,7 @@ inWindow('browser', 'a question', (open) => {
       page.getByRole('button', { name }).first().click({ timeout: WAIT_MS });
     await press('Start cluster');
     await page.getByTestId('election-chip').waitFor({ timeout: WAIT_MS });
-    // One that lacks the leader's first entry would get no votes.
+    // A follower that is missing the leader's first entry would get no votes.
     const follower = page.locator('button[data-role="follower"]', { hasNotText: 'behind' }).first();
     await follower.waitFor({ timeout: WAIT_MS });
     await press('Freeze and step');

@@ -1,4 +1,7 @@
-/** What a hand finds on the drawing of the Timeline: leases on the lanes, a pinch, and pressing twice on single things. */
+/**
+ * Tests the Timeline canvas with the pointer: leases and log strips on the lanes, pinch to zoom, and
+ * double-clicking items.
+ */
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from 'playwright';
@@ -9,10 +12,10 @@ import { simulatedTrace } from './harness/simulated-trace.ts';
 import { shoot } from './harness/pictures.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 
-/** Left of the plot. */
+/** The width of the gutter to the left of the plot. */
 const GUTTER_PX = 124;
 const LEASE_PX = 3;
-/** Seconds, as the Timeline says which stretch it shows. */
+/** The visible time range, in seconds. */
 interface Shown {
   from: number;
   to: number;
@@ -39,9 +42,9 @@ async function onTimeline({ page }: LabWindow): Promise<Page> {
   return page;
 }
 
-/** Resolves once what is shown is drawn from what was loaded for it, and stands still. */
+/** Waits until the Timeline has drawn the data for the visible range and is no longer changing. */
 async function drawn(page: Page): Promise<Shown> {
-  // What was done last is drawn in a frame that is yet to come.
+  // The last action is drawn in a later frame.
   await framesPass(page, 2);
   const look = () =>
     page.evaluate(() => {
@@ -60,7 +63,7 @@ async function boxOf(page: Page): Promise<{ x: number; y: number; width: number;
   return box;
 }
 
-/** Does it, and waits until the stretch that is shown is another one. */
+/** Runs an action and waits until the visible time range changes. */
 async function changed(page: Page, act: () => Promise<unknown>): Promise<Shown> {
   const before = await drawn(page);
   await act();
@@ -74,7 +77,10 @@ async function changed(page: Page, act: () => Promise<unknown>): Promise<Shown> 
   return now;
 }
 
-/** Goes over a part of the drawing, from top to bottom, until what lies under the pointer is called so. Leaves the pointer there. */
+/**
+ * Moves the pointer over part of the canvas, from top to bottom, until the tooltip matches `title`. Leaves
+ * the pointer there.
+ */
 async function find(
   page: Page,
   title: RegExp,
@@ -87,7 +93,7 @@ async function find(
       for (let y = box.top + from; y < Math.min(box.top + to, box.bottom); y += by)
         for (let x = box.left + gutter + 10; x < box.right - 10; x += by) {
           stage.dispatchEvent(new PointerEvent('pointermove', { clientX: x, clientY: y, bubbles: true }));
-          // What is shown follows in the next microtasks.
+          // The tooltip updates within the next few microtasks.
           for (let turn = 0; turn < 4; turn++) await Promise.resolve();
           const text = document.querySelector('[data-testid="pointer-tip"]')?.textContent ?? '';
           if (wanted.test(text)) return { x, y };
@@ -103,7 +109,7 @@ async function find(
   return { ...found, text: (await tip.textContent()) ?? '' };
 }
 
-/** Lines in the colour of leases along the tops of lanes: how far down, and how long. */
+/** Returns the vertical position and length of each lease line, found by its colour. */
 function leaseLines(page: Page): Promise<{ y: number; length: number }[]> {
   return page.evaluate(
     ({ gutter, thickness }) => {
@@ -134,7 +140,7 @@ function leaseLines(page: Page): Promise<{ y: number; length: number }[]> {
   );
 }
 
-/** How many pixels of the line under each lane have the full colour of what is committed, and how many are pale. */
+/** Counts the solid (committed) and pale (appended) pixels in the log strip under each lane. */
 function logStrips(page: Page): Promise<{ full: number; pale: number }[]> {
   return page.evaluate((gutter) => {
     const canvas = document.querySelector<HTMLCanvasElement>('[aria-label^="Timeline"] canvas');
@@ -150,7 +156,7 @@ function logStrips(page: Page): Promise<{ full: number; pale: number }[]> {
     probe.clearRect(0, 0, 1, 1);
     probe.drawImage(canvas, 0, 0);
     const { data } = probe.getImageData(0, 0, width, height);
-    /** How much ink is on the line: 0 is the line itself. */
+    /** Returns the opacity of the mark at a pixel, where 0 is the bare strip. */
     const inkAt = (at: number): number => {
       const shares = line.map((under, of) => ((data[at + of] ?? 0) - under) / ((ink[of] ?? 0) - under));
       return Math.max(...shares) - Math.min(...shares) < 0.03 ? (shares[0] ?? 0) : NaN;
@@ -181,7 +187,7 @@ inOneWindow('desktop', 'the drawing of the Timeline under a hand', (look) => {
   it('shows on the lanes how long which leader held its lease, and where it was lost; without leases nothing of it', async () => {
     const window = await look(leased);
     const page = await onTimeline(window);
-    // Two leaders one after the other, so the lines of two lanes.
+    // There are two successive leaders, so two lanes have a lease line.
     await expect.poll(async () => (await leaseLines(page)).length).toBe(2);
     await shoot(window, 'timeline-leases');
     const lost = await find(page, /lease lost/, { fromY: 60, toY: 500 });
@@ -205,7 +211,7 @@ inOneWindow('desktop', 'the drawing of the Timeline under a hand', (look) => {
     const again = await changed(page, () => page.mouse.wheel(0, 60));
     await page.keyboard.up('Control');
     expect(again.to - again.from).toBeCloseTo(whole.to - whole.from, 1);
-    // The window itself is as large as it was.
+    // The pinch has not zoomed the page itself.
     expect(await page.evaluate(() => window.devicePixelRatio)).toBe(1);
   });
 

@@ -1,4 +1,4 @@
-/** The drawing of the Timeline in the real desktop window: one window over one trace for all that can be seen in a saved run. */
+/** Tests the Timeline in the desktop app. All tests of a saved run share one window and one trace. */
 import type { Locator, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { formatTimestamp } from '../../src-main/trace/model/time-format.ts';
@@ -12,7 +12,7 @@ import { shoot } from './harness/pictures.ts';
 import { recordedCrash } from './harness/recorded-crash.ts';
 
 const WAIT_MS = 30_000;
-/** Left of the plot. */
+/** The width of the gutter to the left of the plot. */
 const GUTTER_PX = 124;
 
 const timelineOf = (page: Page): Locator => page.getByRole('img', { name: /^Timeline/ });
@@ -22,13 +22,13 @@ async function openTimeline(page: Page): Promise<void> {
   await timelineOf(page).waitFor({ timeout: WAIT_MS });
 }
 
-/** What the next painting shows, once it shows the right things. */
+/** Runs an action, and returns the resulting frame once it is drawn with the correct data. */
 async function nextRight(page: Page, act: () => Promise<unknown>): Promise<DrawnFrame> {
   await page.evaluate(() => {
     window.timelineFrames = [];
   });
   await act();
-  // What was done is drawn in a frame that is yet to come; those drawn meanwhile show what was there before.
+  // The action is drawn in a later frame. Frames before that still show the previous state.
   await framesPass(page, 2);
   const found = await page.waitForFunction(
     () => window.timelineFrames?.findLast(({ isRight }) => isRight),
@@ -37,7 +37,7 @@ async function nextRight(page: Page, act: () => Promise<unknown>): Promise<Drawn
       timeout: WAIT_MS,
     },
   );
-  // The picture stands still once two looks in a row find the same last frame.
+  // The drawing is stable once two consecutive polls find the same last frame.
   let last = (await found.jsonValue()) as DrawnFrame;
   await expect
     .poll(
@@ -73,7 +73,10 @@ describe('the Timeline of a saved run (desktop)', () => {
   });
   beforeEach((context) => skipIfMissing(context, obstacleTo('desktop')));
 
-  /** Frames the run's last election, where there is something of everything, and goes to its beginning. */
+  /**
+   * Zooms to the last election of the run, which contains every kind of item, and moves the cursor to its
+   * start.
+   */
   const frameElection = (): Promise<DrawnFrame> =>
     nextRight(page, async () => {
       await page.keyboard.press('0');
@@ -233,12 +236,12 @@ inWindow('desktop', 'the Timeline of a live run', (open) => {
     const first = await lastTo();
     await shoot(live, 'timeline-live');
     await expect.poll(lastTo, { timeout: WAIT_MS }).toBeGreaterThan(first);
-    // Closer first: a run that has just begun cannot be looked at earlier.
+    // Zoom in first, because a run that has just started has no earlier range to pan to.
     await page.keyboard.press('+');
     const stood = await nextRight(page, () => page.keyboard.press('A'));
     const edge = () => page.evaluate(() => window.timelineFrames?.length ?? 0);
     await page.evaluate(() => (window.timelineFrames = []));
-    // The recording goes on: the strip of the whole run grows, the view does not move.
+    // The recording continues, so the overview grows while the visible range stays the same.
     const cursor = page.getByRole('slider', { name: 'Part of the run that is shown' });
     const place = `${formatTimestamp(stood.fromNs, 3)} to ${formatTimestamp(stood.toNs, 3)}`;
     await expect.poll(() => cursor.getAttribute('aria-valuetext')).toBe(place);

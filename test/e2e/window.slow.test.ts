@@ -56,7 +56,8 @@ for (const kind of ['desktop', 'browser'] as const)
 
     it('refuses what is no file of the page', async () => {
       const { electron } = await look();
-      // The main process may load app:// too, and a page that failed to load anything would complain in its console.
+      // Fetch from the main process, which can also load app:// URLs. A failed load in the page would log a
+      // console error.
       const statuses = await electron?.evaluate(async ({ session }) => {
         const of = async (address: string) => (await session.defaultSession.fetch(address)).status;
         return Promise.all(

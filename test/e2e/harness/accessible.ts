@@ -6,9 +6,10 @@ import { expect } from 'vitest';
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** axe finds nothing serious in the page as it stands. */
+/** Asserts that axe finds no serious or critical accessibility violations on the page. */
 export async function expectAccessible(page: Page): Promise<void> {
-  // Once a page, and only violations come back: loading axe and describing what passed take longer than its rules.
+  // Load axe once per page and request only violations. Loading it and describing the passed checks take
+  // longer than running its rules.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${SOURCE};undefined`);
   const serious = await page.evaluate(async () => {
     const { axe } = window as unknown as { axe: typeof Axe };

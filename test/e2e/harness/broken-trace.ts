@@ -1,4 +1,7 @@
-/** A trace whose clients read what was gone: simulated with a planted bug, so that it is there in seconds. */
+/**
+ * Creates a trace in which clients read stale values. It is simulated with a planted bug, which takes only
+ * seconds.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -24,7 +27,7 @@ export async function brokenTrace(): Promise<string> {
   const file = path.join(folder, 'stale-read.qlab');
   for (const schedule of schedulesThatShowIt()) {
     await writeSimulatedTrace(schedule, file, { ...sampleHeader(), title: 'Reads at an old leader' });
-    // A read that comes too early may still return what a later one would.
+    // A stale read can still return the current value, in which case the history is linearizable.
     if ((await checkTrace(file)).linearizability.verdict === 'not-linearizable') return file;
     rmSync(file);
   }

@@ -1,6 +1,6 @@
 import type { LabWindow } from './launch.ts';
 
-/** Closes a window, also one whose page has crashed. Resolves with what it complained of. */
+/** Closes a window, even if its page has crashed, and returns the problems that it reported. */
 export async function closeAsked(window: LabWindow): Promise<string[]> {
   try {
     return await window.problems.all();

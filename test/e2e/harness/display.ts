@@ -1,4 +1,4 @@
-/** A display for windows nobody looks at. */
+/** Provides a virtual display for test windows. */
 import { spawn } from 'node:child_process';
 import type { Missing } from '../../runner/missing.ts';
 
@@ -9,7 +9,7 @@ export type Display =
 const SCREEN = '2200x1400x24';
 const START_MS_MAX = 15_000;
 
-/** An Xvfb on a number of its own choosing; on systems without X the windows need none. */
+/** Starts Xvfb on a free display number. Systems other than Linux need no X display. */
 export function startDisplay(): Promise<Display> {
   if (process.platform !== 'linux')
     return Promise.resolve({ available: true, name: '', stop: () => undefined });

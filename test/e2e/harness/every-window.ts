@@ -1,16 +1,16 @@
-/** One description of behaviour, tested in every real window that this machine can open. */
+/** Runs the same tests in each kind of window that this machine can open. */
 import { afterEach, beforeEach, describe, expect } from 'vitest';
 import { isFullSize } from '../../full-size.ts';
 import { skipIfMissing } from '../../runner/missing.ts';
 import { closeAsked } from './close.ts';
 import { launch, obstacleTo, type LabWindow, type LaunchOptions, type WindowKind } from './launch.ts';
 
-/** Opens a window that is closed, and asked for complaints, when the test ends. */
+/** Opens a window. When the test ends, the window is checked for problems and closed. */
 export type Open = (options?: LaunchOptions) => Promise<LabWindow>;
 
 const kinds: readonly WindowKind[] = ['desktop', 'browser'];
 
-/** `body` describes the behaviour with `it(…)`; it holds for the desktop and for the browser. */
+/** Runs the tests that `body` declares in both the desktop app and a browser. */
 export function inEveryWindow(title: string, body: (open: Open, kind: WindowKind) => void): void {
   for (const kind of kinds) inWindow(kind, title, body);
 }
@@ -24,7 +24,7 @@ export function inAnyWindow(title: string, body: (open: Open, kind: WindowKind) 
   else inWindow(obstacleTo('desktop') === undefined ? 'desktop' : 'browser', title, body);
 }
 
-/** The same for one kind of window, where the behaviour is only its own. */
+/** Runs the tests that `body` declares in one kind of window, for behaviour that is specific to it. */
 export function inWindow(
   kind: WindowKind,
   title: string,

@@ -1,4 +1,7 @@
-/** A window over a live cluster in which faults are done as a person does them: by mouse on nodes and links, or by keys alone. */
+/**
+ * A page object that injects faults into a live cluster as a user does: by clicking nodes and links, or with
+ * the keyboard alone.
+ */
 import type { Locator, Page } from 'playwright';
 import { expect } from 'vitest';
 import type { Command, CommandResult } from '../../../src-main/trace/model/commands.ts';
@@ -10,11 +13,14 @@ import type { LabWindow } from './launch.ts';
 const WAIT_MS = 20_000;
 const CALM_PER_SECOND = 15;
 
-/** Label of a field -> what is typed or chosen. A label that begins with `type ` is a type of message to be picked. */
+/**
+ * Maps a field's label to the value to enter or select. A label that starts with `type ` selects a message
+ * type.
+ */
 export type Fields = Readonly<Record<string, string>>;
 
 interface Bridge {
-  /** Answers with JSON. */
+  /** Resolves to the result as JSON. */
   call(method: string, params: object): Promise<string>;
 }
 
@@ -27,21 +33,24 @@ export class FaultWindow {
     this.page = window.page;
   }
 
-  /** Five nodes, one of which leads. */
+  /** Starts a five-node cluster and waits for a leader. */
   async start(clients: 0 | 8 = 0): Promise<void> {
     await this.page.getByRole('button', { name: 'Start a cluster' }).click();
     await this.leader();
     if (clients > 0) await this.writeCalmly(clients);
   }
 
-  /** In the desktop window: so many clients write from now on, just enough for something to be seen: more takes the processors from the window. */
+  /**
+   * Starts a light workload with this many clients, because a heavier one would starve the window of CPU.
+   * Works only in the desktop app.
+   */
   async writeCalmly(clients: number): Promise<void> {
     await this.page.getByRole('radio', { name: 'Off', disabled: false }).waitFor({ timeout: WAIT_MS });
     await this.execute({ kind: 'workload', clients, perSecond: CALM_PER_SECOND });
     await this.page.getByText(`${CALM_PER_SECOND}/s`, { exact: true }).first().waitFor({ timeout: WAIT_MS });
   }
 
-  /** With the mouse: so many clients write from now on, at the window's steady rate. */
+  /** Clicks the workload switch: off for 0, and the fixed rate of 50 writes per second otherwise. */
   async load(clients: 0 | 8): Promise<void> {
     const name = clients === 0 ? 'Off' : '50/s';
     await this.page.getByRole('radio', { name }).click();
@@ -52,7 +61,10 @@ export class FaultWindow {
     return this.page.locator(`button[data-node="${node}"]`);
   }
 
-  /** The running leader, once there is one; of two the one of the later term, whom the other has not heard of yet. */
+  /**
+   * Waits for a running leader and returns it. If two nodes believe they are the leader, returns the one with
+   * the higher term.
+   */
   async leader(): Promise<string> {
     const leads = this.page.locator('button[data-role="leader"][data-status="running"]');
     return this.until('a leader', async () => {
@@ -63,7 +75,7 @@ export class FaultWindow {
     });
   }
 
-  /** All but this leader, or the one of the moment. */
+  /** Returns all nodes except the given leader, which defaults to the current one. */
   async followers(of?: string): Promise<string[]> {
     const leader = of ?? (await this.leader());
     return ['n1', 'n2', 'n3', 'n4', 'n5'].filter((node) => node !== leader);
@@ -73,19 +85,25 @@ export class FaultWindow {
     return this.page.locator('[data-chip]');
   }
 
-  /** With the mouse: the node, the fault's button in the inspector, its parameters, the button that begins it. */
+  /**
+   * Injects a node fault with the mouse: selects the node, clicks the fault in the inspector, then fills in
+   * and submits the form.
+   */
   async onNode(node: string, type: FaultType, fields: Fields = {}): Promise<void> {
     await this.box(node).click();
     await this.#fromInspector(type, fields);
   }
 
-  /** As far as the form. */
+  /** Like `onNode`, but only opens the form. */
   async onNodeForm(node: string, type: FaultType): Promise<void> {
     await this.box(node).click();
     await this.page.getByRole('complementary').locator(`[data-fault="${type}"]`).click();
   }
 
-  /** With the mouse: the link's line, with Shift those that follow, then as for a node. */
+  /**
+   * Injects a link fault with the mouse: clicks the first link, Shift-clicks the others, then continues like
+   * `onNode`.
+   */
   async onLinks(links: readonly string[], type: FaultType, fields: Fields = {}): Promise<void> {
     for (const [at, link] of links.entries()) {
       const { x, y } = await this.onLine(link);
@@ -96,7 +114,10 @@ export class FaultWindow {
     await this.#fromInspector(type, fields);
   }
 
-  /** A point on a directed link's line: half way, where no other link of five nodes crosses it, and on its own side. */
+  /**
+   * Returns a point on a directed link: halfway along, where no other link of a five-node cluster crosses it,
+   * and offset to the side of its direction.
+   */
   async onLine(link: string): Promise<{ x: number; y: number }> {
     const [from = '', to = ''] = link.split('>');
     const [start, end] = [await this.#middle(from), await this.#middle(to)];
@@ -119,7 +140,10 @@ export class FaultWindow {
     await form.waitFor({ state: 'detached', timeout: WAIT_MS });
   }
 
-  /** With keys alone: the fault's key, its targets in the dialog, its parameters, Enter. */
+  /**
+   * Injects a fault with the keyboard: presses its shortcut, selects the targets in the dialog, fills in the
+   * form and presses Enter.
+   */
   async byKey(type: FaultType, key: string, targets: readonly string[], fields: Fields = {}): Promise<void> {
     await this.page.keyboard.press('Escape');
     await this.page.keyboard.press(key);
@@ -140,7 +164,10 @@ export class FaultWindow {
     await dialog.waitFor({ state: 'detached', timeout: WAIT_MS });
   }
 
-  /** Ends everything with its one key, and waits until all five run and nothing acts. */
+  /**
+   * Presses the Heal all shortcut, then waits until no fault is active, all nodes are running and there is a
+   * leader.
+   */
   async heal(): Promise<void> {
     await this.page.keyboard.press('Escape');
     await this.page.keyboard.press('h');
@@ -157,7 +184,10 @@ export class FaultWindow {
     return (await this.#call('query', { query, params })) as QueryResult<Q>;
   }
 
-  /** What a window says that nobody operates: for what has no part in the behaviour under test. */
+  /**
+   * Sends a command through the bridge, bypassing the UI. Use it for setup that is not part of the behaviour
+   * under test.
+   */
   async execute(command: Command): Promise<CommandResult> {
     return (await this.#call('execute', { command })) as CommandResult;
   }
@@ -182,7 +212,7 @@ export class FaultWindow {
     return this.query('stateAt', { atNs: await this.now() });
   }
 
-  /** Polls the trace until `found` finds something, and hands that over. */
+  /** Polls until `found` returns a value, and returns that value. */
   async until<T>(what: string, found: () => Promise<T | undefined>): Promise<T> {
     let last: T | undefined;
     await expect

@@ -1,6 +1,9 @@
 import type { Page } from 'playwright';
 
-/** Resolves once the page has drawn so often. What was done to it is drawn in the next frame, which on a busy machine is long in coming. */
+/**
+ * Resolves after the page has drawn `count` frames. An action is drawn in the next frame, which can take a
+ * long time on a busy machine.
+ */
 export function framesPass(page: Page, count: number): Promise<void> {
   return page.evaluate(
     (frames) =>

@@ -1,7 +1,11 @@
-/** Files that a window hands out for keeping, which a browser and the desktop take in their own ways. */
+/** Captures files that a window downloads. Browsers and the desktop app handle downloads differently. */
 import type { LabWindow } from './launch.ts';
 
-/** Does what makes the window hand out a file, and puts that where it is told to. @returns the name that the window gave it */
+/**
+ * Runs an action that triggers a download, and saves the download as `file`.
+ *
+ * @returns The file name that the window suggested.
+ */
 export async function keepHandedOut(
   { page, electron }: LabWindow,
   act: () => Promise<unknown>,
@@ -12,7 +16,7 @@ export async function keepHandedOut(
     await download.saveAs(file);
     return download.suggestedFilename();
   }
-  // Without a place it would ask a person for one.
+  // Set a save path, or Electron would prompt the user for one.
   const kept = electron.evaluate(
     ({ session }, place) =>
       new Promise<string>((resolve, reject) => {

@@ -1,11 +1,17 @@
-/** Tests that break one live cluster after the other has mended it: five nodes take longer to start than most faults to show. */
+/**
+ * Lets tests share one live cluster, which is healed between them. Starting five nodes takes longer than
+ * testing most faults.
+ */
 import { FaultWindow } from './fault-window.ts';
 import { inSharedWindow } from './shared-window.ts';
 
-/** The window of the tests, with a whole cluster to which so many clients write. */
+/** Returns the shared window, with a healthy cluster and the given number of writing clients. */
 export type WholeCluster = (clients?: 0 | 8) => Promise<FaultWindow>;
 
-/** `body` describes the behaviour with `it(…)`. Who comes after a test that failed gets a window and a cluster of its own. */
+/**
+ * Runs the tests that `body` declares on a shared cluster. After a failure, the next test gets a new window
+ * and cluster.
+ */
 export function inCluster(title: string, body: (whole: WholeCluster) => void): void {
   inSharedWindow('desktop', title, (share) =>
     body(async (clients = 0) => {

@@ -1,6 +1,6 @@
 /**
- * Opens the real window, either way: the desktop app in Electron, or a browser against `lab serve`. Both have a data
- * root of their own and give the same page.
+ * Launches the real window: either the desktop app in Electron, or a browser connected to `quorum-lab serve`.
+ * Both get their own data root and show the same page.
  */
 import { spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -17,11 +17,11 @@ import './provided.ts';
 export type WindowKind = 'desktop' | 'browser';
 
 export interface LaunchOptions {
-  /** Traces and links, as arguments of the command. */
+  /** Traces and links to pass as command-line arguments. */
   readonly open?: readonly string[];
-  /** A data root that is there already; it is not removed. */
+  /** An existing data root. It is not removed on close. */
   readonly home?: string;
-  /** Size of the page in CSS pixels, before zoom. */
+  /** The page size in CSS pixels, before zoom. */
   readonly size?: { readonly width: number; readonly height: number };
 }
 
@@ -31,16 +31,16 @@ export interface LabWindow {
   readonly problems: Problems;
   /** The data root. */
   readonly home: string;
-  /** The process that hosts the lab. */
+  /** The id of the process that hosts the lab. */
   readonly pid: number;
-  /** Set for the desktop. */
+  /** Set only for the desktop app. */
   readonly electron: MainProcess | undefined;
   resize(width: number, height: number): Promise<void>;
-  /** The browser's own zoom; 1.5 makes everything half as large again in the same window. */
+  /** Sets the browser zoom. A factor of 1.5 makes everything 50% larger in the same window. */
   zoom(factor: number): Promise<void>;
-  /** A picture of the page as it stands, a PNG. */
+  /** Takes a PNG screenshot of the page. */
   screenshot(): Promise<Buffer>;
-  /** Ends page and lab, as a person would, and removes the data root. */
+  /** Shuts down the page and the lab gracefully, and removes the temporary data root. */
   close(): Promise<void>;
 }
 
@@ -48,13 +48,16 @@ const root = path.resolve(import.meta.dirname, '../../..');
 const SIZE = { width: 1280, height: 800 };
 const SHOWN = '#app > *';
 const CLOSE_MS_MAX = 20_000;
-/** Holds the app back until the driver is attached; without it the two race, and now and then both wait for ever. */
+/**
+ * Playwright's loader, which delays the app until Playwright has attached. Without it, the two race and
+ * occasionally deadlock.
+ */
 const DRIVER = path.join(
   path.dirname(createRequire(import.meta.url).resolve('playwright-core/package.json')),
   'lib/server/electron/loader.js',
 );
 
-/** Why this window cannot be opened on this machine; undefined when it can. */
+/** Returns the reason why this kind of window cannot be opened on this machine, or undefined if it can. */
 export function obstacleTo(kind: WindowKind): Missing | undefined {
   const found = inject(kind === 'desktop' ? 'electron' : 'chromium');
   return found.available ? undefined : found;
@@ -65,22 +68,25 @@ export function launch(kind: WindowKind, options: LaunchOptions = {}): Promise<L
 }
 
 /**
- * Without a graphics card Chromium starts a process for it all the same, sees it fail and draws without. Now and then a page that begins meanwhile
- * waits for that process for ever.
+ * Without a GPU, Chromium still starts a GPU process and falls back to software rendering when it fails. A
+ * page that loads in the meantime occasionally waits for that process forever.
  */
 const NO_GRAPHICS_CARD = '--disable-gpu';
 
-/** On Linux Chromium's sandbox cannot start as root or without user namespaces. Tests may turn it off; the launcher never does by itself. */
+/**
+ * On Linux, Chromium's sandbox cannot start as root or without user namespaces. Tests may disable it, but the
+ * launcher never does so automatically.
+ */
 const sandboxSwitches = () => (process.platform === 'linux' ? ['--no-sandbox'] : []);
 
 async function dataRoot(given: string | undefined): Promise<{ home: string; remove(): Promise<void> }> {
   if (given) return { home: given, remove: () => Promise.resolve() };
   const home = await mkdtemp(path.join(os.tmpdir(), 'quorum-lab-e2e-'));
-  // Chromium's processes may still write their last files.
+  // Retry, because Chromium's processes may still be writing their last files.
   return { home, remove: () => rm(home, { recursive: true, force: true, maxRetries: 10, retryDelay: 100 }) };
 }
 
-/** That of the worker that runs this test file. */
+/** Returns the `DISPLAY` variable for the worker that runs this test file. */
 function ownDisplay(): Record<string, string> {
   const displays = inject('displays');
   const name = displays[(Number(process.env['VITEST_POOL_ID'] ?? 1) - 1) % displays.length];
@@ -92,7 +98,7 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
   if (!runtime.available) throw new Error(runtime.reason);
   const { home, remove } = await dataRoot(options.home);
   const socketFolder = await mkdtemp(path.join(os.tmpdir(), 'main-'));
-  // On Windows a local socket is a named pipe.
+  // On Windows, a local socket is a named pipe.
   const socket = path.join(process.platform === 'win32' ? '\\\\?\\pipe' : '', socketFolder, 'socket');
   const application = await _electron.launch({
     executablePath: runtime.executable,
@@ -133,7 +139,7 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
         ({ BrowserWindow }, zoomed) => BrowserWindow.getAllWindows()[0]?.webContents.setZoomFactor(zoomed),
         factor,
       ),
-    // The driver's own pictures keep the size that the window had at first.
+    // Playwright's own screenshots would keep the initial size of the window.
     async screenshot() {
       const png = await electron.evaluate(async ({ BrowserWindow }) => {
         const image = await BrowserWindow.getAllWindows()[0]?.webContents.capturePage();
@@ -195,7 +201,7 @@ export async function launchBrowser(options: LaunchOptions = {}): Promise<LabWin
   };
 }
 
-/** Who does not leave when told to is a finding, and is not left behind. */
+/** Waits for a process to exit. If it does not exit in time, kills it and fails the test. */
 async function inTime(leaving: Promise<void>, who: string, kill: () => void): Promise<void> {
   let late: NodeJS.Timeout | undefined;
   const deadline = new Promise<boolean>((resolve) => {
@@ -214,12 +220,14 @@ interface Served {
   stop(): Promise<void>;
 }
 
-/** `lab serve` on a port of its own, from the build that the page comes from, too: it is up in half the processor time. */
+/**
+ * Starts `quorum-lab serve` on a free port. Uses the build, which starts in half the CPU time of the sources.
+ */
 export function serveLab(home: string, open: readonly string[]): Promise<Served> {
   return serving(home, ['out/main/cli.js', 'serve', ...open]);
 }
 
-/** Starts a server that prints its address. */
+/** Starts a server and resolves once it has printed its URL. */
 export function serving(home: string, [file = '', ...args]: readonly string[]): Promise<Served> {
   const child = spawn(process.execPath, [path.join(root, file), ...args], {
     cwd: root,

@@ -1,6 +1,7 @@
 /**
- * Loaded into Electron's main process before the app: runs what a test asks of it and answers over a socket, both as lines of JSON. The
- * driver's own way waits for a promise that nothing but a debugger knows, and a busy main process throws such promises away.
+ * Preloaded into Electron's main process. Evaluates the functions that tests send over a socket and replies
+ * with the results, as JSON lines. Playwright's own `evaluate` waits for a promise that only the debugger
+ * references, and a busy main process garbage-collects such promises.
  */
 const { createServer } = require('node:net');
 const electron = require('electron');
@@ -10,7 +11,7 @@ require(process.env.QUORUM_LAB_TEST_DRIVER);
 async function answer(line) {
   const { id, task, argument } = JSON.parse(line);
   try {
-    // The text of a function, as the test wrote it.
+    // `task` is the source text of a function from the test.
     return { id, value: await (0, eval)(`(${task})`)(electron, argument) };
   } catch (error) {
     return { id, error: error instanceof Error ? error.message : String(error) };

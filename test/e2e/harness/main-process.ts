@@ -1,9 +1,9 @@
-/** Electron's main process, as tests speak to it. */
+/** The client that lets tests run code in Electron's main process. */
 import { connect, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { ElectronApplication } from 'playwright';
 
-/** What is loaded into it before the app. */
+/** The script that is preloaded into the main process. */
 export const LISTENER = `${import.meta.dirname}/main-process.cjs`;
 
 interface Answer {
@@ -19,7 +19,7 @@ interface Asked {
 
 export type MainProcess = Pick<ElectronApplication, 'evaluate' | 'windows'>;
 
-/** Connects to the listener on this socket. It lets go when the app ends. */
+/** Connects to the listener on the given socket. The connection closes when the app exits. */
 export async function mainProcess(
   application: ElectronApplication,
   socketPath: string,
@@ -54,7 +54,7 @@ function connected(socketPath: string): Promise<Socket> {
     socket.once('error', reject);
     socket.once('connect', () => {
       socket.off('error', reject);
-      // Whoever waits is told by its closing.
+      // Pending calls are rejected when the socket closes.
       socket.on('error', () => undefined);
       resolve(socket);
     });

@@ -1,4 +1,7 @@
-/** A simulated run of Paxos, with what Raft never shows: a node that lacks a slot and holds those behind it. */
+/**
+ * Creates a simulated Paxos run with a hole, which cannot occur in Raft: a node is missing one slot but has
+ * later ones.
+ */
 import { mkdtempSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -20,9 +23,9 @@ export interface Hole {
 
 export interface PaxosTrace {
   readonly file: string;
-  /** The one that stood open longest. */
+  /** The hole that lasted longest. */
   readonly hole: Hole;
-  /** A slot whose value a later ballot took up and proposed again. */
+  /** A slot whose value a later ballot adopted and re-proposed. */
   readonly adopted: Adopted;
 }
 
@@ -30,11 +33,11 @@ export interface Adopted {
   readonly slot: number;
   readonly atNs: number;
   readonly proposer: string;
-  /** The event by which the proposer accepted it in its own ballot. */
+  /** The event in which the proposer accepted the value in its own ballot. */
   readonly event: EventId;
 }
 
-/** Three nodes, four clients, links that lose some messages; at 1.5 s the leader is killed for a second. */
+/** Simulates three nodes and four clients on lossy links. At 1.5 s, the leader is killed for one second. */
 export async function paxosTrace(): Promise<PaxosTrace> {
   const file = path.join(mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-trace-')), 'paxos.qlab');
   const plain = plainSchedule({

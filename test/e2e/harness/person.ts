@@ -1,13 +1,13 @@
-/** Drives the main job as a user does, and counts the user's actions. */
+/** Drives the main workflow as a user does, and counts the user's actions. */
 import type { Locator, Page } from 'playwright';
 import { expect } from 'vitest';
 
-/** The main job may cost a person no more than this. */
+/** The main workflow must not take more actions or time than this. */
 export const ACTIONS_MAX = 8;
 export const MS_MAX = 60_000;
 export const WAIT_MS = 20_000;
 
-/** Counts what a person does: a click, or a key. */
+/** Performs and counts user actions. Each click or key press is one action. */
 export class Person {
   actions = 0;
   readonly #page: Page;
@@ -31,7 +31,7 @@ export class Person {
     await this.#page.keyboard.press(key);
   }
 
-  /** Moves the focus with Tab until it is on the target, then presses Enter. Moving about is not counted, pressing is. */
+  /** Presses Tab until the target has the focus, then presses Enter. Only Enter counts as an action. */
   async enterOn(target: Locator): Promise<void> {
     await target.waitFor({ timeout: WAIT_MS });
     const isThere = () => target.evaluate((element) => element === document.activeElement);
@@ -46,7 +46,7 @@ export class Person {
 const nodeBoxes = (page: Page) =>
   page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
 
-/** Number of the node that leads in a term above `term`, once one does. */
+/** Waits for a leader in a term higher than `term`, and returns its node number and term. */
 export async function leaderAfter(page: Page, term: number): Promise<{ number: number; term: number }> {
   const found: { number: number; term: number }[] = [];
   await expect

@@ -1,4 +1,4 @@
-/** Pictures of the window for people to look at, and what a picture alone cannot show: that nothing hangs out of it. */
+/** Takes screenshots of the window for visual review, and checks that nothing overflows it. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright';
@@ -7,7 +7,7 @@ import { framesPass } from './frames.ts';
 import type { LabWindow } from './launch.ts';
 
 const picturesFolder = path.resolve(import.meta.dirname, '../../.results/screenshots');
-/** Only `npm run pictures` takes pictures, because they add half to the time of the tests. */
+/** Only `npm run pictures` takes screenshots, because they make the tests 50% slower. */
 const areWanted = process.env['npm_lifecycle_event'] === 'pictures';
 
 const SIZES = [
@@ -17,12 +17,13 @@ const SIZES = [
 ] as const;
 
 const LOOKS_MAX = 3;
-/** A live view never stands still: by the second look it shows the theme and size that it was given. */
+/** A live view never stops changing, but the second screenshot already shows the requested theme and size. */
 export const LIVE_LOOKS_MAX = 2;
 
 /**
- * Keeps a picture of the page as `<name>-<kind>.png` in {@link picturesFolder}, if any are wanted. It is taken once two pictures in a row are
- * the same: answers still under way and a change of theme or size take a few frames to show.
+ * Saves a screenshot as `<name>-<kind>.png` in {@link picturesFolder}, if screenshots are enabled. Retries
+ * until two consecutive screenshots are identical, because pending responses and changes of theme or size
+ * take a few frames to appear.
  */
 export async function shoot(window: LabWindow, name: string, looksMax = LOOKS_MAX): Promise<void> {
   if (!areWanted) return;
@@ -36,13 +37,16 @@ export async function shoot(window: LabWindow, name: string, looksMax = LOOKS_MA
   writeFileSync(path.join(picturesFolder, `${name}-${window.kind}.png`), before);
 }
 
-/** The same of a page that is no window of the lab: all of it, however long. */
+/** Saves a full-length screenshot of a page that is not a lab window, if screenshots are enabled. */
 export async function shootPage(page: Page, name: string): Promise<void> {
   if (!areWanted) return;
   await page.screenshot({ path: path.join(picturesFolder, `${name}.png`), fullPage: true });
 }
 
-/** Large and light, then small and dark: two pictures that tell most of what four would. */
+/**
+ * Takes a large light screenshot and a small dark one, which together show most of what all four combinations
+ * would.
+ */
 export async function shootThemes(window: LabWindow, name: string): Promise<void> {
   if (!areWanted) return;
   for (const { theme, width, height } of [
@@ -55,7 +59,10 @@ export async function shootThemes(window: LabWindow, name: string): Promise<void
   }
 }
 
-/** Nothing may hang out of the window at any of the sizes that people have. Pictures of each in both themes. */
+/**
+ * Asserts that nothing overflows the window at any common size, and takes screenshots of each size in both
+ * themes.
+ */
 export async function shootAll(window: LabWindow, name: string, looksMax?: number): Promise<void> {
   for (const size of SIZES) {
     await window.resize(size.width, size.height);
@@ -74,8 +81,9 @@ export async function shootAll(window: LabWindow, name: string, looksMax?: numbe
 }
 
 /**
- * What cannot be reached in a window of this width: the page itself must not scroll sideways or down, and no control may lie outside,
- * unless it is in a list that scrolls to it. Until the page has its new size, that is said as well.
+ * Returns the layout problems at the given width. The page must not scroll in either direction, and no
+ * control may be outside the window unless it is in a scrollable list. A page that has not reached this width
+ * yet also counts as a problem.
  */
 function hangingOut(page: Page, width: number): Promise<string[]> {
   return page.evaluate((wanted) => {

@@ -1,8 +1,11 @@
-/** Whatever a page complains about while it is tested: console errors, uncaught exceptions, violations of its policy. */
+/**
+ * Collects the problems that a page reports during a test: console errors and warnings, uncaught exceptions
+ * and CSP violations.
+ */
 import type { Page } from 'playwright';
 
 export interface Problems {
-  /** All complaints so far, those from before the page was watched included. */
+  /** Returns all problems so far, including CSP violations from before watching started. */
   all(): Promise<string[]>;
 }
 
@@ -18,7 +21,7 @@ export function watchProblems(page: Page): Problems {
   return {
     async all() {
       if (page.isClosed()) return seen;
-      // The browser keeps reports of violations for whoever asks later.
+      // The browser buffers violation reports for observers that are created later.
       const violations = await page.evaluate(() => {
         const observer = new ReportingObserver(() => undefined, {
           types: ['csp-violation'],

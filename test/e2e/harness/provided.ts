@@ -1,4 +1,4 @@
-/** What the set-up of the end-to-end tests found out once, and hands to every test file. */
+/** The values that the global setup of the end-to-end tests provides to every test file. */
 import 'vitest';
 import type { ChromiumFound } from '../runtime/chromium.ts';
 import type { TestRuntime } from '../runtime/provision.ts';
@@ -6,9 +6,9 @@ import type { TestRuntime } from '../runtime/provision.ts';
 declare module 'vitest' {
   interface ProvidedContext {
     electron: TestRuntime;
-    /** Names of X displays. Empty where windows open on the user's own desktop. */
+    /** The names of the X displays. Empty if windows open on the user's desktop. */
     displays: readonly string[];
-    /** A folder that all test files may put things in, and that goes when they are done. */
+    /** A folder that all test files share. It is removed when they have finished. */
     shared: string;
     chromium: ChromiumFound;
   }

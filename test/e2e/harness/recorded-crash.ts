@@ -1,4 +1,4 @@
-/** The shipped scenario of a leader's crash, recorded from real processes once for all test files that look at it. */
+/** Records the built-in leader-crash scenario on real processes, once for all test files that need it. */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -12,10 +12,16 @@ import './provided.ts';
 const root = path.resolve(import.meta.dirname, '../../..');
 export const cli = path.join(root, 'out/main/cli.js');
 const LOOK_MS = 200;
-/** Enough for a Timeline that cannot draw each message; every window that opens the trace pays for more. */
+/**
+ * Enough operations that the Timeline cannot draw every message. A higher rate would slow down every window
+ * that opens the trace.
+ */
 const PER_SECOND = 150;
 
-/** Path of the closed trace, which nobody may write to. Whoever asks first records it; the others wait for that. */
+/**
+ * Returns the path of the finished trace, which callers must not modify. The first caller records it, and the
+ * others wait.
+ */
 export async function recordedCrash(seed: number): Promise<string> {
   const folder = path.join(inject('shared'), `crash-${seed}`);
   const trace = path.join(folder, 'crash.qlab');
@@ -34,7 +40,8 @@ async function record(folder: string, trace: string, seed: number): Promise<void
   try {
     await promisify(execFile)(process.execPath, [cli, ...flags], { cwd: root });
   } catch (error) {
-    // Whether a busy machine met the scenario's expectations (exit 1: it did not) is no matter here.
+    // Exit code 1 means that the scenario's expectations were not met, which can happen on a busy machine and
+    // does not matter here.
     if ((error as { code?: unknown }).code !== 1) {
       rmSync(folder, { recursive: true });
       throw error;

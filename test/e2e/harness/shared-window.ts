@@ -1,4 +1,4 @@
-/** Tests that look at one window after the other: opening a window takes longer than most of them. */
+/** Lets consecutive tests share one window, because opening a window takes longer than most tests. */
 import { afterAll, afterEach, beforeEach, describe, expect } from 'vitest';
 import { skipIfMissing } from '../../runner/missing.ts';
 import { closeAsked } from './close.ts';
@@ -6,12 +6,12 @@ import { launch, obstacleTo, type LabWindow, type LaunchOptions, type WindowKind
 
 const OPEN_MS_MAX = 30_000;
 
-/** The window of the tests, opened by the first that asks for it. */
+/** Returns the shared window, and opens it on first use. */
 export type Share = (options?: LaunchOptions) => Promise<{ window: LabWindow; isNew: boolean }>;
 
 /**
- * `body` describes the behaviour with `it(…)`. Who comes after a test that failed gets a window of its own. The window is asked for
- * complaints when it is closed.
+ * Runs the tests that `body` declares in a shared window. After a failure, the next test gets a new window.
+ * The window is checked for problems when it is closed.
  */
 export function inSharedWindow(kind: WindowKind, title: string, body: (share: Share) => void): void {
   describe(`${title} (${kind})`, () => {
@@ -36,13 +36,16 @@ export function inSharedWindow(kind: WindowKind, title: string, body: (share: Sh
   });
 }
 
-/** The page loaded anew with a trace, in the view in which it opens, or with none, on Home. */
+/** Reloads the page with a trace in its default view, or on Home if no trace is given. */
 export type Look = (trace?: string) => Promise<LabWindow>;
 
-/** The same for tests that only look. What the lab keeps is still there for the next: settings, bookmarks, runs. */
+/**
+ * Like `inSharedWindow`, but reloads the page for each test. Settings, bookmarks and runs persist between
+ * tests.
+ */
 export function inOneWindow(kind: WindowKind, title: string, body: (look: Look) => void): void {
   inSharedWindow(kind, title, (share) => {
-    /** Where each trace is shown in the window that is open. */
+    /** The URL of each trace in the open window. */
     const addresses = new Map<string | undefined, string>();
     body(async (trace) => {
       const { window, isNew } = await share(trace === undefined ? {} : { open: [trace] });
@@ -55,7 +58,7 @@ export function inOneWindow(kind: WindowKind, title: string, body: (look: Look) 
       if (!isNew) await page.goto(known ?? addresses.get(undefined) ?? '');
       if (known === undefined && trace !== undefined) {
         if (!isNew) await openAnother(window, trace);
-        // The address names the run first, and the view once the run is open.
+        // The URL gets the run first, and the view once the run is open.
         await expect
           .poll(() => new URL(page.url()).searchParams.has('view'), { timeout: OPEN_MS_MAX })
           .toBe(true);
@@ -69,7 +72,7 @@ export function inOneWindow(kind: WindowKind, title: string, body: (look: Look) 
   });
 }
 
-/** As a second start of the app hands its file to the first. */
+/** Opens a file in the running app, as a second instance of the app would. */
 export async function openAnother({ electron }: LabWindow, file: string): Promise<void> {
   if (electron === undefined) throw new Error('a browser opens no file of this machine by its place');
   await electron.evaluate(
