@@ -44,38 +44,40 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
-  inSharedWindow(kind, 'running a run again', (share) => {
-    it('simulates it with Paxos from its own menu, and says what both cost', async () => {
+  inSharedWindow(kind, 'repeating a run', (share) => {
+    it('simulates it with Paxos from the run menu, and compares the cost of both runs', async () => {
       const { window } = await share({ open: [simulated] });
       const { page } = window;
       await page.getByText('complete trace').waitFor({ timeout: WAIT_MS });
-      await page.getByRole('button', { name: 'More for this run' }).click();
+      await page.getByRole('button', { name: 'More actions for this run' }).click();
       await page.getByRole('menuitem', { name: 'Run again with…' }).click();
       const dialog = page.getByRole('dialog', { name: 'Run again with…' });
       await dialog
-        .getByText(/^Left out, because Paxos does not have it: .*preVote/)
+        .getByText(/^Options ignored because Paxos does not have them: .*preVote/)
         .waitFor({ timeout: WAIT_MS });
       await expectAccessible(page);
       await shootThemes(window, 'again-dialog');
       await dialog.getByRole('button', { name: 'Run again' }).click();
       const figures = page.getByTestId('figures');
       await figures.waitFor({ timeout: WAIT_MS });
-      await page.getByText('Raft and Paxos have no first difference').waitFor({ timeout: WAIT_MS });
+      await page
+        .getByText('These runs use different protocols (Raft and Paxos)')
+        .waitFor({ timeout: WAIT_MS });
       const cost = figures.locator('tbody').first();
       await expect
         .poll(() => cost.innerText(), { timeout: WAIT_MS })
-        .toMatch(/round trips a write\s+1\s+1\s+same/);
-      expect(await cost.innerText()).toMatch(/^Cost\s+messages a command/);
+        .toMatch(/round trips per write\s+1\s+1\s+same/);
+      expect(await cost.innerText()).toMatch(/^Cost\s+messages per command/);
       await expectAccessible(page);
       await shootAll(window, 'again-compare');
     });
 
     if (kind === 'browser') return;
-    it('runs it on processes from its row on Home, found by its protocol, and offers to compare who has gone elsewhere', async () => {
+    it('finds a run on Home by protocol, repeats it on real processes, and offers a comparison if the user has left the view', async () => {
       const { window } = await share();
       const { page } = window;
       await page.keyboard.press('Shift+H');
-      await page.getByLabel('Clients writing').fill('2');
+      await page.getByLabel('Writing clients').fill('2');
       await page.getByLabel('Nodes', { exact: true }).fill('3');
       await page.getByLabel(/^Profile/).selectOption({ label: 'etcd' });
       await page.getByLabel(/^Protocol/).selectOption('paxos');
@@ -83,7 +85,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await new FaultWindow(window).writeCalmly(2);
       await expect
         .poll(() => page.getByTestId('run-notice').textContent(), { timeout: WAIT_MS })
-        .toContain('Left out, because Paxos does not have it: preVote');
+        .toContain('Options ignored because Paxos does not have them: preVote');
       await page.getByRole('button', { name: /^n\d.*\bleader\b/ }).waitFor({ timeout: WAIT_MS });
       await shoot(window, 'again-notice');
       await page.keyboard.press('Shift+S');
@@ -96,17 +98,21 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await page.getByRole('searchbox').fill('paxos');
       await expect.poll(() => rows.count()).toBe(2);
       await shootThemes(window, 'again-home');
-      await page.getByRole('button', { name: /^More for 3 Paxos nodes/ }).press('Enter');
+      await page.getByRole('button', { name: /^More actions for 3 Paxos nodes/ }).press('Enter');
       await page.getByRole('menuitem', { name: 'Run again with…' }).press('Enter');
       const dialog = page.getByRole('dialog', { name: 'Run again with…' });
-      await dialog.getByText('What was done to it by hand is done again').waitFor({ timeout: WAIT_MS });
+      await dialog
+        .getByText('The commands that were entered by hand are repeated')
+        .waitFor({ timeout: WAIT_MS });
       await dialog.getByLabel('Seed').press('Enter');
       await page.getByText('LIVE', { exact: true }).waitFor({ timeout: WAIT_MS });
       await page.keyboard.press('Shift+H');
-      const offer = page.getByRole('button', { name: 'Compare both' });
+      const offer = page.getByRole('button', { name: 'Compare runs' });
       await offer.waitFor({ timeout: WAIT_MS });
       await shoot(window, 'again-offer');
       await offer.click();
-      await page.getByText('Paxos and Raft have no first difference').waitFor({ timeout: WAIT_MS });
+      await page
+        .getByText('These runs use different protocols (Paxos and Raft)')
+        .waitFor({ timeout: WAIT_MS });
     });
   });

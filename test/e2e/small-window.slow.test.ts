@@ -29,7 +29,7 @@ const cutIn = (bar: Locator) =>
   });
 
 inOneWindow('browser', 'a small window', (look) => {
-  it('says which rows of the Timeline are further down, and leads there and back', async () => {
+  it('names the Timeline rows that are out of view, and scrolls to them and back', async () => {
     const window = await look();
     const { page } = window;
     await window.resize(960, 600);
@@ -44,7 +44,7 @@ inOneWindow('browser', 'a small window', (look) => {
     await expect.poll(() => page.getByRole('button', { name: 'n5, clients' }).count()).toBe(0);
   });
 
-  it('shows all of the run bar while one looks at the past of a live run, or leaves a button out as a whole', async () => {
+  it('never clips the run bar while the user views the past of a live run', async () => {
     const window = await look();
     const { page } = window;
     const bar = page.getByRole('banner', { name: 'Run' });
@@ -56,7 +56,7 @@ inOneWindow('browser', 'a small window', (look) => {
     await page.getByRole('button', { name: 'Pause the view' }).click();
     await page.getByTestId('past-banner').waitFor();
     for (const rate of ['1/200', '1/10,000']) {
-      await page.getByRole('button', { name: /^Lens/ }).click();
+      await page.getByRole('button', { name: /^Speed/ }).click();
       await page.getByRole('menuitem', { name: rate }).click();
       for (const [width, height] of [
         [1280, 800],
@@ -64,7 +64,7 @@ inOneWindow('browser', 'a small window', (look) => {
         [960, 600],
       ] as const) {
         await window.resize(width, height);
-        await expect.poll(() => cutIn(bar), { message: `${width} px wide, lens ${rate}` }).toEqual([]);
+        await expect.poll(() => cutIn(bar), { message: `${width} px wide, speed ${rate}` }).toEqual([]);
         for (const name of ['n2 killed', 'Heal all', 'Stop run'])
           expect(await bar.innerText()).toContain(name);
       }
@@ -98,7 +98,7 @@ inOneWindow('browser', 'a small window', (look) => {
       (place?.y ?? 0) + (place?.height ?? 0) / 2,
     ] as const;
     expect(await page.evaluate(pressed, middle)).toBeUndefined();
-    await bar.getByRole('button', { name: 'More for this run' }).click();
+    await bar.getByRole('button', { name: 'More actions for this run' }).click();
     await page.getByRole('menuitem', { name: 'Report…' }).click();
     await page
       .getByRole('dialog')

@@ -23,7 +23,7 @@ async function toElection(page: Page): Promise<void> {
 }
 
 inOneWindow('browser', 'Space', (look) => {
-  it('pauses the replay that a button has begun, and goes on with it', async () => {
+  it('pauses and resumes a replay that a button started', async () => {
     const { page } = await look(trace);
     await toElection(page);
     await button(page, 'Replay this election').first().click();
@@ -37,12 +37,12 @@ inOneWindow('browser', 'Space', (look) => {
     await expect.poll(() => cursorOf(page)).toBeGreaterThan(pausedAt);
   });
 
-  it('plays after a step, or another speed, that was chosen with the pointer', async () => {
+  it('starts playback after the user steps or changes the speed with the mouse', async () => {
     const { page } = await look(trace);
     for (const steer of [
       () => button(page, 'Next event').click(),
       async () => {
-        await button(page, /^Lens/).click();
+        await button(page, /^Speed/).click();
         await page.getByRole('menuitem', { name: 'shown 10× slower' }).click();
         await page.getByRole('menu').waitFor({ state: 'hidden' });
       },
@@ -58,7 +58,7 @@ inOneWindow('browser', 'Space', (look) => {
     }
   });
 
-  it('presses a button again that was pressed with the keyboard', async () => {
+  it('activates a button again if the button was focused with the keyboard', async () => {
     const { page } = await look(trace);
     await toElection(page);
     await button(page, 'Next event').focus();

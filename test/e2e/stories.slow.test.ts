@@ -21,7 +21,7 @@ afterAll(() => rmSync(path.dirname(broken), { recursive: true, force: true }));
 const moment = (page: Page, name: RegExp) =>
   page.getByRole('list', { name: 'Key moments' }).getByRole('button', { name });
 
-inWindow('browser', 'a question', (open) => {
+inWindow('browser', 'answering a user’s question', (open) => {
   // `ended.slow.test.ts` covers the key moments.
   itInCampaign('why was there no leader for so long?', async () => {
     const { page } = await open({ open: [crash] });
@@ -30,7 +30,7 @@ inWindow('browser', 'a question', (open) => {
     await happened
       // On a busy machine, a leader may be lost before the scenario kills one.
       .getByText(
-        /^n\d (?:was killed|could no longer commit) at [\d.]+ s; .* stood for election [\d.,]+ ms later \(detection\)\./,
+        /^n\d (?:was killed|could no longer commit) at [\d.]+ s; .* started an election [\d.,]+ ms later \(detection\)\./,
       )
       .waitFor({ timeout: WAIT_MS });
     await happened.getByText(/n\d won term \d+ with \d votes/).waitFor();
@@ -38,7 +38,7 @@ inWindow('browser', 'a question', (open) => {
   });
 
   // `follow.slow.test.ts` follows a write on a live run.
-  itInCampaign('what became of my write?', async () => {
+  itInCampaign('what happened to my write?', async () => {
     const { page } = await open();
     await page.getByRole('button', { name: 'Start cluster' }).click({ timeout: WAIT_MS });
     await page.getByTestId('election-chip').waitFor({ timeout: WAIT_MS });
@@ -48,17 +48,20 @@ inWindow('browser', 'a question', (open) => {
     await page.getByRole('button', { name: /^Follow operation/ }).click({ timeout: WAIT_MS });
     await page
       .getByTestId('outcome')
-      .getByText(/^It took effect, and its client was told after [\d.]+ ms\.$/)
+      .getByText(/^It took effect, and the client got the reply after [\d.]+ ms\.$/)
       .waitFor({ timeout: WAIT_MS });
     // The Timeline has stopped following live in order to show the write.
-    await page.getByRole('button', { name: /^Follow\s*(End)?$/ }).waitFor();
+    await page
+      .getByRole('button')
+      .filter({ hasText: /^\s*Follow live\s*(End)?\s*$/ })
+      .waitFor();
     const fates = page.getByTestId('fates');
     await fates.getByText(/Committed at [\d.]+ s, [\d.]+ .?s after n\d wrote it\./).waitFor();
     for (const node of ['n1', 'n2', 'n3', 'n4', 'n5'])
       await fates.getByRole('button', { name: `${node} has it` }).waitFor({ timeout: WAIT_MS });
   });
 
-  it('why did that node stand, where no clock ran?', async () => {
+  it('why did that node start an election while the clocks were stopped?', async () => {
     const { page } = await open();
     const press = (name: string | RegExp) =>
       page.getByRole('button', { name }).first().click({ timeout: WAIT_MS });
@@ -73,28 +76,24 @@ inWindow('browser', 'a question', (open) => {
     await follower.click();
     await press('Time out');
     await page.locator('button[data-role="candidate"]').waitFor({ timeout: WAIT_MS });
-    await press('Go on');
+    await press('Resume');
     await page.getByTestId('election-chip').getByText(`${node} elected`).waitFor({ timeout: WAIT_MS });
     await press('Replay this election');
     await page
       .getByRole('region', { name: 'What happened' })
-      .getByText(`${node} was told to time out.`)
+      .getByText(`${node} was asked to start an election.`)
       .waitFor({ timeout: WAIT_MS });
   });
 
   // `checks.slow.test.ts` covers findings.
-  itInCampaign('what did this Raft do wrong?', async () => {
+  itInCampaign('what did this Raft implementation do wrong?', async () => {
     const { page } = await open({ open: [broken] });
     await moment(page, /first finding/).click({ timeout: WAIT_MS });
     const finding = page.getByTestId('selected-finding');
     await finding.getByRole('heading', { level: 3 }).waitFor({ timeout: WAIT_MS });
     expect(await finding.innerText()).toMatch(/n\d/);
     await finding.getByRole('button', { name: 'All findings' }).click();
-    await page
-      .getByRole('region', { name: 'Findings, in order of time' })
-      .getByRole('article')
-      .first()
-      .waitFor();
+    await page.getByRole('region', { name: 'Findings in time order' }).getByRole('article').first().waitFor();
   });
 
   it('is 150–300 ms better than 150–155 ms?', async () => {
@@ -108,7 +107,9 @@ inWindow('browser', 'a question', (open) => {
       )
       .waitFor({ timeout: WAIT_MS });
     await page
-      .getByText(/Votes were split in [\d.]+ % of the trials with 150–155 ms, in [\d.]+ % with 150–300 ms\./)
+      .getByText(
+        /Votes were split in [\d.]+ % of the trials with 150–155 ms and in [\d.]+ % with 150–300 ms\./,
+      )
       .waitFor();
   });
 });

@@ -59,7 +59,7 @@ async function drawn(page: Page): Promise<Shown> {
 
 async function boxOf(page: Page): Promise<{ x: number; y: number; width: number; height: number }> {
   const box = await timelineOf(page).boundingBox();
-  if (!box) throw new Error('the Timeline has no place');
+  if (!box) throw new Error('the Timeline is not visible');
   return box;
 }
 
@@ -102,7 +102,7 @@ async function find(
     },
     { source: title.source, gutter: GUTTER_PX, from: fromY, to: toY, by: step },
   );
-  if (found === undefined) throw new Error(`nothing called ${String(title)} was found`);
+  if (found === undefined) throw new Error(`no tooltip matches ${String(title)}`);
   await page.mouse.move(found.x, found.y);
   const tip = page.getByTestId('pointer-tip');
   await expect.poll(() => tip.textContent()).toMatch(title);
@@ -115,9 +115,9 @@ function leaseLines(page: Page): Promise<{ y: number; length: number }[]> {
     ({ gutter, thickness }) => {
       const canvas = document.querySelector<HTMLCanvasElement>('[aria-label^="Timeline"] canvas');
       const context = canvas?.getContext('2d');
-      if (!canvas || !context) throw new Error('there is no drawing');
+      if (!canvas || !context) throw new Error('the Timeline has no canvas');
       const probe = document.createElement('canvas').getContext('2d');
-      if (!probe) throw new Error('there is no colour');
+      if (!probe) throw new Error('cannot create a canvas context');
       probe.fillStyle = getComputedStyle(document.documentElement).getPropertyValue('--accent').trim();
       probe.fillRect(0, 0, 1, 1);
       const [red, green, blue] = probe.getImageData(0, 0, 1, 1).data;
@@ -144,10 +144,10 @@ function leaseLines(page: Page): Promise<{ y: number; length: number }[]> {
 function logStrips(page: Page): Promise<{ full: number; pale: number }[]> {
   return page.evaluate((gutter) => {
     const canvas = document.querySelector<HTMLCanvasElement>('[aria-label^="Timeline"] canvas');
-    if (!canvas) throw new Error('there is no drawing');
+    if (!canvas) throw new Error('the Timeline has no canvas');
     const { width, height } = canvas;
     const probe = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true });
-    if (!probe) throw new Error('there is no colour');
+    if (!probe) throw new Error('cannot create a canvas context');
     const [line = [], ink = []] = ['--s3', '--t3'].map((token) => {
       probe.fillStyle = getComputedStyle(document.documentElement).getPropertyValue(token).trim();
       probe.fillRect(0, 0, 1, 1);
@@ -173,8 +173,8 @@ function logStrips(page: Page): Promise<{ full: number; pale: number }[]> {
   }, GUTTER_PX);
 }
 
-inOneWindow('desktop', 'the drawing of the Timeline under a hand', (look) => {
-  it('shows under each lane where its log grew, pale, and how far it came to be committed', async () => {
+inOneWindow('desktop', 'the Timeline canvas', (look) => {
+  it('shows under each lane where entries were appended (pale) and committed (solid)', async () => {
     const page = await onTimeline(await look(plain));
     const strips = await logStrips(page);
     expect(strips).toHaveLength(3);
@@ -184,7 +184,7 @@ inOneWindow('desktop', 'the drawing of the Timeline under a hand', (look) => {
     }
   });
 
-  it('shows on the lanes how long which leader held its lease, and where it was lost; without leases nothing of it', async () => {
+  it('shows when each leader held and lost its lease, and draws no leases if they are disabled', async () => {
     const window = await look(leased);
     const page = await onTimeline(window);
     // There are two successive leaders, so two lanes have a lease line.
@@ -196,7 +196,7 @@ inOneWindow('desktop', 'the drawing of the Timeline under a hand', (look) => {
     expect(await leaseLines(other)).toEqual([]);
   });
 
-  it('zooms by a pinch at the fingers, more finely than by a wheel, in and out', async () => {
+  it('zooms in and out around a pinch gesture, at a different rate than the wheel', async () => {
     const page = await onTimeline(await look(plain));
     const box = await boxOf(page);
     const plot = box.width - GUTTER_PX;
@@ -215,7 +215,7 @@ inOneWindow('desktop', 'the drawing of the Timeline under a hand', (look) => {
     expect(await page.evaluate(() => window.devicePixelRatio)).toBe(1);
   });
 
-  it('frames a message, an election and an operation that are pressed twice', async () => {
+  it('zooms to an election, a message or an operation on double-click', async () => {
     const page = await onTimeline(await look(plain));
     const whole = await drawn(page);
 

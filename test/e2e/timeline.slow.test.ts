@@ -69,7 +69,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     if (obstacleTo('desktop')) return;
     const complaints = await lab.problems.all();
     await lab.close();
-    expect(complaints, 'the window complained').toEqual([]);
+    expect(complaints, 'the window reported problems').toEqual([]);
   });
   beforeEach((context) => skipIfMissing(context, obstacleTo('desktop')));
 
@@ -99,11 +99,11 @@ describe('the Timeline of a saved run (desktop)', () => {
 
   async function plotPoint(share: number, y: number): Promise<{ x: number; y: number }> {
     const box = await timelineOf(page).boundingBox();
-    if (!box) throw new Error('the timeline has no place');
+    if (!box) throw new Error('the Timeline is not visible');
     return { x: box.x + GUTTER_PX + (box.width - GUTTER_PX) * share, y: box.y + y };
   }
 
-  it('draws a lane for every node, and the whole run as density rather than as a sample', async () => {
+  it('draws one lane per node, and shows the whole run as density instead of sampling it', async () => {
     const frame = await nextRight(page, async () => {
       await page.keyboard.press('+');
       await page.keyboard.press('0');
@@ -112,24 +112,24 @@ describe('the Timeline of a saved run (desktop)', () => {
     expect(frame.lanes).toBe(5);
     expect(frame.primitives).toBeGreaterThan(500);
     await expect.poll(() => timelineOf(page).getAttribute('aria-description')).toMatch(/entries as density/);
-    await page.getByText(/messages with entries drawn as density; zoom in for each/).waitFor();
+    await page.getByText(/messages with entries drawn as density; zoom in to see arrows/).waitFor();
     await shoot(lab, 'timeline-whole');
   });
 
-  it('shows messages one by one from close by, with an arrow or a cross at their end, and what they mean under the pointer', async () => {
+  it('draws individual messages when zoomed in, and shows the fate of the selected message', async () => {
     await frameElection();
     await expect
       .poll(() => timelineOf(page).getAttribute('aria-description'))
-      .toMatch(/^[1-9]\d* messages one by one/);
+      .toMatch(/^[1-9]\d* messages drawn individually/);
     await shoot(lab, 'timeline-election');
     await page.keyboard.press('Shift+ArrowRight');
     await page
-      .getByText(/^(delivered|arrived|dropped|lost|under way)$/i)
+      .getByText(/^(delivered|arrived|dropped|lost|in flight)$/i)
       .first()
       .waitFor({ timeout: WAIT_MS });
   });
 
-  it('lays out by time or by cause and effect, with one toggle and one key', async () => {
+  it('switches between time order and causal order with a toggle or a key', async () => {
     await frameElection();
     await page.getByRole('radio', { name: 'Causal' }).click();
     await expect.poll(() => timelineOf(page).getAttribute('aria-label')).toMatch(/^Timeline in causal order/);
@@ -143,7 +143,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     await expect.poll(() => timelineOf(page).getAttribute('aria-label')).toMatch(/^Timeline from/);
   });
 
-  it('reads its ruler since the start, since a moment and as a clock on the wall', async () => {
+  it('switches the ruler between run time, relative time and wall-clock time', async () => {
     const from = async (): Promise<string> =>
       /from (\S+(?: \S+)?) to/.exec((await timelineOf(page).getAttribute('aria-label')) ?? '')?.[1] ?? '';
     await expect.poll(from).toMatch(/^\d+\.\d+ s$/);
@@ -156,7 +156,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     await expect.poll(from).toMatch(/^\d+\.\d+ s$/);
   });
 
-  it('zooms with the wheel at the pointer, by keys, by dragging in the ruler and by pressing twice', async () => {
+  it('zooms with the wheel around the pointer, with keys, by dragging in the ruler and by double-clicking', async () => {
     await timelineOf(page).focus();
     const start = await frameElection();
     const at = await plotPoint(0.25, 300);
@@ -181,7 +181,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     expect(spanOf(pressed) / spanOf(dragged)).toBeCloseTo(0.25, 1);
   });
 
-  it('moves under the hand that drags it, and sideways with the wheel', async () => {
+  it('pans by dragging and by scrolling horizontally', async () => {
     const before = await frameElection();
     const from = await plotPoint(0.6, 300);
     const panned = await nextRight(page, async () => {
@@ -196,7 +196,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     expect(wheeled.fromNs).toBeLessThan(panned.fromNs);
   });
 
-  it('goes down to a microsecond, labelled to the nanosecond, and back to the whole run', async () => {
+  it('zooms in to one microsecond with nanosecond labels, and back out to the whole run', async () => {
     const closest = await nextRight(page, async () => {
       for (let step = 0; step < 40; step++) await page.keyboard.press('+');
     });
@@ -208,10 +208,10 @@ describe('the Timeline of a saved run (desktop)', () => {
     expect(spanOf(whole)).toBeGreaterThan(5e9);
   });
 
-  it('tells the same as a table, in every layout', async () => {
+  it('shows the same events as a table', async () => {
     await frameElection();
     await page.keyboard.press('T');
-    await page.getByRole('grid', { name: /events of the shown stretch/ }).waitFor({ timeout: WAIT_MS });
+    await page.getByRole('grid', { name: /events in the visible time range/ }).waitFor({ timeout: WAIT_MS });
     await page
       .getByRole('row', { name: /is elected|leader/ })
       .first()
@@ -222,7 +222,7 @@ describe('the Timeline of a saved run (desktop)', () => {
 });
 
 inWindow('desktop', 'the Timeline of a live run', (open) => {
-  it('follows the end until the user looks elsewhere, then stands still, and End returns', async () => {
+  it('follows live until the user pans, then stays in place until End is pressed', async () => {
     const live = await open();
     const { page } = live;
     await page.getByRole('button', { name: 'Start a cluster' }).click();
@@ -242,7 +242,7 @@ inWindow('desktop', 'the Timeline of a live run', (open) => {
     const edge = () => page.evaluate(() => window.timelineFrames?.length ?? 0);
     await page.evaluate(() => (window.timelineFrames = []));
     // The recording continues, so the overview grows while the visible range stays the same.
-    const cursor = page.getByRole('slider', { name: 'Part of the run that is shown' });
+    const cursor = page.getByRole('slider', { name: 'Visible time range' });
     const place = `${formatTimestamp(stood.fromNs, 3)} to ${formatTimestamp(stood.toNs, 3)}`;
     await expect.poll(() => cursor.getAttribute('aria-valuetext')).toBe(place);
     const share = Number(await cursor.getAttribute('aria-valuenow'));

@@ -10,14 +10,14 @@ import { inOneWindow } from './harness/shared-window.ts';
 
 for (const kind of ['desktop', 'browser'] as const)
   inOneWindow(kind, 'the window', (look) => {
-    it('opens on Home, says its name, and axe finds nothing serious', async () => {
+    it('opens on Home with its title and no serious accessibility problems', async () => {
       const window = await look();
       expect(await window.page.title()).toContain('Quorum Lab');
       await expectAccessible(window.page);
       await shoot(window, 'home-empty');
     });
 
-    it('holds no Node, no Electron and no way to make code of text', async () => {
+    it('exposes no Node or Electron globals, only the bridge', async () => {
       const { page } = await look();
       const found = await page.evaluate(() => ({
         globals: ['process', 'require', 'module', 'global', 'Buffer', 'electron'].filter(
@@ -31,7 +31,7 @@ for (const kind of ['desktop', 'browser'] as const)
       );
     });
 
-    it('keeps its place through a reload', async () => {
+    it('still renders after a reload', async () => {
       const { page } = await look();
       await page.reload();
       await page.waitForSelector('#app > *');
@@ -40,7 +40,7 @@ for (const kind of ['desktop', 'browser'] as const)
 
     if (kind !== 'desktop') return;
 
-    it('goes nowhere else and opens no other window', async () => {
+    it('blocks navigation to other origins and opens no other windows', async () => {
       const { page, electron } = await look();
       const before = page.url();
       await page.evaluate(() => {
@@ -54,7 +54,7 @@ for (const kind of ['desktop', 'browser'] as const)
       expect(electron?.windows()).toHaveLength(1);
     });
 
-    it('refuses what is no file of the page', async () => {
+    it('rejects requests for anything but the page’s own files', async () => {
       const { electron } = await look();
       // Fetch from the main process, which can also load app:// URLs. A failed load in the page would log a
       // console error.
@@ -73,7 +73,7 @@ for (const kind of ['desktop', 'browser'] as const)
       expect(statuses).toEqual([200, 404, 404, 404, 405]);
     });
 
-    it('answers a call that is not of the contract, or too large, with one sentence', async () => {
+    it('rejects an unknown, invalid or oversized call with a one-sentence error', async () => {
       const { page } = await look();
       const answers = await page.evaluate(async () => {
         const { quorumLab } = window as unknown as {
@@ -92,13 +92,13 @@ for (const kind of ['desktop', 'browser'] as const)
       });
       expect(answers).toEqual([
         'The lab has no method "dropTables".',
-        'startRun (nodes): a cluster has 1 to 9 nodes.',
-        'A call may be 256 KiB long, and this one is longer.',
+        'startRun (nodes): a cluster must have 1 to 9 nodes.',
+        'The request exceeds the size limit of 256 KiB.',
       ]);
     });
   });
 
-it('remembers its place', async (context) => {
+it('saves the size and background of the window', async (context) => {
   skipIfMissing(context, obstacleTo('desktop'));
   const home = await mkdtemp(path.join(os.tmpdir(), 'quorum-lab-e2e-'));
   try {

@@ -18,5 +18,5 @@ export async function expectAccessible(page: Page): Promise<void> {
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .map(({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ html }) => html).join(' | ')}`);
   });
-  expect(serious, 'axe found something serious').toEqual([]);
+  expect(serious, 'axe found serious accessibility violations').toEqual([]);
 }

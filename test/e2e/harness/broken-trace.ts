@@ -31,5 +31,5 @@ export async function brokenTrace(): Promise<string> {
     if ((await checkTrace(file)).linearizability.verdict === 'not-linearizable') return file;
     rmSync(file);
   }
-  throw new Error(`none of ${SEEDS_MAX} schedules shows clients what ${BUG} did`);
+  throw new Error(`none of ${SEEDS_MAX} schedules makes ${BUG} visible to clients`);
 }

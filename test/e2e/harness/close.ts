@@ -5,7 +5,7 @@ export async function closeAsked(window: LabWindow): Promise<string[]> {
   try {
     return await window.problems.all();
   } catch (error) {
-    return [`the page cannot be asked: ${String(error)}`];
+    return [`cannot collect problems from the page: ${String(error)}`];
   } finally {
     await window.close();
   }

@@ -26,9 +26,9 @@ export function startDisplay(): Promise<Display> {
       server.kill();
       resolve({ available: false, reason, packages });
     };
-    const late = setTimeout(() => fail(`Xvfb was not up after ${START_MS_MAX / 1000} s`), START_MS_MAX);
+    const late = setTimeout(() => fail(`Xvfb did not start within ${START_MS_MAX / 1000} s`), START_MS_MAX);
     server.once('error', () => fail('Xvfb is not installed', ['xvfb']));
-    server.once('exit', (code) => fail(`Xvfb ended with code ${code}`));
+    server.once('exit', (code) => fail(`Xvfb exited with code ${code}`));
     server.stdio[3]?.once('data', (number: Buffer) => {
       clearTimeout(late);
       resolve({ available: true, name: `:${number.toString().trim()}`, stop: () => server.kill() });

@@ -37,7 +37,7 @@ export function inWindow(
       const windows = opened.splice(0);
       const complaints: string[] = [];
       for (const window of windows) complaints.push(...(await closeAsked(window)));
-      expect(complaints, 'a window complained').toEqual([]);
+      expect(complaints, 'a window reported problems').toEqual([]);
     });
     body(async (options) => {
       const window = await launch(kind, options);

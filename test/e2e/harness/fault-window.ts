@@ -67,7 +67,7 @@ export class FaultWindow {
    */
   async leader(): Promise<string> {
     const leads = this.page.locator('button[data-role="leader"][data-status="running"]');
-    return this.until('a leader', async () => {
+    return this.until('a leader is elected', async () => {
       const found = await leads.evaluateAll((boxes) =>
         boxes.map((box) => ({ node: box.dataset['node'], term: Number(box.dataset['term']) })),
       );
@@ -128,7 +128,7 @@ export class FaultWindow {
 
   async #middle(node: string): Promise<{ x: number; y: number }> {
     const box = await this.box(node).boundingBox();
-    if (!box) throw new Error(`${node} is not drawn`);
+    if (!box) throw new Error(`${node} is not visible`);
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   }
 

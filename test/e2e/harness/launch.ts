@@ -195,7 +195,7 @@ export async function launchBrowser(options: LaunchOptions = {}): Promise<LabWin
     screenshot: () => page.screenshot(),
     async close() {
       await browser.close();
-      await inTime(server.stop(), 'lab serve', () => process.kill(server.pid, 'SIGKILL'));
+      await inTime(server.stop(), 'quorum-lab serve', () => process.kill(server.pid, 'SIGKILL'));
       await remove();
     },
   };
@@ -211,7 +211,7 @@ async function inTime(leaving: Promise<void>, who: string, kill: () => void): Pr
   clearTimeout(late);
   if (!wasLate) return;
   kill();
-  throw new Error(`${who} had not left ${CLOSE_MS_MAX / 1000} s after it was told to`);
+  throw new Error(`${who} did not exit within ${CLOSE_MS_MAX / 1000} s of being asked to`);
 }
 
 interface Served {
@@ -254,7 +254,7 @@ export function serving(home: string, [file = '', ...args]: readonly string[]): 
     child.stdout.on('data', hear);
     child.stderr.on('data', hear);
     child.once('error', reject);
-    child.once('exit', (code) => reject(new Error(`${file} ended with code ${code}:\n${said}`)));
+    child.once('exit', (code) => reject(new Error(`${file} exited with code ${code}:\n${said}`)));
   });
 }
 

@@ -32,15 +32,15 @@ export async function mainProcess(
     const asker = waiting.get(id);
     waiting.delete(id);
     if (error === undefined) asker?.resolve(value);
-    else asker?.reject(new Error(`the main process: ${error}`));
+    else asker?.reject(new Error(`error in the main process: ${error}`));
   });
   socket.once('close', () => {
-    for (const { reject } of waiting.values()) reject(new Error('the main process has ended'));
+    for (const { reject } of waiting.values()) reject(new Error('the main process has exited'));
     waiting.clear();
   });
   const evaluate = (task: unknown, argument?: unknown): Promise<unknown> =>
     new Promise((resolve, reject) => {
-      if (socket.destroyed) throw new Error('the main process has ended');
+      if (socket.destroyed) throw new Error('the main process has exited');
       const id = ++asked;
       waiting.set(id, { resolve, reject });
       socket.write(`${JSON.stringify({ id, task: String(task), argument })}\n`);

@@ -61,7 +61,7 @@ function firstAdopted(trace: readonly TraceEvent[]): Adopted {
   for (const event of trace)
     if (event.kind === 'accept' && event.ballot > event.term && event.source === `n${event.ballot % 100}`)
       return { slot: event.first, atNs: event.atNs, proposer: event.source, event: eventId(event) };
-  throw new Error('no value was taken up by a later ballot');
+  throw new Error('no value was adopted by a later ballot');
 }
 
 function longestHole(trace: readonly TraceEvent[]): Hole {

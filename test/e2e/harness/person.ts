@@ -36,15 +36,14 @@ export class Person {
     await target.waitFor({ timeout: WAIT_MS });
     const isThere = () => target.evaluate((element) => element === document.activeElement);
     for (let tabs = 0; !(await isThere()); tabs++) {
-      if (tabs > 60) throw new Error('Tab does not lead there');
+      if (tabs > 60) throw new Error('the target cannot be reached with Tab');
       await this.#page.keyboard.press('Tab');
     }
     await this.press('Enter');
   }
 }
 
-const nodeBoxes = (page: Page) =>
-  page.getByRole('group', { name: 'Nodes of the cluster' }).getByRole('button');
+const nodeBoxes = (page: Page) => page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button');
 
 /** Waits for a leader in a term higher than `term`, and returns its node number and term. */
 export async function leaderAfter(page: Page, term: number): Promise<{ number: number; term: number }> {

@@ -91,7 +91,7 @@ function hangingOut(page: Page, width: number): Promise<string[]> {
     const problems: string[] = [];
     if (Math.abs(window.innerWidth - wanted) > 1) problems.push(`the page is ${window.innerWidth} px wide`);
     if (scrollWidth > clientWidth) problems.push(`the page is ${scrollWidth - clientWidth} px too wide`);
-    if (scrollHeight > clientHeight) problems.push(`the page is ${scrollHeight - clientHeight} px too high`);
+    if (scrollHeight > clientHeight) problems.push(`the page is ${scrollHeight - clientHeight} px too tall`);
     const scrolls = (element: HTMLElement): boolean =>
       element.scrollHeight > element.clientHeight && /auto|scroll/.test(getComputedStyle(element).overflowY);
     for (const control of document.querySelectorAll<HTMLElement>(
@@ -103,7 +103,7 @@ function hangingOut(page: Page, width: number): Promise<string[]> {
       while (list !== null && !scrolls(list)) list = list.parentElement;
       const lowest = list === null ? bottom : list.getBoundingClientRect().bottom;
       if (right > clientWidth + 1 || lowest > clientHeight + 1)
-        problems.push(`${control.ariaLabel ?? control.textContent} is outside`);
+        problems.push(`${control.ariaLabel ?? control.textContent} is outside the window`);
     }
     return problems;
   }, width);

@@ -20,7 +20,7 @@ export function inSharedWindow(kind: WindowKind, title: string, body: (share: Sh
       const left = shared;
       shared = undefined;
       const complaints = left === undefined ? [] : await closeAsked(left);
-      expect(complaints, 'the window complained').toEqual([]);
+      expect(complaints, 'the window reported problems').toEqual([]);
     };
     beforeEach((context) => skipIfMissing(context, obstacleTo(kind)));
     afterEach(async ({ task }) => {
@@ -74,7 +74,7 @@ export function inOneWindow(kind: WindowKind, title: string, body: (look: Look) 
 
 /** Opens a file in the running app, as a second instance of the app would. */
 export async function openAnother({ electron }: LabWindow, file: string): Promise<void> {
-  if (electron === undefined) throw new Error('a browser opens no file of this machine by its place');
+  if (electron === undefined) throw new Error('a browser cannot open a local file by path');
   await electron.evaluate(
     ({ app }, given) => app.emit('second-instance', {}, ['quorum-lab', given], '/'),
     file,
