@@ -1,8 +1,8 @@
-/** Who uses the processor, read from `/proc`: a process tells its own time since it began, in clock ticks. */
+/** Measures CPU usage from `/proc`, which reports the total CPU time of each process in clock ticks. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 
-/** `USER_HZ`, which Linux fixes at 100 for everything it tells in `/proc`. */
+/** `USER_HZ`, which Linux fixes at 100 for all values in `/proc`. */
 const TICKS_PER_S = 100;
 
 /** Ticks used so far by each group of processes, and by the whole machine. */
@@ -12,15 +12,15 @@ export interface CpuReading {
   readonly machine: number;
 }
 
-/** Cores used by each group between two readings; `others` is everybody else on the machine. */
+/** The cores used by each group between two readings. `others` covers all other processes on the machine. */
 export interface CpuUse {
   readonly cores: Readonly<Record<string, number>>;
   readonly others: number;
-  /** One-minute load average at the end. */
+  /** The one-minute load average at the second reading. */
   readonly load: number;
 }
 
-/** Pids by group; a process that has gone counts nothing. */
+/** Process ids by group. A process that has exited counts as zero. */
 export type Groups = Readonly<Record<string, readonly number[]>>;
 
 export function readCpu(groups: Groups): CpuReading {
@@ -46,7 +46,7 @@ export function cpuUse(before: CpuReading, after: CpuReading): CpuUse {
   return { cores, others, load: loadavg()[0] ?? 0 };
 }
 
-/** All processes below this one. */
+/** Returns the ids of all descendants of a process. */
 export function descendants(pid: number): number[] {
   const children = new Map<number, number[]>();
   for (const name of readdirSync('/proc')) {
@@ -60,13 +60,16 @@ export function descendants(pid: number): number[] {
   return below(pid);
 }
 
-/** User and system time, all threads. */
+/** Returns the user and system time of all threads of a process. */
 function processTicks(pid: number): number | undefined {
   const fields = statFields(pid);
   return fields && Number(fields[11]) + Number(fields[12]);
 }
 
-/** The fields of `/proc/<pid>/stat` from the state on; the name before it may hold anything. */
+/**
+ * Returns the fields of `/proc/<pid>/stat`, starting at the state. The process name before it can contain any
+ * character.
+ */
 function statFields(pid: number): string[] | undefined {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, 'latin1');
@@ -76,7 +79,7 @@ function statFields(pid: number): string[] | undefined {
   }
 }
 
-/** user, nice, system, irq and softirq of all cores. */
+/** Returns the sum of user, nice, system, irq and softirq time over all cores. */
 function machineTicks(): number {
   const [user = 0, nice = 0, system = 0, , , irq = 0, softirq = 0] = readFileSync('/proc/stat', 'latin1')
     .split('\n', 1)[0]!

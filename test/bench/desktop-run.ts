@@ -1,4 +1,7 @@
-/** A cluster in the desktop app, driven through the page's own bridge, and what Chromium's processes cost meanwhile. */
+/**
+ * Runs a cluster in the desktop app through the page's bridge, and groups the processes so that their CPU
+ * usage can be measured.
+ */
 import { readFileSync } from 'node:fs';
 import { formatLink } from '../../src-main/api/links.ts';
 import { channels } from '../../src-main/desktop/channels.ts';
@@ -10,19 +13,19 @@ export interface DesktopRun {
   readonly window: LabWindow;
   readonly runId: string;
   show(view: 'cluster' | 'timeline' | 'latency'): Promise<void>;
-  /** To a page that shows no run. */
+  /** Navigates to a page that shows no run. */
   leave(): Promise<void>;
   execute(command: object): Promise<void>;
   readonly ask: Ask;
-  /** Chromium's processes by what they are, the display server, and the cluster's own processes. */
+  /** Returns Chromium's processes by type, the display server, and the cluster's processes. */
   groups(): Promise<Groups>;
-  /** Stops the cluster; its trace can be asked afterwards. */
+  /** Stops the cluster. Its trace can still be queried afterwards. */
   stop(): Promise<void>;
 }
 
 declare global {
   interface Window {
-    /** What the preload script offers. */
+    /** The API that the preload script exposes. */
     quorumLab: { call(method: string, params: object): Promise<string> };
   }
 }
@@ -86,7 +89,9 @@ export async function startDesktopRun(nodes: number, clients: number): Promise<D
   };
 }
 
-/** The X server that the set-up of the tests started; elsewhere the display is the system's own. */
+/**
+ * Returns the X server that the test setup started. The list is empty on systems that use their own display.
+ */
 function displayServer(): number[] {
   return descendants(process.ppid).filter(
     (pid) => readFileSync(`/proc/${pid}/comm`, 'latin1').trim() === 'Xvfb',

@@ -1,10 +1,11 @@
 /**
- * What the page's main thread works for each frame, from Chromium's own recording of it.
+ * Measures the main-thread work of each frame from a Chromium trace.
  *
- * The work of a frame is the processor time of every task that the thread ran from the beginning of that frame to the beginning of
- * the next: script, style, layout, painting, commit, collecting garbage, and what came in between, such as answers to queries. It is
- * thread time (`tdur` of the recording): waiting for the next frame, for the GPU process or for a processor that others use is not in
- * it, and nothing that the page does is left out. Where there is no GPU, canvases are rasterised on this thread too.
+ * The work of a frame is the CPU time of all tasks that the thread ran from the start of that frame to the
+ * start of the next: script, style, layout, paint, commit, garbage collection, and anything in between, such
+ * as query responses. This is thread time (`tdur` in the trace). It includes everything that the page does,
+ * but not time spent waiting for the next frame, the GPU process or a busy CPU. Without a GPU, canvases are
+ * also rasterized on this thread.
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { FRAME_DRAWN_MARK } from '../../src-renderer/features/timeline/frame-log.ts';
@@ -15,18 +16,24 @@ const PARTS = ['script', 'style and layout', 'paint', 'commit', 'garbage', 'mess
 type Part = (typeof PARTS)[number];
 
 export interface FrameWork {
-  /** Thread time of each frame that drew the Timeline; a frame in which nothing changed would only flatter. */
+  /**
+   * The thread time of each frame that drew the Timeline. Idle frames are excluded, because they would make
+   * the result look better.
+   */
   readonly workMs: readonly number[];
-  /** The same tasks by the clock, with their waiting. */
+  /** The wall-clock time of the same tasks, including waiting. */
   readonly clockMs: readonly number[];
-  /** The mean of a frame that drew, by what the thread did. */
+  /** The mean work per drawn frame, by category. */
   readonly partsMs: ReadonlyMap<Part, number>;
 }
 
-/** One event of the recording; times in microseconds: of the clock, and `tdur` of the thread. */
+/**
+ * An event in the Chromium trace. Times are in microseconds: `tdur` is thread time, and the others are
+ * wall-clock time.
+ */
 interface TraceEvent {
   readonly name: string;
-  /** `X`: a stretch with its length. */
+  /** The event type. `X` is a span with a duration. */
   readonly ph: string;
   readonly pid: number;
   readonly tid: number;
@@ -45,7 +52,7 @@ interface Stretch {
 const CATEGORIES = ['toplevel', 'devtools.timeline', 'blink.user_timing'];
 const FRAME = 'FireAnimationFrame';
 
-/** In the order in which they are tried; what matches none belongs to the stretch around it. */
+/** Patterns are tried in order. A span that matches none gets the category of its enclosing span. */
 const PART_NAMES: readonly (readonly [Part, RegExp])[] = [
   ['garbage', /GC/],
   ['script', /^(FunctionCall|FireAnimationFrame|EventDispatch|TimerFire|RunMicrotasks|EvaluateScript|v8\.)/],
@@ -55,7 +62,7 @@ const PART_NAMES: readonly (readonly [Part, RegExp])[] = [
   ['messages', /^Receive mojo/],
 ];
 
-/** Does something while Chromium records. */
+/** Runs an action while Chromium records a trace. */
 export async function recordWork<T>(
   electron: MainProcess,
   act: () => Promise<T>,
@@ -110,7 +117,7 @@ function stretchOf({ name, ts, dur, tdur }: TraceEvent): Stretch {
   return { name, fromUs: ts, toUs: ts + (dur ?? 0), threadUs: tdur ?? 0 };
 }
 
-/** Each outermost stretch, with those inside it behind it. */
+/** Groups spans into tasks. Each task is a top-level span followed by the spans nested in it. */
 function tasksOf(stretches: readonly Stretch[]): Stretch[][] {
   const tasks: Stretch[][] = [];
   let toUs = -Infinity;

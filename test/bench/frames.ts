@@ -1,26 +1,28 @@
-/** Moves the Timeline in every frame, as a hand would, and notes what each frame drew and cost. */
+/**
+ * Moves the Timeline on every frame, as a user would, and records what each frame drew and how long it took.
+ */
 import type { Page } from 'playwright';
 import type { DrawnFrame } from '../../src-renderer/features/timeline/frame-log.ts';
 
 export type Gesture = 'pan' | 'zoom' | 'playback';
 
 export interface Recorded {
-  /** What the drawing says of itself, one a painting. */
+  /** The statistics that the Timeline reports, one item per drawn frame. */
   readonly frames: readonly DrawnFrame[];
-  /** From one frame of the page to the next. */
+  /** The intervals between consecutive animation frames. */
   readonly intervalsMs: readonly number[];
-  /** When the view was moved, on the page's clock. */
+  /** The times of the input events, on the page's clock. */
   readonly inputsMs: readonly number[];
 }
 
-/** Marks of the page around the frames that count, for a recording made meanwhile. */
+/** Performance marks around the measured frames, which identify them in a Chromium trace. */
 export const GESTURE_BEGAN = 'gesture began';
 export const GESTURE_ENDED = 'gesture ended';
 
 const STAGE = '[role=img][aria-label^="Timeline"]';
 
 export async function driveFrames(page: Page, gesture: Gesture, frames: number): Promise<Recorded> {
-  // A button that has the focus would take Space for itself.
+  // Focus the Timeline, because a focused button would consume Space.
   await page.locator(STAGE).focus();
   await page.keyboard.press('0');
   if (gesture === 'playback') await startPlayback(page);
@@ -35,14 +37,14 @@ export async function driveFrames(page: Page, gesture: Gesture, frames: number):
   return recorded;
 }
 
-/** Plays as it happened, from the start, in a view of a few seconds that moves along with the cursor. */
+/** Starts real-time playback from the beginning, in a range of a few seconds that scrolls with the cursor. */
 async function startPlayback(page: Page): Promise<void> {
   await page.keyboard.press('Home');
   for (let step = 0; step < 4; step++) await page.keyboard.press('+');
   await page.keyboard.press('Space');
   await page.evaluate(async () => {
     window.timelineFrames = [];
-    // The view begins to move once the cursor has come far enough.
+    // The view starts to scroll only after the cursor has advanced far enough.
     while ((window.timelineFrames ?? []).length < 90) await new Promise((resolve) => setTimeout(resolve, 50));
     delete window.timelineFrames;
   });
@@ -96,6 +98,6 @@ async function drive(given: {
   }
   performance.mark(given.ended);
   delete window.timelineFrames;
-  // What the last inputs asked for may still come; they are not waited for.
+  // Omit the last inputs, because the data that they requested may not have arrived yet.
   return { frames: drawn, intervalsMs, inputsMs: inputsMs.slice(0, -30) };
 }

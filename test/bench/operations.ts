@@ -1,16 +1,16 @@
-/** Acknowledged operations of a stretch of a run, counted from its trace. */
+/** Counts the acknowledged operations in a time range of a run, using its trace. */
 import { sortAscending, quantile } from '../../src-main/experiments/statistics/quantiles.ts';
 import type { QueryResult, QueryName, QueryParams } from '../../src-main/trace/model/queries.ts';
 
 export type Ask = <Q extends QueryName>(query: Q, params: QueryParams<Q>) => Promise<QueryResult<Q>>;
 
 /**
- * Marks the beginning and the end of what is measured: a command that changes nothing where nothing is broken, and that the trace
- * keeps with its time.
+ * Marks the start and the end of a measurement. This command has no effect on a healthy cluster, but the
+ * trace records it with a timestamp.
  */
 export const MARK = { kind: 'heal' } as const;
 
-/** The rate between each pair of marks, in operations a second. */
+/** Returns the throughput between each pair of marks, in operations per second. */
 export async function ratesBetweenMarks(ask: Ask): Promise<number[]> {
   const { events } = await ask('events', {
     fromNs: 0,

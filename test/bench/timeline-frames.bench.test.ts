@@ -1,10 +1,11 @@
 /**
- * Whether the Timeline stutters over a trace of a million events: pan, zoom and playback in the real window, frame by frame.
+ * Checks that the Timeline does not stutter on a trace of a million events. Measures panning, zooming and
+ * playback frame by frame in the real window.
  *
- * "Script and draw time" is all that the page's main thread works from a frame that paints to the next frame, in thread time
- * (see `frame-work.ts`).
+ * "Script and draw time" is the thread time that the page's main thread spends from a drawn frame to the next
+ * frame (see `frame-work.ts`).
  *
- * `lab bench trace` makes the trace; QUORUM_LAB_BENCH_TRACE names one that is there already.
+ * `quorum-lab bench trace` generates the trace. Set QUORUM_LAB_BENCH_TRACE to use an existing one.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -23,7 +24,7 @@ const FRAMES_MIN = 600;
 const PRIMITIVES_MIN = 1_500;
 const WAIT_MS = 60_000;
 
-/** What is asked of each gesture. */
+/** The limits that each gesture must meet. */
 const LIMITS = { smoothShareMin: 0.98, smoothMs: 20, longestMs: 100, workMsP95: 8, tilesMsP95: 150 };
 
 function traceFile(): string {
@@ -52,12 +53,12 @@ function quantile(values: readonly number[], share: number): number {
 interface Figures {
   readonly gesture: Gesture;
   readonly frames: number;
-  /** Frames of the page, drawn in or not. */
+  /** The number of animation frames, whether or not the Timeline was drawn. */
   readonly pageFrames: number;
   readonly smoothShare: number;
   readonly longestMs: number;
   readonly workMsP95: number;
-  /** The same work by the clock, with its waiting for the compositor and for a free processor. */
+  /** The same work in wall-clock time, including waiting for the compositor and for a free CPU. */
   readonly clockMsP95: number;
   readonly work: FrameWork;
   readonly drawMsP95: number;
@@ -107,7 +108,7 @@ async function openTimeline(page: Page): Promise<number> {
   await page.getByText('REPLAY', { exact: true }).waitFor({ timeout: WAIT_MS });
   await page.getByRole('button', { name: 'Timeline', exact: true }).first().click();
   const stage = page.getByRole('img', { name: /^Timeline/ });
-  // Keys are for what is drawn.
+  // Shortcuts work only once the Timeline has been drawn.
   await expect.poll(() => stage.getAttribute('aria-description'), { timeout: WAIT_MS }).toMatch(/density/);
   await stage.focus();
   await page.keyboard.press('b');

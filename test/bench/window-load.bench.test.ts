@@ -1,8 +1,10 @@
 /**
- * What a window costs, and what it takes from the cluster it shows: `npm run bench`.
+ * Measures the CPU usage of a window and its effect on the throughput of the cluster that it shows. Run it
+ * with `npm run bench`.
  *
- * A cluster of five with eight clients that write, in turn without the app and in it, looked at and not. The rounds alternate and medians are
- * compared, because other programs share the machine; what they used stands beside each figure.
+ * A five-node cluster with eight writing clients runs headless, and in the app with and without the run
+ * displayed. Other programs share the machine, so the rounds alternate, medians are compared, and the CPU
+ * usage of other programs is printed next to each result.
  */
 import { setTimeout as wait } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
@@ -17,18 +19,27 @@ import { MARK, median, ratesBetweenMarks } from './operations.ts';
 const NODES = 5;
 const CLIENTS = 8;
 const ROUNDS = 3;
-/** Looked at, and not, so many times in one run: a cluster gets quicker as it warms up, and slower as its trace grows. */
+/**
+ * How often a run alternates between displayed and hidden. A cluster gets faster as it warms up and slower as
+ * its trace grows.
+ */
 const TURNS = 3;
-/** From the start of the workload to what is measured. */
+/** The time between starting the workload and starting to measure. */
 const WARM_UP_MS = 3_000;
 const MEASURED_MS = 6_000;
 const SHORT_MS = 5_000;
 
-/** Window, GPU and main process together; cores. */
+/** The CPU limit for the renderer, GPU and main processes combined, in cores. */
 const CORES_MAX = 0.5;
-/** With Cluster open, as a share of what the cluster does while nobody looks. */
+/**
+ * The minimum throughput with the Cluster view open, as a fraction of the throughput when the run is not
+ * displayed.
+ */
 const RATE_SHARE_MIN = 0.8;
-/** Where nothing happens the clock goes on; without a GPU each picture takes some 20 ms of processor time in three processes. */
+/**
+ * The clock is redrawn even when the cluster is idle. Without a GPU, each frame takes about 20 ms of CPU time
+ * across three processes.
+ */
 const IDLE_CORES_MAX = 0.2;
 
 interface Phase {
@@ -41,7 +52,7 @@ const WINDOW = ['main', 'page', 'gpu', 'utility'] as const;
 const windowCores = ({ use }: Phase): number =>
   WINDOW.reduce((sum, group) => sum + (use.cores[group] ?? 0), 0);
 
-/** Measures between two marks in the trace. */
+/** Measures one phase, and marks its start and end in the trace. */
 async function measure(
   phases: Phase[],
   name: string,
@@ -62,7 +73,7 @@ function setRates(phases: readonly Phase[], rates: readonly number[]): void {
 }
 
 async function headless(): Promise<Phase[]> {
-  // As `lab run` has it: the rules are checked while it goes on.
+  // Check the rules during the run, as `quorum-lab run` does.
   const run = await startCluster(NODES, 1, {}, {}, { checked: true });
   try {
     await run.leader();
@@ -96,7 +107,7 @@ async function desktop(all: boolean): Promise<Phase[]> {
     await wait(WARM_UP_MS);
     for (let turn = 1; turn <= TURNS; turn++) {
       await measured('Cluster', MEASURED_MS);
-      // The same cluster on the same Node, and nobody looks at it.
+      // Measure the same cluster on the same Node version while it is not displayed.
       await run.leave();
       await wait(1_000);
       await measured('Home', MEASURED_MS);
@@ -110,7 +121,7 @@ async function desktop(all: boolean): Promise<Phase[]> {
         await measured(view === 'timeline' ? 'Timeline' : 'Latency', SHORT_MS);
       }
       await run.show('cluster');
-      // Not measured here: a hidden window. The driver keeps every page that it holds visible.
+      // A hidden window is not measured, because Playwright keeps all of its pages visible.
       await run.execute({ kind: 'workload', clients: 0 });
       await wait(2_000);
       await measured('Cluster, idle', SHORT_MS);
@@ -152,7 +163,7 @@ it('A window takes less than half a core and a fifth of the throughput of the cl
   const of = (name: string) => phases.filter((phase) => phase.name === name);
   const rate = (name: string) => median(of(name).map((phase) => phase.opsPerSecond));
   const cores = (name: string) => median(of(name).map(windowCores));
-  // Against the quicker of the two: without the app the cluster may run on another Node.
+  // Compare with the faster baseline, because the headless cluster may run on a different Node version.
   const share = rate('Cluster') / Math.max(rate('Home'), rate('headless'));
   console.log(
     `Cluster open: ${cores('Cluster').toFixed(2)} cores, ${share.toFixed(2)} of the operations (${rate('Home').toFixed(0)} a second while nobody looks, ${rate('headless').toFixed(0)} without the app)`,

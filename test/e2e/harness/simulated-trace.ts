@@ -1,4 +1,7 @@
-/** Traces for tests that look at a recording: simulated, so that each is there in a moment and always the same. */
+/**
+ * Creates traces for tests that inspect a recording. They are simulated, so they are fast to create and
+ * deterministic.
+ */
 import { mkdtempSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -13,8 +16,9 @@ import { sampleHeader } from '../../unit/trace/sample-run.ts';
 const CUT_LEADER = { type: 'partition', links: ['@0>@1', '@1>@0', '@0>@2', '@2>@0'] } satisfies Fault;
 
 /**
- * Three nodes, two clients. At 800 ms the leader is cut off for 900 ms: it goes on to take writes, which are never committed and
- * removed once it is back; at 2.6 s another node is killed for half a second. A check is made to have found something at 1.2 s.
+ * Simulates three nodes and two clients. At 800 ms, the leader is isolated for 900 ms. It keeps accepting
+ * writes, which are never committed and are removed when it rejoins. At 2.6 s, another node is killed for 500
+ * ms. A fake finding is inserted at 1.2 s.
  */
 export async function simulatedTrace(options: Partial<RaftOptionsInput> = {}): Promise<string> {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-trace-'));

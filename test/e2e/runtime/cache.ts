@@ -1,4 +1,7 @@
-/** The cache of what tests need and a checkout does not hold, outside the tree: `QUORUM_LAB_CACHE`, else the user's. */
+/**
+ * A cache, outside the checkout, for the binaries that tests download or build. It is in `QUORUM_LAB_CACHE`
+ * if that is set, and otherwise in the user's cache folder.
+ */
 import { mkdir, mkdtemp, rename, rm, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
@@ -18,8 +21,8 @@ export function isThere(file: string): Promise<boolean> {
 }
 
 /**
- * The folder `name` of the cache, made by `make` unless it is there. It appears whole or not at all: `make` fills a
- * folder beside it that is renamed when done, so an interrupted run leaves nothing that a later one would trust.
+ * Returns the cache folder `name`, and creates it with `make` if it does not exist. Creation is atomic:
+ * `make` fills a temporary folder that is then renamed, so an interrupted run leaves no partial entry.
  */
 export async function cached(name: string, make: (folder: string) => Promise<void>): Promise<string> {
   const wanted = path.join(cacheFolder(), name);
@@ -29,7 +32,7 @@ export async function cached(name: string, make: (folder: string) => Promise<voi
   try {
     await make(unfinished);
     await rename(unfinished, wanted).catch(async (error: NodeJS.ErrnoException) => {
-      // Somebody else was faster; theirs is as good.
+      // Another process created the folder first, so use that one.
       if (error.code !== 'ENOTEMPTY' && error.code !== 'EEXIST') throw error;
     });
   } finally {

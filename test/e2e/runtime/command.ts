@@ -1,4 +1,4 @@
-/** Runs a program to its end; what it said is kept for the error. */
+/** Runs a program to completion, and keeps its output for error messages. */
 import { spawn } from 'node:child_process';
 
 interface Options {
@@ -6,7 +6,10 @@ interface Options {
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** Resolves to standard output. Rejects with the program's last lines when it fails or is missing. */
+/**
+ * Resolves to the standard output. Rejects if the program is missing, or with its last lines of output if it
+ * fails.
+ */
 export function runCommand(program: string, args: readonly string[], options: Options = {}): Promise<string> {
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });

@@ -1,6 +1,7 @@
 /**
- * Takes the place of the app inside the test runtime: loads the app that the command line names, as the official
- * binary does by itself. A module, so that Electron is not ready before the app's own module has run.
+ * Replaces the bundled app in the test runtime. Loads the app that the command line names, as the official
+ * Electron binary does. This is an ES module, so that Electron does not become ready before the app's own
+ * module has run.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -15,7 +16,7 @@ process.env.QUORUM_LAB_SQLITE_BINDING ??= readFileSync(
 
 const given = process.argv.slice(1);
 const required = given.indexOf('-r');
-// As the official binary does: what a test driver needs loaded before the app.
+// Preload the module given with `-r`, as the official binary does. The test driver needs this.
 if (required !== -1) createRequire(import.meta.url)(given.splice(required, 2)[1]);
 const folder = path.resolve(given.find((argument) => !argument.startsWith('-')) ?? '.');
 const description = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'));

@@ -14,7 +14,7 @@ import { provideSqliteBinding, type Purpose } from './sqlite.ts';
 export interface Electron {
   readonly executable: string;
   readonly origin: string;
-  /** Set in the environment of whatever runs in this Electron. */
+  /** Environment variables to set for every process that runs in this Electron. */
   readonly environment: Readonly<Record<string, string>>;
 }
 

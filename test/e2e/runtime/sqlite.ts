@@ -1,6 +1,6 @@
 /**
- * better-sqlite3 for Node-API 9. Its prebuilt binary wants Node-API 10 and aborts where there is only 9; built
- * with the experimental Node-API flag from the package's own source it runs in both.
+ * Builds better-sqlite3 for Node-API 9. Its prebuilt binary requires Node-API 10 and aborts on version 9.
+ * When built from source with the experimental Node-API flag, it runs on both.
  */
 import { cp, readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
@@ -16,16 +16,22 @@ const EXPERIMENTAL = [
   'NODE_API_EXPERIMENTAL_NOGC_ENV_OPT_OUT',
 ];
 
-/** Benchmarks need the recipe's best code. It takes nearly twice as long to compile, and no test is timed. */
+/**
+ * Benchmarks need a fully optimized build. Tests are not timed, so they use a build that compiles almost
+ * twice as fast.
+ */
 export type Purpose = 'tests' | 'benchmarks';
 
-/** These come after the recipe's own switches. */
+/** Compiler flags that are appended to those in `binding.gyp`. */
 const SWITCHES: Record<Purpose, Record<string, string>> = {
   tests: { CFLAGS: '-O1', CXXFLAGS: '-O1 -fno-lto', LDFLAGS: '-fno-lto' },
   benchmarks: {},
 };
 
-/** Node's headers: beside the Node that npm provided, else beside the one that runs this. */
+/**
+ * Returns the folder with Node's headers: that of the Node installed by npm, or else that of the running
+ * Node.
+ */
 async function headersFolder(root: string): Promise<string> {
   const beside = [
     path.join(root, 'node_modules', `node-linux-${process.arch}`),
@@ -38,7 +44,10 @@ async function headersFolder(root: string): Promise<string> {
   throw new Error(`Node's headers are in none of ${beside.join(', ')}: install the npm packages again.`);
 }
 
-/** Path of the built binding. Takes a minute the first time; needs python3, make and a C++ compiler. */
+/**
+ * Returns the path of the compiled binding. The first call takes about a minute and needs python3, make and a
+ * C++ compiler.
+ */
 export async function provideSqliteBinding(
   root: string,
   purpose: Purpose,
