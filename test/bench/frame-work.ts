@@ -42,7 +42,7 @@ interface TraceEvent {
   readonly tdur?: number;
 }
 
-interface Stretch {
+interface Span {
   readonly name: string;
   readonly fromUs: number;
   readonly toUs: number;
@@ -85,22 +85,22 @@ export async function recordWork<T>(
 function frameWork(events: readonly TraceEvent[]): FrameWork {
   const began = events.find(({ name }) => name === GESTURE_BEGAN);
   const ended = events.find(({ name }) => name === GESTURE_ENDED);
-  if (!began || !ended) throw new Error('the recording lacks the beginning or the end of the gesture');
-  const stretches = events
+  if (!began || !ended) throw new Error('the trace is missing the start or the end of the gesture');
+  const spans = events
     .filter(({ ph, name }) => ph === 'X' || name === FRAME_DRAWN_MARK)
     .filter(({ pid, tid, ts }) => pid === began.pid && tid === began.tid && ts >= began.ts)
     .filter(({ ts }) => ts <= ended.ts)
-    .map(stretchOf)
+    .map(spanOf)
     .sort((a, b) => a.fromUs - b.fromUs || b.toUs - a.toUs);
-  const frames: Stretch[][][] = [];
-  for (const task of tasksOf(stretches)) {
+  const frames: Span[][][] = [];
+  for (const task of tasksOf(spans)) {
     if (task.some(({ name }) => name === FRAME)) frames.push([]);
     frames.at(-1)?.push(task);
   }
   const drawn = frames.filter((frame) =>
     frame.some((task) => task.some(({ name }) => name === FRAME_DRAWN_MARK)),
   );
-  const sums = (of: (task: Stretch) => number) =>
+  const sums = (of: (task: Span) => number) =>
     drawn.map(
       (frame) => frame.flatMap((task) => task.slice(0, 1)).reduce((sum, task) => sum + of(task), 0) / 1000,
     );
@@ -111,27 +111,27 @@ function frameWork(events: readonly TraceEvent[]): FrameWork {
   };
 }
 
-function stretchOf({ name, ts, dur, tdur }: TraceEvent): Stretch {
+function spanOf({ name, ts, dur, tdur }: TraceEvent): Span {
   if (dur !== undefined && tdur === undefined)
-    throw new Error(`the recording gives no thread time of ${name}; this system cannot measure it`);
+    throw new Error(`the trace has no thread time for ${name}; this system cannot measure it`);
   return { name, fromUs: ts, toUs: ts + (dur ?? 0), threadUs: tdur ?? 0 };
 }
 
 /** Groups spans into tasks. Each task is a top-level span followed by the spans nested in it. */
-function tasksOf(stretches: readonly Stretch[]): Stretch[][] {
-  const tasks: Stretch[][] = [];
+function tasksOf(spans: readonly Span[]): Span[][] {
+  const tasks: Span[][] = [];
   let toUs = -Infinity;
-  for (const stretch of stretches) {
-    if (stretch.fromUs >= toUs) {
+  for (const span of spans) {
+    if (span.fromUs >= toUs) {
       tasks.push([]);
-      toUs = stretch.toUs;
+      toUs = span.toUs;
     }
-    tasks.at(-1)?.push(stretch);
+    tasks.at(-1)?.push(span);
   }
   return tasks;
 }
 
-function partsOf(tasks: readonly (readonly Stretch[])[], frames: number): Map<Part, number> {
+function partsOf(tasks: readonly (readonly Span[])[], frames: number): Map<Part, number> {
   const totals = new Map<Part, number>(PARTS.map((part) => [part, 0]));
   const add = (part: Part, us: number) => totals.set(part, (totals.get(part) ?? 0) + us / 1000 / frames);
   for (const task of tasks) {

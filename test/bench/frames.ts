@@ -59,7 +59,7 @@ async function drive(given: {
   ended: string;
 }): Promise<Recorded> {
   const stage = document.querySelector(given.stage);
-  if (!stage) throw new Error('there is no timeline');
+  if (!stage) throw new Error('the page has no Timeline');
   const box = stage.getBoundingClientRect();
   const move = (deltaX: number, deltaY: number): void => {
     stage.dispatchEvent(

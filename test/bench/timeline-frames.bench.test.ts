@@ -97,9 +97,9 @@ function line(of: Figures): string {
   return [
     of.gesture.padEnd(9),
     `${of.frames} drawn of ${of.pageFrames} frames, ${(of.smoothShare * 100).toFixed(2)} % under ${LIMITS.smoothMs} ms, longest ${of.longestMs.toFixed(1)} ms`,
-    `script and draw p95 ${of.workMsP95.toFixed(2)} ms, median ${quantile(of.work.workMs, 0.5).toFixed(2)} (by the clock p95 ${of.clockMsP95.toFixed(2)}, our drawing p95 ${of.drawMsP95.toFixed(2)})`,
-    `of which on average ${[...of.work.partsMs].map(([part, ms]) => `${part} ${ms.toFixed(2)}`).join(', ')}`,
-    `input to the right tiles p95 ${of.tilesMsP95.toFixed(0)} ms`,
+    `script and draw p95 ${of.workMsP95.toFixed(2)} ms, median ${quantile(of.work.workMs, 0.5).toFixed(2)} (wall clock p95 ${of.clockMsP95.toFixed(2)}, Timeline drawing p95 ${of.drawMsP95.toFixed(2)})`,
+    `mean by category: ${[...of.work.partsMs].map(([part, ms]) => `${part} ${ms.toFixed(2)}`).join(', ')}`,
+    `input to correct tiles p95 ${of.tilesMsP95.toFixed(0)} ms`,
     `primitives at least ${of.primitivesMin}, median ${of.primitivesMedian}, lanes at least ${of.lanesMin}`,
   ].join('; ');
 }
@@ -125,7 +125,7 @@ it('A timeline of a million events pans, zooms and plays without stuttering', as
   const window = await launchDesktop({ open: [traceFile()], size: { width: 1280, height: 800 } });
   onTestFinished(() => window.close());
   const { page, electron } = window;
-  if (!electron) throw new Error('only the desktop records what its page works');
+  if (!electron) throw new Error('only the desktop app can record a Chromium trace');
   const lanes = await openTimeline(page);
   const all: Figures[] = [];
   onTestFinished(() => console.log(all.map(line).join('\n')));
@@ -147,6 +147,8 @@ it('A timeline of a million events pans, zooms and plays without stuttering', as
     expect(figures.longestMs, `${gesture}: longest frame`).toBeLessThanOrEqual(LIMITS.longestMs);
     expect(figures.work.workMs.length, `${gesture}: frames measured`).toBeGreaterThanOrEqual(FRAMES_MIN);
     expect(figures.workMsP95, `${gesture}: script and drawing`).toBeLessThanOrEqual(LIMITS.workMsP95);
-    expect(figures.tilesMsP95, `${gesture}: input to the right tiles`).toBeLessThanOrEqual(LIMITS.tilesMsP95);
+    expect(figures.tilesMsP95, `${gesture}: latency from input to correct tiles`).toBeLessThanOrEqual(
+      LIMITS.tilesMsP95,
+    );
   }
 }, 400_000);

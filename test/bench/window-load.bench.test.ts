@@ -150,11 +150,11 @@ function table(phases: readonly Phase[]): string {
     .join('\n');
 }
 
-it('A window takes less than half a core and a fifth of the throughput of the cluster it shows', async (context) => {
+it('A window uses less than half a core, and reduces the throughput of its cluster by less than a fifth', async (context) => {
   if (process.platform !== 'linux') context.skip('this system has no /proc');
   skipIfMissing(context, obstacleTo('desktop'));
   const phases: Phase[] = [];
-  onTestFinished(() => console.log(`cores used, and acknowledged operations a second\n${table(phases)}`));
+  onTestFinished(() => console.log(`cores used, and acknowledged operations per second\n${table(phases)}`));
   for (let round = 1; round <= ROUNDS; round++) {
     phases.push(...(await headless()));
     phases.push(...(await desktop(round === ROUNDS)));
@@ -166,14 +166,15 @@ it('A window takes less than half a core and a fifth of the throughput of the cl
   // Compare with the faster baseline, because the headless cluster may run on a different Node version.
   const share = rate('Cluster') / Math.max(rate('Home'), rate('headless'));
   console.log(
-    `Cluster open: ${cores('Cluster').toFixed(2)} cores, ${share.toFixed(2)} of the operations (${rate('Home').toFixed(0)} a second while nobody looks, ${rate('headless').toFixed(0)} without the app)`,
+    `Cluster open: ${cores('Cluster').toFixed(2)} cores, ${share.toFixed(2)} of the baseline throughput (${rate('Home').toFixed(0)} operations per second when not displayed, ${rate('headless').toFixed(0)} headless)`,
   );
-  expect(cores('Cluster'), 'window, GPU and main process take more than half a core').toBeLessThanOrEqual(
-    CORES_MAX,
-  );
-  expect(share, 'the cluster does too little with a window open').toBeGreaterThanOrEqual(RATE_SHARE_MIN);
+  expect(
+    cores('Cluster'),
+    'the renderer, GPU and main processes use more than half a core',
+  ).toBeLessThanOrEqual(CORES_MAX);
+  expect(share, 'the throughput is too low with a window open').toBeGreaterThanOrEqual(RATE_SHARE_MIN);
   expect(
     cores('Cluster, idle'),
-    'a cluster without a workload: next to nothing to show costs too much',
+    'the window uses too much CPU while the cluster is idle',
   ).toBeLessThanOrEqual(IDLE_CORES_MAX);
 }, 400_000);

@@ -27,7 +27,7 @@ export function runCommand(program: string, args: readonly string[], options: Op
     child.once('close', (code, signal) => {
       if (code === 0) return resolve(out);
       const tail = all.trim().split('\n').slice(-15).join('\n');
-      reject(new Error(`'${program} ${args.join(' ')}' ended with ${signal ?? code}:\n${tail}`));
+      reject(new Error(`'${program} ${args.join(' ')}' exited with ${signal ?? code}:\n${tail}`));
     });
   });
 }

@@ -41,7 +41,7 @@ async function headersFolder(root: string): Promise<string> {
     const header = path.join(folder, 'include/node/node_api.h');
     if (await readFile(header).catch(() => undefined)) return folder;
   }
-  throw new Error(`Node's headers are in none of ${beside.join(', ')}: install the npm packages again.`);
+  throw new Error(`Cannot find Node's headers in ${beside.join(', ')}. Reinstall the npm packages.`);
 }
 
 /**
@@ -70,7 +70,7 @@ export async function provideSqliteBinding(
       const gyp = path.join(work, 'binding.gyp');
       const recipe = await readFile(gyp, 'utf8');
       if (!recipe.includes(WANTED))
-        throw new Error(`better-sqlite3 ${version} no longer says ${WANTED} in binding.gyp`);
+        throw new Error(`better-sqlite3 ${version} no longer has ${WANTED} in binding.gyp`);
       await writeFile(gyp, recipe.replace(WANTED, EXPERIMENTAL.map((define) => `'${define}'`).join(', ')));
       const nodeGyp = path.join(root, 'node_modules/node-gyp/bin/node-gyp.js');
       await runCommand(
