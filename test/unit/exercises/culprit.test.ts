@@ -3,7 +3,7 @@ import { CulpritFinder } from '../../../src-main/exercises/culprit.ts';
 import { culpritSchema } from '../../../src-main/exercises/culprit-schema.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
-/** The place, from 1 on, of the event of n2 that `culprit` selects. */
+/** Returns the 1-based position of the event of n2 that `culprit` selects. */
 function selected(culprit: unknown, payloads: readonly EventPayload[]): number | undefined {
   const bug = {
     bug: 'vote-not-durable',

@@ -1,4 +1,4 @@
-/** What a client still waits for when somebody leaves an exercise. */
+/** Tests what happens to a client operation that is still pending when the user leaves an exercise. */
 import { expect, it } from 'vitest';
 import { buildAttemptScenario } from '../../../src-main/exercises/exercise-scenario.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';

@@ -32,7 +32,10 @@ const operator = (command: object): TraceEvent => ({
   ...{ kind: 'operator', origin: 'window', command },
 });
 
-/** n2 hears a request and votes a second time; then somebody looks for it. */
+/**
+ * Grades a run in which n2 receives a request and votes a second time, followed by the student's commands in
+ * `notes`.
+ */
 function graded(...notes: object[]) {
   seq = 0;
   const grader = new Grader(parseExercise('bug.yaml', TEXT));
@@ -56,7 +59,7 @@ it('an event is found by whatever its node did in that step, and by nothing else
     reason:
       'Not this one: n2 followed the rules there, as far as it could know. Try the finding’s other events, and their causes. Next: select the event, and press “This is it”.',
   });
-  // Its answer is as good as the vote.
+  // Selecting the node's reply counts the same as selecting the vote.
   for (const event of ['n2/1/3', 'n2/1/12'])
     expect(graded({ ...right, event }).objectives[0]).toMatchObject({ verdict: 'met', event: 'n2/1/3' });
 });

@@ -5,7 +5,7 @@ import type { Student } from '../../../src-main/exercises/model/results.ts';
 import { printableCsv } from '../../../src-main/trace/model/csv.ts';
 import { readResults, serializeResults } from '../../../src-main/exercises/results-file.ts';
 
-/** The runs are numbered in the order in which they began. */
+/** Builds a graded attempt. Runs are numbered in the order in which they started. */
 function attempt(run: number, met: number, more: Partial<GradedRun> = {}): GradedRun {
   const objectives = ['one', 'two'].map((id, at) => ({
     ...{ id, text: id, reason: 'Done.', event: null, atNs: null },

@@ -1,4 +1,4 @@
-/** What comes about when an exercise is solved is the answer that its explanation gives. */
+/** Checks that playing each exercise's solution produces the answer that its explanation gives. */
 import { describe, expect, it } from 'vitest';
 import { shippedExercises } from '../../../src-main/exercises/exercise.ts';
 import { listScripts, playSimulated } from '../../../src-main/exercises/play.ts';
@@ -20,7 +20,7 @@ const RIGHT: Readonly<Record<string, string>> = {
   duel: 'They outbid each other again and again',
 };
 
-// The planted bug has another answer for each seat.
+// The planted bug exercise is left out, because its answer differs between seats.
 const asked = shippedExercises().filter(
   ({ engines, bugs }) => engines.includes('simulation') && bugs === undefined,
 );

@@ -1,4 +1,7 @@
-/** Every shipped exercise can be solved, and only by doing what it asks for. `lab exercise check all` does it on more seeds. */
+/**
+ * Checks that every shipped exercise can be solved, and only by doing what it asks.
+ * `quorum-lab exercise check all` does the same with more seeds.
+ */
 import { describe, expect, it } from 'vitest';
 import { shippedExercise, shippedExercises } from '../../../src-main/exercises/exercise.ts';
 import { verifyExercise } from '../../../src-main/exercises/verify-exercise.ts';
@@ -10,9 +13,10 @@ describe('shipped exercises', () => {
   it.each(simulated.map((exercise) => [exercise.id, exercise] as const))(
     '%s is sound',
     async (_, exercise) => {
-      // Each seed brings another of its bugs.
+      // Each seed selects a different bug.
       const seeds = exercise.bugs?.map((_, at) => at) ?? sized([3], [3, 4]);
-      // The run in which nobody acts lasts twice `minutes` and takes most of the time, so only the campaign runs all of it.
+      // The run without any action lasts twice `minutes` and dominates the test time, so only the campaign
+      // runs it at full length.
       const minutes = sized(2, exercise.minutes);
       const { problems, solution, bonus, decoys } = await verifyExercise({ ...exercise, minutes }, seeds);
       expect(problems).toEqual([]);

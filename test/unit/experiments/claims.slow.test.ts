@@ -1,4 +1,4 @@
-/** Claims: their files, and what their figures are judged by. */
+/** Tests claim files, and how their metrics are evaluated. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -49,7 +49,7 @@ function claim(said = text) {
   return readClaim(file);
 }
 
-/** Trials that show these elections, point by point. */
+/** Returns trials with the given election times, one array per configuration. */
 function trialsOf(
   ...points: readonly (readonly MeasureReading[])[]
 ): ReadonlyMap<string, ClaimExperimentTrials> {

@@ -1,4 +1,7 @@
-/** Scenarios that are ended before they are done: nothing that was not looked at is met. */
+/**
+ * Tests scenarios that are stopped before they finish. An expectation that was not evaluated is never
+ * reported as met.
+ */
 import { expect, it } from 'vitest';
 import type { StepsOutcome } from '../../../src-main/scenarios/performing/run-steps.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';

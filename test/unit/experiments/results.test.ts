@@ -1,4 +1,7 @@
-/** What windows are told of experiments, and that the queries beside the charts come to the same. */
+/**
+ * Tests the experiment results that the window receives, and that the SQL shown next to each chart returns
+ * the same data.
+ */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -66,7 +69,7 @@ function ask(sql: string, of = file): Record<string, unknown>[] {
   }
 }
 
-/** The outcome of a copy of the results that is marked as complete. */
+/** Returns the outcome of a copy of the results that is marked as complete. */
 async function completeOutcome(reference?: number): Promise<ResultsOutcome> {
   const id = 'complete/2026-01-02T03-04-05';
   cpSync(path.dirname(file), path.join(root, id), { recursive: true });
@@ -301,7 +304,7 @@ describe('the query beside a chart of a run', () => {
     );
     const took = ask(distributionSql('operation'), trace);
     expect(classes.reduce((sum, { count }) => sum + count, 0)).toBe(took.length);
-    // A class ends at most 4.5 % above what is in it.
+    // A histogram bucket ends at most 4.5 % above the values in it.
     const longestMs = Number(took.at(-1)?.['ms']);
     expect(longestMs).toBeLessThanOrEqual(largest);
     expect(longestMs).toBeGreaterThan(largest / 1.045);

@@ -140,7 +140,7 @@ describe('two distributions', () => {
 
   it('that are shifted are found shifted, by how much and which way', () => {
     const { larger, chance } = mannWhitney(drawn(1, 200, 0.5), drawn(2, 200));
-    // One exponential variable exceeds another plus a half with half of e^-0.5.
+    // An exponential variable exceeds another one plus 0.5 with probability e^-0.5 / 2.
     expect(larger).toBeCloseTo(1 - Math.exp(-0.5) / 2, 1);
     expect(chance).toBeLessThan(1e-6);
     expect(mannWhitney([1, 1, 2], [1, 2, 2]).larger).toBeCloseTo(1 / 3, 12);

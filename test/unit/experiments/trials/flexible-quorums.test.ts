@@ -6,7 +6,7 @@ import { parseExperiment } from '../../../../src-main/experiments/trials/experim
 import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 
-/** Two nodes of four are an accept quorum: while they are up, values are chosen. */
+/** The accept quorum is two of four nodes, so values are chosen as long as two are up. */
 const experiment = parseExperiment(
   'flexible.yaml',
   `format: quorum-lab/experiment
