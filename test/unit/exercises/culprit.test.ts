@@ -37,7 +37,7 @@ const EVENTS: readonly EventPayload[] = [
   { ...refusal, reason: 'term 1 is behind 2' },
 ];
 
-describe('a culprit phrase of an older file', () => {
+describe('a culprit phrase from an older file', () => {
   it.each([
     ['n2 votes for n1 in term 1', 2],
     ['n2 votes for n1 in term 1: log 0@0 not behind 0@0', 2],
@@ -61,7 +61,7 @@ describe('a culprit pattern', () => {
     expect(selected({ node: 'n1', event: 'vote' }, EVENTS)).toBeUndefined();
   });
 
-  it.each([{ reason: 'text' }, { candidat: 'n1' }, { term: 'one' }])('is refused with %j', (where) => {
+  it.each([{ reason: 'text' }, { candidat: 'n1' }, { term: 'one' }])('is rejected with %j', (where) => {
     expect(culpritSchema.safeParse({ node: 'n2', event: 'vote', where }).success).toBe(false);
   });
 });

@@ -5,7 +5,7 @@ import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.t
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { anExercise, objective } from './an-exercise.ts';
 
-it('An attempt that solves an exercise is no pass where its recording has a gap', async () => {
+it('does not pass a solved attempt if its recording has a gap', async () => {
   const exercise = anExercise(objective('did: kill', 'when: leader elected'));
   const scenario = buildAttemptScenario(exercise, 'test', [{ kill: 'leader' }, { wait: 'leader elected' }]);
   const { options } = resolveClusterSetup(scenario);
@@ -20,6 +20,8 @@ it('An attempt that solves an exercise is no pass where its recording has a gap'
   expect(whole.graded.solved).toBe(true);
   expect(torn.graded).toMatchObject({
     solved: false,
-    objectives: [{ verdict: 'not-yet', reason: 'Part of the recording is missing, so nobody can tell.' }],
+    objectives: [
+      { verdict: 'not-yet', reason: 'Part of the recording is missing, so this attempt cannot be graded.' },
+    ],
   });
 });

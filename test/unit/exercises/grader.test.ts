@@ -8,7 +8,7 @@ const reasonOf = ({ objectives }: AttemptGrade) => objectives[0]?.reason;
 describe('an objective', () => {
   const killed = anExercise(objective('did: { kill: leader }', 'when: leader elected'));
 
-  it('is met by the act and what comes of it, at that event', async () => {
+  it('is met by the action and its consequence, at the event that completes it', async () => {
     const graded = await played(killed, { kill: 'leader' }, { wait: 'leader elected' });
     expect(verdictsOf(graded)).toEqual(['met']);
     expect(graded).toMatchObject({ solved: true, played: 'test' });
@@ -16,13 +16,13 @@ describe('an objective', () => {
     expect(graded.tookMs).toBeGreaterThan(100);
   });
 
-  it('is not met by another act, and says what comes next', async () => {
+  it('is not met by a different action, and says what to do next', async () => {
     const graded = await played(killed, { kill: 'follower' }, { after: '2s', say: 'Nothing' });
     expect(verdictsOf(graded)).toEqual(['not-yet']);
     expect(reasonOf(graded)).toMatch(/^Next: kill the leader\. Now n\d leads term 1; n\d is down\.$/);
   });
 
-  it('begins again when what has to last does not, and tells that', async () => {
+  it('restarts if a condition that must hold stops holding, and says so', async () => {
     const lasting = anExercise(
       objective(
         'did: kill',
@@ -39,7 +39,7 @@ describe('an objective', () => {
     expect(reasonOf(graded)).toMatch(/^It is no longer so that “1 node is down”\. Next: kill a node\./);
   });
 
-  it('wants a stretch without what must not come about', async () => {
+  it('can require a period in which an event does not happen', async () => {
     const calm = anExercise(objective('did: kill', 'none: leader elected, for: 2s, within: 2100ms'));
     expect(verdictsOf(await played(calm, { kill: 'follower' }, { after: '3s', say: 'Calm' }))).toEqual([
       'met',
@@ -50,7 +50,7 @@ describe('an objective', () => {
     expect(reasonOf(tooLate)).toMatch(/^That took longer than 2\.1 s\. Next: kill a node\./);
   });
 
-  it('tells a leader whose timer ran out from one that was told to stand', async () => {
+  it('distinguishes an election by timeout from a leadership transfer', async () => {
     const byTimeout = anExercise(objective('did: kill', 'when: leader elected by timeout'));
     const elected = { wait: 'leader elected' };
     expect(verdictsOf(await played(byTimeout, { kill: 'leader' }, elected))).toEqual(['met']);
@@ -60,7 +60,7 @@ describe('an objective', () => {
     );
   });
 
-  it('takes back an act that was refused', async () => {
+  it('does not count an action that was rejected', async () => {
     const released = anExercise(objective('did: campaign', 'when: a leader, for: 1s'));
     const graded = await played(
       released,
@@ -73,7 +73,7 @@ describe('an objective', () => {
     );
   });
 
-  it('fails for good when something comes about that must not', async () => {
+  it('fails permanently if a forbidden condition becomes true', async () => {
     const careful = anExercise(
       `${objective('did: kill', 'when: a leader, for: 1s')}\nnever: [2 nodes are down]`,
     );
@@ -88,7 +88,7 @@ describe('an objective', () => {
     expect(reasonOf(graded)).toBe('“2 nodes are down” must not come about. Begin again.');
   });
 
-  it('knows the node that a moment was about', async () => {
+  it('remembers the node that an earlier moment referred to', async () => {
     const named = anExercise(
       objective(
         'did: { kill: follower }, as: $gone',
@@ -113,14 +113,14 @@ describe('a button', () => {
   const offers = `offers: { red: { label: Write red, do: { put: { key: colour, value: red, awaited: false } } } }`;
   const pressed = anExercise(`${offers}\n${objective('did: red', 'when: red is acknowledged')}`);
 
-  it('is pressed by whoever does what it does', async () => {
+  it('counts as clicked if the user performs its command in any way', async () => {
     for (const step of [{ offer: 'red' }, { put: { key: 'colour', value: 'red' } }])
       expect(verdictsOf(await played(pressed, step, { after: '1s', say: '.' }))).toEqual(['met']);
     const other = await played(pressed, { put: { key: 'colour', value: 'blue' } }, { after: '1s', say: '.' });
     expect(reasonOf(other)).toMatch(/^Next: press “Write red”\./);
   });
 
-  it('that does several things is answered when all of them are', async () => {
+  it('with several operations is acknowledged when all of them are', async () => {
     const twice = (from: string) =>
       anExercise(`offers:
   both: { label: Twice, do: [{ put: { key: c, value: red } }, { cas: { key: c, from: ${from}, to: blue } }] }
@@ -131,8 +131,8 @@ ${objective('did: both', 'when: both is acknowledged')}`);
   });
 });
 
-describe('a change of membership', () => {
-  it('is told apart: a node is added, made a voter, and removed', async () => {
+describe('a membership change', () => {
+  it('distinguishes adding, promoting and removing a node', async () => {
     const grown = anExercise(
       objective('did: { add: n4 }', 'did: { promote: n4 }', 'when: n4 is caught up', 'did: { remove: n4 }'),
     );
@@ -159,14 +159,14 @@ describe('a question', () => {
       - { say: Never, when: no leader, for: 1m }
 ${objective('did: kill', 'when: leader elected')}`);
 
-  it('has the truth that came about first', async () => {
+  it('takes the choice that became true first as the correct answer', async () => {
     const graded = await played(asked, { kill: 'leader' }, { wait: 'leader elected' });
     expect(graded.questions).toMatchObject([{ id: 'when', answer: null, truth: 2, right: null }]);
   });
 });
 
-describe('somebody who does more than was asked', () => {
-  it('has solved it all the same: what must not come about counts until then', async () => {
+describe('a student who does more than was asked', () => {
+  it('has still solved the exercise, because forbidden conditions apply only until it is solved', async () => {
     const careful = anExercise(`${objective('did: kill', 'when: a leader')}\nnever: [2 nodes are down]`);
     const graded = await played(
       careful,
@@ -177,7 +177,7 @@ describe('somebody who does more than was asked', () => {
     expect(graded.solved).toBe(true);
   });
 
-  it('may click twice: the second click is refused, and the first one counts', async () => {
+  it('can click twice: the second click is rejected, and the first one counts', async () => {
     const killed = anExercise(objective('did: { kill: leader }', 'when: leader elected'));
     const graded = await played(
       killed,
@@ -189,7 +189,7 @@ describe('somebody who does more than was asked', () => {
     expect(graded.solved).toBe(true);
   });
 
-  it('may cut a link from either end', async () => {
+  it('can partition a link from either end', async () => {
     const cut = anExercise(objective('did: { partition: n1 }', 'when: 1 operation acknowledged'));
     for (const links of [
       ['n1>n2', 'n2>n1'],

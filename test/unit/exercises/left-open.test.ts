@@ -6,7 +6,7 @@ import { initialNodeIds } from '../../../src-main/scenarios/header.ts';
 import { VirtualRun } from '../../../src-main/scenarios/virtual-run.ts';
 import { anExercise, objective } from './an-exercise.ts';
 
-it('is not waited for, however patient the client', async () => {
+it('does not wait for a pending operation, however long the client timeout is', async () => {
   const exercise = anExercise(objective('did: pause'));
   const patient = { ...exercise, setup: { ...exercise.setup, patience: 600_000 } } as typeof exercise;
   const steps = [

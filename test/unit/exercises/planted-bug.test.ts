@@ -52,27 +52,27 @@ function graded(...notes: object[]) {
 
 const right = { kind: 'point', event: 'n2/1/3', of: 'n2/1/9' };
 
-it('an event is found by whatever its node did in that step, and by nothing else', () => {
+it('accepts any event from the same step of the node as the culprit, and no other event', () => {
   const wrong = graded({ kind: 'point', event: 'n2/1/2', of: 'n2/1/1' });
   expect(wrong.objectives[0]).toMatchObject({
     verdict: 'not-yet',
     reason:
-      'Not this one: n2 followed the rules there, as far as it could know. Try the finding’s other events, and their causes. Next: select the event, and press “This is it”.',
+      'Not this event: n2 followed the rules, given what it knew. Try the finding’s other events and their causes. Next: select the event, and click “Submit”.',
   });
   // Selecting the node's reply counts the same as selecting the vote.
   for (const event of ['n2/1/3', 'n2/1/12'])
     expect(graded({ ...right, event }).objectives[0]).toMatchObject({ verdict: 'met', event: 'n2/1/3' });
 });
 
-it('only the lab need not say which event it means', () => {
+it('does not accept a submission from the window without an event', () => {
   expect(graded({ kind: 'point' }).objectives[0]?.verdict).toBe('not-yet');
 });
 
-it('the rule is asked for once the event is found, until the answer is right, and the first one is kept', () => {
+it('asks for the rule once the event is found, until the answer is correct, and keeps the first answer', () => {
   const answer = (choice: number) => ({ kind: 'answer', question: 'rule', choice });
   expect(graded(answer(2)).questions[0]).toMatchObject({ answers: 0, isOpen: false, truth: null });
   const once = graded(right, answer(1));
-  expect(once.objectives[1]?.reason).toBe('That is not it. Next: answer the question.');
+  expect(once.objectives[1]?.reason).toBe('That is not correct. Next: answer the question.');
   expect(once.questions[0]).toMatchObject({ answer: 1, isOpen: true, truth: null, right: false });
   const twice = graded(right, answer(1), answer(2));
   expect(twice).toMatchObject({

@@ -5,7 +5,7 @@ import { recordingPlayer } from '../../../src-main/exercises/play-recorded.ts';
 import { FileError } from '../../../src-main/scenarios/text-file.ts';
 import { EXERCISE_TEXT } from './an-exercise.ts';
 
-it('grades a solution that acts at the instant of an election alike, with and without a trace', async () => {
+it('gives the same grade with and without a trace to a solution that acts at the instant of an election', async () => {
   const exercise = parseExercise('a-test.yaml', EXERCISE_TEXT);
   const [solution] = listScripts(exercise, 'simulation');
   const recorded = await recordingPlayer('simulation')(exercise, solution, 1);

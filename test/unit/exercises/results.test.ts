@@ -31,7 +31,7 @@ function student(seat: string, ...attempts: GradedRun[]): Student {
 }
 
 describe('the results of a seat', () => {
-  it('are those of the attempt that came furthest, with the first guess and all help', () => {
+  it('use the best attempt, with the first answer and the total help used', () => {
     const guess = (answer: number) => [
       { id: 'who', answer, answers: 1, isOpen: false, truth: 2, right: answer === 2 },
     ];
@@ -55,23 +55,23 @@ describe('the results of a seat', () => {
     expect(row?.runId).toMatch(/2$/);
   });
 
-  it('are not solved by what the lab did', () => {
+  it('do not count a solution that the lab played', () => {
     const [row] = resultRows([student('A', attempt(1, 2, { played: 'solution' }))]);
     expect(row).toMatchObject({ solved: false, shown: 1, resets: 0 });
     expect(row?.objectives.some(({ met }) => met)).toBe(false);
   });
 
-  it('count once when they are handed in twice, and are pointed out at two seats', () => {
+  it('count a run once if it is submitted twice, and warn if it comes from two seats', () => {
     const early = student('A', attempt(1, 1));
     const late = student('A', attempt(1, 2));
     expect(resultRows([late, early])).toMatchObject([{ seat: 'A', solved: true, resets: 0 }]);
     expect(resultWarnings([early, late])).toEqual([]);
     expect(resultWarnings([early, student('B', attempt(1, 1))])).toEqual([
-      'The run 01a29eef-0000-7000-8000-000000000001 was handed in at several seats: A, B.',
+      'The run 01a29eef-0000-7000-8000-000000000001 was submitted from several seats: A, B.',
     ]);
   });
 
-  it('are a table in which a name stays a text', () => {
+  it('are exported as CSV, with names escaped so that they cannot be formulas', () => {
     const rows = resultRows([{ ...student('A', attempt(1, 2)), name: '=1+1' }]);
     expect(resultsCsv(rows).split('\r\n')).toEqual([
       'seat,name,exercise,version,solved,met,of,asked,right,hints,shown,resets,stuckMinutes,minutes,runId,bonus',
@@ -96,7 +96,7 @@ describe('students with the same seat code', () => {
     ]);
   });
 
-  it('are told apart by their runs if they gave no name', () => {
+  it('are distinguished by their runs if they gave no name', () => {
     expect(resultRows([named('', attempt(1, 2)), named('', attempt(2, 0))])).toHaveLength(2);
     expect(resultRows([named('Ada', attempt(1, 2)), named('', attempt(2, 0))])).toHaveLength(2);
   });
@@ -123,7 +123,7 @@ it('a printed table has no control characters other than its line endings', () =
   expect(lines[1]).toMatch(/^A,"a\ufffd\[2J\ufffdb\ufffd",duel,/);
 });
 
-it('a bonus is counted apart', () => {
+it('a bonus is counted separately', () => {
   const early = [
     { id: 'more', text: 'More', verdict: 'met', reason: 'So', event: null, atNs: null },
   ] as const;
@@ -136,24 +136,24 @@ it('a bonus is counted apart', () => {
   ]);
 });
 
-describe('a file of results', () => {
+describe('a results file', () => {
   const given = student('K7QM', attempt(1, 2), attempt(2, 0));
 
-  it('is read as it was written, also as others save it', () => {
+  it('round-trips, even after it is reformatted', () => {
     expect(readResults('a.json', serializeResults(given))).toEqual(given);
     const pretty = JSON.stringify(JSON.parse(serializeResults(given)), undefined, 4).replaceAll('\n', '\r\n');
     expect(readResults('a.json', pretty)).toEqual(given);
   });
 
-  it('of an earlier lab, which knew of no bonus, is read, too', () => {
+  it('from an earlier version without bonuses can be read', () => {
     const earlier = serializeResults(given).replaceAll('"bonus":[],', '');
     expect(earlier).not.toContain('bonus');
     expect(readResults('a.json', earlier)).toEqual(given);
   });
 
-  it('of another version is refused, with the reason', () => {
+  it('of another version is rejected with an explanation', () => {
     expect(() =>
       readResults('a.json', serializeResults(given).replace('"version":1', '"version":2')),
-    ).toThrow(/^a\.json:1:\d+: this version of Quorum Lab reads results of version 1/);
+    ).toThrow(/^a\.json:1:\d+: this version of Quorum Lab supports only version 1 results/);
   });
 });

@@ -4,20 +4,20 @@ import { shippedExercises } from '../../../src-main/exercises/exercise.ts';
 import { listScripts, playSimulated } from '../../../src-main/exercises/play.ts';
 
 const RIGHT: Readonly<Record<string, string>> = {
-  'see-an-election': 'After a second or more of silence',
+  'see-an-election': 'After a second or more without a heartbeat',
   'votes-by-hand': 'Two',
   'worth-of-a-majority': 'Three',
-  'safe-write': 'n1 and one more',
-  'leader-without-followers': 'Nothing while the cut lasts',
-  'who-may-lead': 'n2, whose last entry is newer',
-  'majority-and-gone': 'Yes, as long as nothing of term 4 is committed',
-  'split-vote': 'Nobody',
+  'safe-write': 'n1 and one other node',
+  'leader-without-followers': 'No response while the partition lasts',
+  'who-may-lead': 'n2, because its last entry is from a newer term',
+  'majority-and-gone': 'Yes, until an entry from term 4 is committed',
+  'split-vote': 'Neither',
   'server-that-came-back': 'It steps down, and there is an election',
-  'nobody-can-lead': 'n1 loses its office',
+  'nobody-can-lead': 'n1 loses its leadership',
   'ask-the-old-leader': 'red',
-  'away-for-too-long': 'By a snapshot, and the entries behind it',
+  'away-for-too-long': 'From a snapshot, plus the entries after it',
   'one-more-node': 'Two',
-  duel: 'They outbid each other again and again',
+  duel: 'They preempt each other again and again',
 };
 
 // The planted bug exercise is left out, because its answer differs between seats.

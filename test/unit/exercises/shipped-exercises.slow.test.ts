@@ -11,7 +11,7 @@ import { played } from './an-exercise.ts';
 describe('shipped exercises', () => {
   const simulated = shippedExercises().filter(({ engines }) => engines.includes('simulation'));
   it.each(simulated.map((exercise) => [exercise.id, exercise] as const))(
-    '%s is sound',
+    '%s passes verification',
     async (_, exercise) => {
       // Each seed selects a different bug.
       const seeds = exercise.bugs?.map((_, at) => at) ?? sized([3], [3, 4]);
@@ -30,7 +30,7 @@ describe('shipped exercises', () => {
 });
 
 describe('The duel', () => {
-  it('says that it is over when a proposer wins before the ballots have risen', async () => {
+  it('reports that it is over if a proposer wins before the ballots have risen', async () => {
     const put = (value: string, node: string) => ({
       put: { key: 'colour', value, node, only: true, awaited: false },
     });
@@ -41,6 +41,6 @@ describe('The duel', () => {
       put('green', 'n2'),
       { after: '20s', say: 'Both are through' },
     );
-    expect(objectives[0]?.reason).toContain('One of them got through, so this duel is over.');
+    expect(objectives[0]?.reason).toContain('One write succeeded, so this duel is over.');
   });
 });

@@ -7,7 +7,7 @@ const early = anExercise(
 );
 const red = { kind: 'put', key: 'colour', value: 'red' };
 
-it('a button is there while its objective is the next one, and so is typing what it does', () => {
+it('offers a button, and accepts its command, only while its objective is the current one', () => {
   const before = { isReady: true, isAnswered: true, objective: 'another' };
   const now = { isReady: true, isAnswered: true, objective: 'only' };
   expect([before, now].map((standing) => Object.keys(availableOffers(early, standing)))).toEqual([
@@ -15,7 +15,7 @@ it('a button is there while its objective is the next one, and so is typing what
     ['red'],
   ]);
   expect(commandRejectionReason(early, red, before)).toBe(
-    'That is no part of this exercise. Here you have “Kill”, “Restart”.',
+    'That action is not part of this exercise. You can use “Kill”, “Restart”.',
   );
   expect(commandRejectionReason(early, red, now)).toBeUndefined();
   const preparing = { ...now, isReady: false };

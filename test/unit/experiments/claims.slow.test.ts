@@ -62,8 +62,8 @@ function trialsOf(
   return new Map([['crash', { engine: 'simulation', trials }]]);
 }
 
-describe('the claims that come with the lab', () => {
-  it('are those of the source document, and each says what would make it true', () => {
+describe('the shipped claims', () => {
+  it('are those of the article, and each has a metric with a required value', () => {
     const claims = readBuiltInClaims();
     expect(claims.map(({ claim }) => claim.id).join(' ')).toBe(
       'cockroachdb consul etcd gaps implicit-leader influxdb livelock message-complexity minority quorum raft-recovery slow-follower tikv two-round-trips',
@@ -75,18 +75,18 @@ describe('the claims that come with the lab', () => {
       ).toBe(true);
   });
 
-  it('say of what cannot be simulated', () => {
+  it('say whether they need real processes', () => {
     const ids = readBuiltInClaims().flatMap((one) => (needsProcesses(one) ? [one.claim.id] : []));
     expect(ids).toEqual(['consul', 'slow-follower']);
   });
 
-  it('have the schema that their reader reads by; "npm run schema:rewrite" writes it anew', async () => {
+  it('have a JSON Schema that matches the parser (regenerate it with "npm run schema:rewrite")', async () => {
     expect(schemaInFile('claim')).toBe(await schemaText('claim'));
   });
 });
 
 describe('a claim', () => {
-  it('holds when every figure is as it demands, each point by its own parameters', () => {
+  it('holds if every metric meets its requirement, using the parameters of each configuration', () => {
     const { verdict, measured } = evaluateClaim(claim(), trialsOf([220, 240, 230], [180, 190, 170]));
     expect(verdict).toBe('holds');
     expect(measured.map(({ text: what, at, value, wanted, met }) => [what, at, value, wanted, met])).toEqual([
@@ -98,14 +98,14 @@ describe('a claim', () => {
     ]);
   });
 
-  it('holds only when what it says beside a figure is so', () => {
+  it('holds conditionally if a metric with elseOnlyWhen misses its requirement', () => {
     expect(evaluateClaim(claim(), trialsOf([220, 240, 400], [180, 190, 170]))).toMatchObject({
       verdict: 'holds only when',
       when: 'no vote is split',
     });
   });
 
-  it('holds only when that is so which could not be measured', () => {
+  it('holds conditionally if it has a condition that cannot be measured', () => {
     const part = claim(text.replace('experiments:', 'onlyWhen: ten do as five\nexperiments:'));
     expect(evaluateClaim(part, trialsOf([220], [190]))).toMatchObject({
       verdict: 'holds only when',
@@ -114,7 +114,7 @@ describe('a claim', () => {
     expect(evaluateClaim(part, trialsOf([400], [190])).verdict).toBe('does not hold');
   });
 
-  it('does not hold when a figure is not as it demands, or a trial not as its scenario expects', () => {
+  it('does not hold if a metric misses its requirement or a trial misses an expectation', () => {
     expect(evaluateClaim(claim(), trialsOf([220], [210])).verdict).toBe('does not hold');
     const trials = trialsOf([220], [190]);
     const [first] = trials.get('crash')?.trials[0] ?? [];
@@ -125,7 +125,7 @@ describe('a claim', () => {
     });
   });
 
-  it('has what the machine did beside every figure that was measured on processes', () => {
+  it('reports machine noise with every metric measured on real processes', () => {
     const trials = trialsOf([220], [190]);
     const noise = { timerLateMsP50: 0.2, timerLateMsP99: 1, timerLateMsMax: 2, timerLateShare: 0.001 };
     const rest = { syncMsP50: 1, syncShare: 0.01, stolen: 0.02, busy: 0.3 };
@@ -135,12 +135,12 @@ describe('a claim', () => {
     expect(measured[1]?.noise).toBeNull();
   });
 
-  it('is unknown when nothing was measured, which is never a pass', () => {
+  it('is unknown, and never holds, if nothing was measured', () => {
     expect(evaluateClaim(claim(), trialsOf([], [190])).verdict).toBe('unknown');
     expect(evaluateClaim(claim(), new Map()).verdict).toBe('unknown');
   });
 
-  it('is told by trials that were given up as far as they lasted', () => {
+  it('uses the duration of timed-out trials as a lower bound', () => {
     const given = (atLeast: number) => trialsOf([{ atLeast }, 220, { atLeast }], [190]);
     expect(evaluateClaim(claim(), given(10_000))).toMatchObject({
       verdict: 'does not hold',
@@ -151,13 +151,13 @@ describe('a claim', () => {
     expect(evaluateClaim(lasting, given(250)).measured[0]).toMatchObject({ value: null, met: true });
   });
 
-  it('counts the share within bounds that a parameter sets', () => {
+  it('computes the fraction of trials within bounds that come from a parameter', () => {
     const byParameter = claim(text.replace('atMost: 250', 'atMost: <servers.soon>'));
     const { measured } = evaluateClaim(byParameter, trialsOf([290, 310], [190, 210, 220, 230]));
     expect(measured.filter(({ unit }) => unit === '%').map(({ value }) => value)).toEqual([50, 25]);
   });
 
-  it('waits for what the lab does not have, and shows the rest', () => {
+  it('waits for a feature that the lab lacks, and shows the other metrics', () => {
     const waiting = claim(text.replace('experiments:', 'waitsFor: Paxos\nexperiments:'));
     const judged = evaluateClaim(waiting, trialsOf([220], [190]));
     expect(judged.verdict).toBe('waits');
@@ -170,20 +170,20 @@ describe('a claim', () => {
       'measure: downtime, is',
       /crashes.yaml:\d+:\d+: the experiment crash does not measure downtime/,
     ],
-    ['<servers.soon>', '<servers.late>', /the grid has nothing for <servers.late>/],
-    ['atMost: 250', 'atMost: <servers.late>', /the grid has nothing for <servers.late>/],
-    ['servers: few }', 'servers: none }', /the experiment crash has no such point/],
+    ['<servers.soon>', '<servers.late>', /the grid does not define <servers.late>/],
+    ['atMost: 250', 'atMost: <servers.late>', /the grid does not define <servers.late>/],
+    ['servers: few }', 'servers: none }', /the experiment crash has no configuration with these values/],
     [
       'measures: [election, mess',
       'measures: [staleness, mess',
       /cannot yield the measure staleness: nobody reads stale/,
     ],
     ['trials: 4', 'trials: 0', /at least 1/],
-  ])('is refused where "%s" is "%s"', (right, wrong, message) => {
+  ])('is rejected if "%s" is replaced with "%s"', (right, wrong, message) => {
     expect(() => claim(text.replace(right, wrong))).toThrow(message);
   });
 
-  it('is measured once by the same command, and its newest report found again', async () => {
+  it('resumes an interrupted measurement, and reuses a finished report', async () => {
     const root = claimsRoot(folder);
     const claims = [claim()];
     const out = folderForClaims(root, claims);
@@ -203,11 +203,11 @@ describe('a claim', () => {
     expect(folderForClaims(root, claims)).not.toBe(out);
     expect(listClaimReports(folder)[0]).toMatchObject({
       verdict: 'unknown',
-      when: 'it was not measured yet',
+      when: 'not measured yet',
     });
   });
 
-  it('is run for a window as an experiment is, by its id', async () => {
+  it('is run for the window by its id, like an experiment', async () => {
     const ended = new AbortController();
     const begun: string[] = [];
     const run = { root: path.join(folder, 'window'), signal: ended.signal, progress: () => undefined };
@@ -218,11 +218,11 @@ describe('a claim', () => {
     await runExperimentRequest({ ...run, order: { claims: ['etcd'] }, begun: begin });
     expect(begun).toEqual(['claims/<when>/etcd.crash by simulation']);
     await expect(runExperimentRequest({ ...run, order: { claims: ['none'] }, begun: begin })).rejects.toThrow(
-      'There is no claim "none"',
+      'Unknown claim "none"',
     );
   });
 
-  it('names its traces by experiment, point and trial', () => {
+  it('names its traces by experiment, configuration and trial', () => {
     const experiments = path.join(folder, 'kept');
     const kept = path.join(claimsRoot(experiments), '2026-01-02T03-04-05');
     const traces = [
@@ -231,7 +231,7 @@ describe('a claim', () => {
     ];
     for (const [at, id] of ['etcd', 'quorum'].entries()) {
       const found = listClaimReports(experiments).find((one) => one.id === id);
-      if (found === undefined) throw new Error(`there is no claim ${id}`);
+      if (found === undefined) throw new Error(`unknown claim ${id}`);
       const { traceTitles: _, ...report } = found;
       writeReport(kept, { ...report, traces: traces.slice(at, at + 1) });
     }

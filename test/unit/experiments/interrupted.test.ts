@@ -32,7 +32,7 @@ ${atEnd}`;
 
 const met = ({ met: all }: StepsOutcome) => all.map((one) => [one.text, one.met, one.judged ?? true]);
 
-it('a scenario that is ended before its steps names what was not judged', async () => {
+it('an interrupted scenario lists the expectations that were not evaluated', async () => {
   const steps = `  - expect: [{ leader: any }]
   - repeat:
       times: 2
@@ -43,7 +43,7 @@ it('a scenario that is ended before its steps names what was not judged', async 
   const performed = await run(steps, 5_000, 'expect: [{ logsIdentical: true }, { noFinding: true }]\n');
   expect(performed).toMatchObject({ failure: null, interrupted: true });
   expect(met(performed)).toEqual([
-    ['somebody leads', true, true],
+    ['there is a leader', true, true],
     ['get: { key: a, value: 1 }', false, false],
     ['leaderWithin: 2000 ms', false, false],
     ['stop: n1 is refused', false, false],
@@ -52,17 +52,17 @@ it('a scenario that is ended before its steps names what was not judged', async 
   expect(performed.met.map(({ step }) => step)).toEqual([1, 2, 2, 3, undefined]);
 });
 
-it('a stretch that the end cuts short is not met, though nothing spoke against it by then', async () => {
+it('an expectation over a period that is cut short is not met, even if it held until then', async () => {
   const performed = await run('  - expect: [{ noLeaderChange: 60s }]', 5_000);
   expect(performed.interrupted).toBe(true);
   expect(met(performed)).toEqual([['noLeaderChange: { for: 60000 ms }', false, false]]);
 });
 
-it('a scenario without expectations is interrupted all the same', async () => {
+it('a scenario without expectations is also marked as interrupted', async () => {
   expect(await run('  - { after: 20s, kill: leader }', 5_000)).toMatchObject({ interrupted: true, met: [] });
 });
 
-it('a scenario that is done within its time is not interrupted, nor is a soak that its time ends', async () => {
+it('a scenario that finishes in time is not interrupted, and neither is a soak that reaches its duration', async () => {
   expect(await run('  - expect: [{ leader: any }]', 60_000)).toMatchObject({ interrupted: false });
   const soak = `  - repeat:
       soak: true

@@ -20,7 +20,7 @@ async function own(): Promise<object[]> {
   return (await queryHandlers.experiments(root, {})).filter(({ isOwn }) => isOwn);
 }
 
-it('an experiment of one’s own joins those of the lab, and a later file of its name takes its place', async () => {
+it('adds a user’s experiment to the list, and replaces it with a later file of the same name', async () => {
   expect(queryHandlers.keep(root, { file: 'My study.yml', text })).toMatchObject({ name: 'my-study' });
   expect(queryHandlers.keep(root, { file: 'my-study.yaml', text: text.replace('10', '20') })).toMatchObject({
     name: 'my-study',
@@ -30,7 +30,7 @@ it('an experiment of one’s own joins those of the lab, and a later file of its
   expect(await own()).toEqual([]);
 });
 
-it('never takes the name of one of the lab’s, nor a place outside its folder', () => {
+it('never reuses the name of a shipped experiment, and never writes outside its folder', () => {
   expect(queryHandlers.keep(root, { file: 'election-latency.yaml', text })).toMatchObject({
     name: 'own-election-latency',
   });
@@ -42,7 +42,7 @@ it('never takes the name of one of the lab’s, nor a place outside its folder',
   );
 });
 
-it('never takes the place of one whose name differs in what an address cannot hold', async () => {
+it('keeps experiments apart whose names differ only in characters that an id cannot contain', async () => {
   const long = 'a study of elections in large clusters under heavy load, with ';
   const files = [
     '選挙.yaml',
@@ -59,22 +59,24 @@ it('never takes the place of one whose name differs in what an address cannot ho
   expect(await own()).toHaveLength(files.length);
 });
 
-it('is refused with its place where it is wrong, and reads no other file of this machine', () => {
+it('rejects an invalid experiment with the position of the error, and reads no other local file', () => {
   const keep = (wrong: string): unknown => queryHandlers.keep(root, { file: 'a.yaml', text: wrong });
   expect(() => keep(text.replace('trials', 'trails'))).toThrow(/^a\.yaml:5:1: unknown field "trails"/);
   for (const other of ['./mine.yaml', '/etc/hostname'])
-    expect(() => keep(text.replace('leader-crash', other))).toThrow(/^a\.yaml:4:11: .* did not come along/);
+    expect(() => keep(text.replace('leader-crash', other))).toThrow(
+      /^a\.yaml:4:11: cannot load the scenario file/,
+    );
   expect(existsSync(path.join(root, 'a.yaml'))).toBe(false);
 });
 
-it('is listed with its flaw where it can be read no more', async () => {
+it('lists an experiment that can no longer be parsed, with its error', async () => {
   writeFileSync(path.join(root, 'old.yaml'), text.replace('version: 1', 'version: 9'));
   expect(await own()).toMatchObject([
     { name: 'old', flaw: expect.stringMatching(/^old\.yaml:2:10: /) as string },
   ]);
 });
 
-it('two ranges of election timeouts make an experiment, which is kept like a file', async () => {
+it('creates an experiment from two election timeout ranges, and stores it like a file', async () => {
   const ranges = [
     { minMs: 150, maxMs: 300 },
     { minMs: 25, maxMs: 26.5 },

@@ -88,7 +88,7 @@ async function completeOutcome(reference?: number): Promise<ResultsOutcome> {
 }
 
 describe('results of experiments', () => {
-  it('are listed with how far they have come, and what cannot be read with its reason', async () => {
+  it('are listed with their progress', async () => {
     const results = await queryHandlers.results(root, {});
     expect(results).toHaveLength(1);
     expect(results[0]).toMatchObject({
@@ -96,7 +96,7 @@ describe('results of experiments', () => {
     });
   });
 
-  it('have the figures that the command line prints', async () => {
+  it('have the same metrics as the command line prints', async () => {
     const outcome = await completeOutcome();
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     const points = summarizeExperiment(experiment, results);
@@ -106,7 +106,7 @@ describe('results of experiments', () => {
     expect(outcome).toMatchObject({ description: 'Leaders of two sizes of clusters.', published: null });
   });
 
-  it('lead from a trial to its trace, which is recorded then if nobody kept it', async () => {
+  it('provide the trace of a trial, recording it on demand if it was not kept', async () => {
     const trace = await queryHandlers.trace(root, { id: ID, point: 1, trial: 3 });
     const trials = await queryHandlers.trials(root, { id: ID, measures: ['election'] });
     expect(trials[1]?.recorded).toEqual([2]);
@@ -122,7 +122,7 @@ describe('results of experiments', () => {
     await expect(queryHandlers.trace(root, { id: ID, point: 1, trial: 99 })).rejects.toThrow(/no trial 99/);
   });
 
-  it('record a trace again whose file is gone, once for all who ask for it', async () => {
+  it('record a deleted trace again, only once for concurrent requests', async () => {
     const trial = { id: ID, point: 0, trial: 2 };
     const gone = await queryHandlers.trace(root, trial);
     rmSync(gone);
@@ -133,7 +133,7 @@ describe('results of experiments', () => {
     expect(left).toEqual([path.basename(gone)]);
   });
 
-  it('go on, and lead to traces, when the scenario that lay beside the experiment is gone', async () => {
+  it('can be resumed and provide traces after the experiment’s scenario file is deleted', async () => {
     const elsewhere = path.join(root, 'elsewhere');
     mkdirSync(elsewhere);
     const scenario = path.join(elsewhere, 'mine.yaml');
@@ -193,7 +193,7 @@ measures: [election]
     expect(printed).toMatch(/^5 +8 +[+-][\d.]+ ms \([+-][\d.]+ %\) /m);
   });
 
-  it('are compared with the first point, or with the one that is asked for', async () => {
+  it('are compared with the first configuration, or with the requested one', async () => {
     const first = await completeOutcome();
     const second = await completeOutcome(1);
     const larger = [first, second].map(({ reference, points }) => [
@@ -206,7 +206,7 @@ measures: [election]
     ]);
   });
 
-  it('list the trials that their figures are made of', async () => {
+  it('list the trials from which their metrics are computed', async () => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     results.finish([5, 0]);
     results.close();
@@ -219,13 +219,16 @@ measures: [election]
     expect(points.map(({ trials }) => trials)).toEqual([5, 8]);
   });
 
-  it.each(['../secret/x', 'crashes', 'a/b/c/d', 'crashes/..', '/etc/passwd'])('are not at %s', (id) => {
-    expect(() => folderOfResults(root, id)).toThrow(/names no results/);
-  });
+  it.each(['../secret/x', 'crashes', 'a/b/c/d', 'crashes/..', '/etc/passwd'])(
+    'cannot have the id %s',
+    (id) => {
+      expect(() => folderOfResults(root, id)).toThrow(/is not a valid results id/);
+    },
+  );
 });
 
-describe('the query beside a chart of an experiment', () => {
-  it('gives what is drawn', async () => {
+describe('the SQL shown with an experiment chart', () => {
+  it('returns the data that the chart shows', async () => {
     const [trials] = await queryHandlers.trials(root, { id: ID, measures: ['election'] });
     const values = trials?.values['election'] ?? [];
     const shares = ask(distributionsSql('election')).filter(({ parameters }) => parameters === '{"nodes":3}');
@@ -249,8 +252,8 @@ describe('the query beside a chart of an experiment', () => {
   });
 });
 
-describe('a box whose trials were partly given up', () => {
-  it('has the same quarters in its query as in its drawing', () => {
+describe('a box plot with timed-out trials', () => {
+  it('has the same quartiles in its SQL as in the chart', () => {
     const database = openDatabase(':memory:');
     database.exec(`CREATE TABLE point (point, parameters, trials); INSERT INTO point VALUES (0, '{}', 4);
       CREATE TABLE value (point, trial, measure, value, at_least);
@@ -266,8 +269,8 @@ describe('a box whose trials were partly given up', () => {
   });
 });
 
-describe('the query beside a chart of a run', () => {
-  it('divides by buckets of whole seconds without a loss', () => {
+describe('the SQL shown with a chart of a run', () => {
+  it('does not truncate the rate for buckets of whole seconds', () => {
     const database = openDatabase(':memory:');
     database.exec(`CREATE TABLE operation (invoked_ns INTEGER, completed_ns INTEGER, outcome);
       INSERT INTO operation VALUES (0, 1000000, 'ok'), (0, 2000000, 'ok'), (0, 3000000, 'ok')`);
@@ -276,7 +279,7 @@ describe('the query beside a chart of a run', () => {
     expect(row).toMatchObject({ acknowledged: 3, per_second: 1.5 });
   });
 
-  it('gives what is drawn', async () => {
+  it('returns the data that the chart shows', async () => {
     const trace = await queryHandlers.trace(root, { id: ID, point: 0, trial: 1 });
     expect(existsSync(trace)).toBe(true);
     const opened = openTrace(trace);

@@ -6,7 +6,7 @@ import {
 import { firstElectionSplits } from '../../../src-main/experiments/split-votes/first-election.ts';
 import { binomialInterval } from '../../../src-main/experiments/statistics/binomial.ts';
 
-describe('the share of first elections that split', () => {
+describe('the probability of a split vote in the first election', () => {
   it.each([
     [5, 4, 0.01, 0.0006],
     [5, 4, 0.1, 0.0523],
@@ -14,15 +14,15 @@ describe('the share of first elections that split', () => {
     [5, 3, 0.2, 0.488],
     [9, 7, 0.2, 0.148],
     [9, 5, 0.1, 0.4095],
-  ])('of %i servers with %i up and a latency of %f is %f', (servers, alive, latency, share) => {
+  ])('with %i servers, %i up and a latency of %f is %f', (servers, alive, latency, share) => {
     expect(splitVoteProbability({ servers, alive, latency })).toBeCloseTo(share, 4);
   });
 
-  it('says how many terms an election takes', () => {
+  it('gives the expected number of terms per election', () => {
     expect(expectedTerms(0.5)).toBe(2);
   });
 
-  it('is that of simulated clusters; "lab bench split-votes" counts a hundred thousand of each', () => {
+  it('matches simulated clusters ("quorum-lab bench split-votes" runs 100,000 of each)', () => {
     const election = { servers: 5, alive: 3, latency: 0.2 };
     const trials = 2_000;
     let splits = 0;

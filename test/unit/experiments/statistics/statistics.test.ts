@@ -31,7 +31,7 @@ const drawn = (seed: number, count: number, shift = 0) => {
 };
 
 describe('a quantile', () => {
-  it('is the smallest value that so many do not exceed', () => {
+  it('is the smallest value that the given fraction of values does not exceed', () => {
     const values = upTo(10);
     expect([0.1, 0.25, 0.5, 0.9, 0.99, 1].map((share) => quantile(values, share))).toEqual([
       1, 3, 5, 9, 10, 10,
@@ -39,17 +39,17 @@ describe('a quantile', () => {
     expect(quantile([], 0.5)).toBeNaN();
   });
 
-  it('is unknown where it falls on a trial that was given up, and only there', () => {
+  it('is unknown only if it falls on a timed-out trial', () => {
     const values = sortAscending([3, Infinity, 1, Infinity, 2]);
     expect(quantile(values, 0.6)).toBe(3);
     expect(quantile(values, 0.7)).toBe(Infinity);
   });
 
-  it('needs as many values as lie beyond it once', () => {
+  it('needs enough values for one to lie beyond it', () => {
     expect([0.1, 0.5, 0.9, 0.99, 0.999].map(minSampleSize)).toEqual([10, 2, 10, 100, 1_000]);
   });
 
-  it('has the interval that drawn resamples come close to', () => {
+  it('has an exact interval close to the bootstrap interval', () => {
     const values = drawn(1, 201);
     const exact = quantileInterval(values, 0.5);
     const sampled = bootstrapInterval(values, (some) => quantile(sortAscending(some), 0.5), randomStream(5));
@@ -58,7 +58,7 @@ describe('a quantile', () => {
     expect(Math.abs(rank(exact.high) - rank(sampled.high))).toBeLessThanOrEqual(2);
   });
 
-  it('lies within its 95 % interval in about 95 % of samples', () => {
+  it('is within its 95 % interval in about 95 % of samples', () => {
     const truth = Math.log(2);
     const samples = 400;
     const held = upTo(samples).filter((seed) => {
@@ -70,13 +70,13 @@ describe('a quantile', () => {
     expect(high).toBeGreaterThan(0.93);
   });
 
-  it('tells values that are far out, by the middle half', () => {
+  it('sets the outlier threshold from the interquartile range', () => {
     expect(outlierThreshold(upTo(100))).toBe(75 + 3 * 50);
   });
 });
 
 describe('a bootstrap interval', () => {
-  it('is the same for the same seed, and as wide as the standard error says', () => {
+  it('is the same for the same seed, and as wide as the standard error predicts', () => {
     const values = drawn(3, 400);
     const interval = () => bootstrapInterval(values, mean, randomStream(9));
     expect(interval()).toEqual(interval());
@@ -101,13 +101,13 @@ describe('the binomial distribution', () => {
     [5, 10, 0.1871, 0.8129],
     [1, 100, 0.0003, 0.0545],
     [100, 100, 0.9638, 1],
-  ])('%i of %i has the interval of Clopper and Pearson', (successes, trials, low, high) => {
+  ])('%i of %i has the Clopper-Pearson interval', (successes, trials, low, high) => {
     const interval = binomialInterval(successes, trials);
     expect(interval.low).toBeCloseTo(low, 4);
     expect(interval.high).toBeCloseTo(high, 4);
   });
 
-  it('holds for a hundred thousand trials', () => {
+  it('matches the normal approximation for 100,000 trials', () => {
     const { low, high } = binomialInterval(5_230, 100_000, 0.999);
     const normal = 3.2905 * Math.sqrt((0.0523 * 0.9477) / 100_000);
     expect(0.0523 - low).toBeCloseTo(normal, 4);
@@ -116,19 +116,19 @@ describe('the binomial distribution', () => {
 });
 
 describe('two distributions', () => {
-  it('are as far apart as their functions at most', () => {
+  it('have a KS distance equal to the largest gap between their CDFs', () => {
     const difference = kolmogorovSmirnov(upTo(10), [6, 7, 8, 9, 10, 11, 12, 13, 14, 15]);
     expect(difference.distance).toBeCloseTo(0.5, 12);
     expect(kolmogorovSmirnov(upTo(10), upTo(10))).toEqual({ distance: 0, chance: 1 });
   });
 
-  it('have the tail that Kolmogorov tabulated', () => {
+  it('use the tail probabilities that Kolmogorov tabulated', () => {
     expect(kolmogorovTail(1.3581)).toBeCloseTo(0.05, 4);
     expect(kolmogorovTail(1.6276)).toBeCloseTo(0.01, 4);
     expect(kolmogorovTail(0.2)).toBeCloseTo(1, 6);
   });
 
-  it('that are one are told apart about as often as is said', () => {
+  it('that are identical are reported as different at about the significance level', () => {
     const pairs = upTo(400).map((seed) => [drawn(seed, 60), drawn(seed + 10_000, 80)] as const);
     const told = (test: typeof kolmogorovSmirnov | typeof mannWhitney) =>
       pairs.filter(([one, other]) => test(one, other).chance < 0.05).length;
@@ -138,7 +138,7 @@ describe('two distributions', () => {
     }
   });
 
-  it('that are shifted are found shifted, by how much and which way', () => {
+  it('that are shifted are detected, with the size and direction of the shift', () => {
     const { larger, chance } = mannWhitney(drawn(1, 200, 0.5), drawn(2, 200));
     // An exponential variable exceeds another one plus 0.5 with probability e^-0.5 / 2.
     expect(larger).toBeCloseTo(1 - Math.exp(-0.5) / 2, 1);
@@ -146,7 +146,7 @@ describe('two distributions', () => {
     expect(mannWhitney([1, 1, 2], [1, 2, 2]).larger).toBeCloseTo(1 / 3, 12);
   });
 
-  it('are shifted by chance as often as all ways to part the values show', () => {
+  it('have a Mann-Whitney p-value close to that of the exact permutation test', () => {
     const values = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
     const one = [1, 2, 3, 5, 6, 9];
     const rest = (some: readonly number[]) => values.filter((value) => !some.includes(value));
@@ -164,8 +164,8 @@ describe('two distributions', () => {
   });
 });
 
-describe('a distribution function', () => {
-  it('is drawn from the first value to the last', () => {
+describe('an empirical CDF', () => {
+  it('is sampled from the first value to the last', () => {
     const curve = distributionCurve(upTo(1_000), 5);
     expect(curve).toHaveLength(5);
     expect([curve[0], curve[4]]).toEqual([
@@ -174,7 +174,7 @@ describe('a distribution function', () => {
     ]);
   });
 
-  it('is compared with one that is known at some quantiles where these lie', () => {
+  it('is compared with a distribution known only at some quantiles, at those quantiles', () => {
     const known = [
       { share: 0.1, value: 10 },
       { share: 0.5, value: 70 },

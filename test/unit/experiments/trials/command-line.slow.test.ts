@@ -19,8 +19,8 @@ function experiment(...args: string[]): Promise<{ code: number; stdout: string; 
   });
 }
 
-describe('lab experiment', () => {
-  it('prints the figures of every range as one JSON object, and progress elsewhere', async () => {
+describe('quorum-lab experiment', () => {
+  it('prints the results of all ranges as one JSON object, and progress on stderr', async () => {
     const few = ['--trials', '10', '--quantiles', '10,50,90', '--json'];
     const { code, stdout, stderr } = await experiment('election-latency', ...few);
     expect(stderr).toMatch(/100 of 100 trials, 0 s left/);
@@ -38,28 +38,25 @@ describe('lab experiment', () => {
   }, 60_000);
 
   it.each([
-    [['nothing'], 'There is no experiment "nothing"; there are'],
+    [['nothing'], 'Unknown experiment "nothing". Available experiments:'],
     [
       ['election-latency', '--trials', '50'],
-      '--trials: 50 trials are too few for the quantile p99, which needs 100 at least',
+      '--trials: 50 trials are too few for the quantile p99, which needs at least 100',
     ],
-    [
-      ['election-latency', '--engine', 'steam'],
-      'There is no engine "steam"; there are process and simulation',
-    ],
+    [['election-latency', '--engine', 'steam'], 'Unknown engine "steam". Use process or simulation'],
     [['election-latency', '--quantiles', '0'], '--quantiles "0" is none'],
-    [['election-latency', '--workers', '0'], '--workers must be a whole number from 1'],
-  ])('%s ends with exit 2 and the reason', async (args, reason) => {
+    [['election-latency', '--workers', '0'], '--workers must be an integer from 1'],
+  ])('%s exits with code 2 and an explanation', async (args, reason) => {
     const { code, stdout, stderr } = await experiment(...args);
     expect(code).toBe(2);
     expect(stdout).toBe('');
     expect(stderr).toContain(reason);
   });
 
-  it('does not write over what is no results file of this experiment', async () => {
+  it('does not overwrite a file that is not a results file of this experiment', async () => {
     writeFileSync(path.join(folder, 'results.db'), 'something else');
     const { code, stderr } = await experiment('election-latency', '--out', folder);
     expect(code).toBe(2);
-    expect(stderr).toContain('results.db is no results file of an experiment');
+    expect(stderr).toContain('results.db is not an experiment results file');
   });
 });

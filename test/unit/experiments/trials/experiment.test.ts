@@ -20,7 +20,7 @@ const crash = `scenario:
 const parse = (...lines: string[]) => parseExperiment('a.yaml', head + lines.join('\n'));
 
 describe('an experiment', () => {
-  it('has a point for every combination of its parameters, the last changing first', () => {
+  it('has a configuration for every combination of its parameters, with the last one varying fastest', () => {
     const { points } = parse(
       crash.replace('raft-paper }', 'raft-paper, options: <timers> }'),
       'grid:',
@@ -41,7 +41,7 @@ describe('an experiment', () => {
     expect(points[3]?.options.electionTimeoutMs).toEqual({ min: 150, max: 300 });
   });
 
-  it('puts a field of a value into a text', () => {
+  it('substitutes a field of a parameter value into a string', () => {
     const { points } = parse(
       crash.replace('<nodes>', '3').replace('kill: leader', 'kill: leader, after: <pause.long>ms'),
       'grid: { pause: { some: { long: 40 } } }',
@@ -50,7 +50,7 @@ describe('an experiment', () => {
     expect(points[0]?.scenario.steps[0]?.after).toEqual({ min: 40, max: 40, unit: 'ms' });
   });
 
-  it('takes a shipped scenario, with other things laid over it', () => {
+  it('can use a shipped scenario with overrides', () => {
     const { points } = parse(
       'scenario: leader-crash',
       'with: { cluster: { nodes: 3, profile: <profile> } }',
@@ -64,7 +64,7 @@ describe('an experiment', () => {
     expect(points[0]?.scenario.workload.clients).toBe(8);
   });
 
-  it('that stops by a rule runs as many trials at least as its quantiles need', () => {
+  it('with a stopping rule runs at least as many trials as its quantiles need', () => {
     const rule = (...more: string[]) => parse(crash.replace('<nodes>', '3'), 'measures: [election]', ...more);
     const documented = rule('trials: { atLeast: 30, atMost: 1000, medianWithin: 0.05 }');
     expect(trialsMin(documented)).toBe(100);
@@ -78,7 +78,7 @@ describe('an experiment', () => {
     ['pause: follower, for: 2s', ''],
     ['kill: $one', ', options: { preVote: true }'],
     ['partition: { isolate: follower }', ''],
-  ])('may measure elections where a step says %s', (step, options) => {
+  ])('can measure elections with the step %s', (step, options) => {
     const scenario = crash
       .replace('<nodes>', '3')
       .replace('raft-paper', `raft-paper${options}`)
@@ -88,69 +88,64 @@ describe('an experiment', () => {
 
   const lines = (grid: string, more = 'measures: [election]') => [crash, grid, more];
   it.each([
-    ['an empty grid', lines('grid: {}'), '9:7', 'the grid is empty: name a parameter'],
+    ['an empty grid', lines('grid: {}'), '9:7', 'the grid is empty; add a parameter'],
     ['a parameter without values', lines('grid: { nodes: [] }'), '9:16', 'the grid is empty'],
     [
-      'more points than anybody can count',
+      'too many configurations',
       lines(
         `grid: { ${[...'abcdefghij'].map((name) => `${name}: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]`).join(', ')} }`,
       ),
       '9:7',
-      'the grid has 10000000000 points, more than 1000',
+      'the grid has 10000000000 configurations, but the limit is 1000',
     ],
     [
-      'an election for the closed form that its grid does not give',
+      'a closed form whose timeout is not a range',
       lines(
         'grid: { nodes: [3] }',
         'measures: [election]\nclosedForm: { servers: <nodes>, alive: 2, latencyMs: 1, timeoutMs: <nodes> }',
       ),
       '11:13',
-      'timeouts such as { min: 150, max: 300 }',
+      'expected a range such as { min: 150, max: 300 }',
     ],
     [
-      'an election of the closed form in which more are up than there are',
+      'a closed form with more servers up than exist',
       lines(
         'grid: { nodes: [3] }',
         'measures: [election]\nclosedForm: { servers: <nodes>, alive: 4, latencyMs: 1, timeoutMs: { min: 1, max: 2 } }',
       ),
       '11:13',
-      'no more servers are up (alive) than there are (servers)',
+      '"alive" must not be greater than "servers"',
     ],
     [
-      'an election of the closed form whose shortest timeout is above the longest',
+      'a closed form whose minimum timeout exceeds its maximum',
       lines(
         'grid: { nodes: [3] }',
         'measures: [election]\nclosedForm: { servers: <nodes>, alive: 2, latencyMs: 1, timeoutMs: { min: 3, max: 2 } }',
       ),
       '11:68',
-      'the shortest timeout is not above the longest',
+      'min must not be greater than max',
     ],
+    ['an unused parameter', lines('grid: { nodes: [3], n: [1] }'), '9:24', 'the scenario never uses <n>'],
     [
-      'a parameter that nothing uses',
-      lines('grid: { nodes: [3], n: [1] }'),
-      '9:24',
-      'nothing in the scenario says <n>',
-    ],
-    [
-      'a place that the grid does not fill',
+      'a placeholder that the grid does not define',
       lines('grid: { size: [3] }'),
       '5:21',
-      'the grid has nothing for <nodes>; its parameters are size',
+      'the grid does not define <nodes>; its parameters: size',
     ],
     [
-      'a value that makes no scenario',
+      'a value that makes the scenario invalid',
       lines('grid: { nodes: [3, 30] }'),
       '5:21',
       'a cluster has 1 to 9 nodes (at nodes 30)',
     ],
     [
-      'a measure that there is not',
+      'an unknown measure',
       lines('grid: { nodes: [3] }', 'measures: [speed]'),
       '10:12',
-      'there is no measure "speed"; there are leaderless, election',
+      'unknown measure "speed"; available measures: leaderless, election',
     ],
     [
-      'a measure that the scenario cannot yield',
+      'a measure that the scenario cannot produce',
       [
         crash.replace('{ kill: leader }, { wait: leader elected }', '{ put: { key: a, value: b } }'),
         'grid: { nodes: [3] }',
@@ -160,13 +155,13 @@ describe('an experiment', () => {
       'cannot yield the measure election: no step takes a leader away',
     ],
     [
-      'a leader whom its faults leave in office',
+      'faults that do not remove the leader',
       lines('grid: { nodes: [3] }').map((line) => line.replace('kill: leader', 'kill: follower')),
       '10:12',
       'cannot yield the measure election: its faults leave the leader in office',
     ],
     [
-      'one follower that is slow and may not disturb',
+      'a slow follower that cannot disrupt the leader',
       ['scenario: slow-follower', 'measures: [election]'],
       '5:12',
       'cannot yield the measure election: its faults leave the leader in office',
@@ -190,28 +185,28 @@ describe('an experiment', () => {
       'too few trials for a quantile',
       lines('grid: { nodes: [3] }', 'measures: [election]\ntrials: 50'),
       '11:9',
-      '50 trials are too few for the quantile p99, which needs 100 at least',
+      '50 trials are too few for the quantile p99, which needs at least 100',
     ],
     [
-      'a scenario that there is not',
+      'an unknown scenario',
       ['scenario: nowhere', 'measures: [election]'],
       '4:11',
-      'There is no scenario "nowhere"',
+      'Unknown scenario "nowhere"',
     ],
     [
-      'curves that there are not',
+      'unknown published curves',
       lines('grid: { nodes: [3] }', 'measures: [election]\npublished: { curves: mine, by: nodes }'),
       '11:22',
-      'There are no published curves "mine"',
+      'Unknown published curves "mine"',
     ],
-  ])('with %s is refused with line and column', (_, text, place, sentence) => {
+  ])('with %s is rejected with line and column', (_, text, place, sentence) => {
     expect(() => parse(...text)).toThrow(sentence);
     expect(() => parse(...text)).toThrow(new RegExp(`^a\\.yaml:${place}: `));
   });
 });
 
 describe('shipped experiments', () => {
-  it('can be read, name the schema in their first line, and say what they are about', () => {
+  it('can be parsed, name the schema in their first line, and have a description', () => {
     for (const name of shippedExperiments()) {
       const { experiment, text } = readExperiment(shippedExperimentFile(name));
       expect(text.split('\n')[0]).toBe('# yaml-language-server: $schema=../schemas/experiment.schema.json');
@@ -219,7 +214,7 @@ describe('shipped experiments', () => {
     }
   });
 
-  it('have the schema that their reader reads by; "npm run schema:rewrite" writes it anew', async () => {
+  it('have a JSON Schema that matches the parser (regenerate it with "npm run schema:rewrite")', async () => {
     expect(schemaInFile('experiment')).toBe(await schemaText('experiment'));
   });
 });

@@ -27,7 +27,7 @@ measures: [leaderless]
 `,
 );
 
-it('a trial is measured by the quorums that it runs with', async () => {
+it('a trial is measured with the quorum sizes that it runs with', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'flexible-quorums-'));
   try {
     const file = path.join(folder, 'trial.qlab');
