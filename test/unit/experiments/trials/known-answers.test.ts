@@ -1,4 +1,4 @@
-/** The measures that are read from traces, held against small traces whose answers are known. */
+/** Checks the measures that are read from traces against small traces with known results. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -20,10 +20,10 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Ends the trial at `endMs`, and reads it as that of an experiment is read. */
+/** Ends the trial at `endMs`, and reads the measures from its trace as an experiment does. */
 async function measure(endMs: number, ...ids: string[]): Promise<Record<string, MeasureReading>> {
   run.at(endMs).record('lab', { kind: 'operator', command: { kind: 'end' }, origin: 'scenario' });
-  // How a run is ended counts for nothing.
+  // The shutdown at the end of the run must not affect the measures.
   for (const node of ['n1', 'n2', 'n3'])
     run.at(endMs + 50).record(node, { kind: 'node-stopped', reason: 'the run is over' });
   run.close();
@@ -150,7 +150,7 @@ it('A write has waited since it was due, which may be long before its client cou
 });
 
 describe('catching up', () => {
-  /** n3 is cut off from 30 to 50 ms, and misses entry 2. */
+  /** Isolates n3 from 30 to 50 ms, so that it misses entry 2. */
   function cutOff(): void {
     elect(10, 'n1', 1);
     replicate(run.at(20), 'n1', ['n2', 'n3'], 1, 1);

@@ -1,4 +1,4 @@
-/** The page that defines the measures, held against what computes them. */
+/** Checks the manual page that defines the measures against the code that computes them. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -17,7 +17,7 @@ const page = readFileSync(
 );
 const [view = '', ...queries] = [...page.matchAll(/```sql\n([^`]+)```/g)].map((found) => found[1] ?? '');
 
-/** Trials in which something else happens each. */
+/** An experiment whose configurations each exercise different behaviour. */
 const experiment = parseExperiment(
   'measures.yaml',
   `format: quorum-lab/experiment
@@ -70,7 +70,7 @@ describe('the page of measures', () => {
         const row = database.prepare(query).get() as Record<string, number | null>;
         for (const [measure, value] of Object.entries(row)) {
           if (MEASURES.has(measure)) told.add(measure);
-          // The others are read by this very SQL: `known-answers.test.ts` has traces for them.
+          // Measures without a gauge are computed by this same SQL, and `known-answers.test.ts` tests them.
           if (MEASURES.get(measure)?.gauge === undefined) continue;
           const reading = result.readings[measure];
           if (value === null) expect(reading, measure).toBeNull();
@@ -99,7 +99,7 @@ describe('the page of measures', () => {
   });
 
   it('is held against trials that show something of each', () => {
-    // These would be faults of the lab's own; `costs.test.ts` and `new-leader.test.ts` have traces of Paxos.
+    // These stay at zero in a correct Raft run. `costs.test.ts` and `new-leader.test.ts` use Paxos traces.
     const never = ['lostWrites', 'logGaps', 'slotsRecovered', 'electedBehind'];
     for (const id of MEASURES.keys())
       if (!never.includes(id))

@@ -1,9 +1,9 @@
-/** New leaders and proposers, on traces of both protocols whose answers are known. */
+/** Tests the measures of new leaders and proposers on Raft and Paxos runs with known results. */
 import { expect, it } from 'vitest';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 
-/** n3 misses 21 writes and stands when n1 is gone. */
+/** n3 misses 21 writes, and starts an election when n1 is gone. */
 const experiment = parseExperiment(
   'new-leader.yaml',
   `format: quorum-lab/experiment
@@ -23,7 +23,8 @@ it('A new leader of Raft lacks nothing committed, and one of Paxos may lack all 
   const [raft, paxos] = [await read(0), await read(1)];
   expect(raft).toMatchObject({ electedBehind: 0, proposers: 2, lostWrites: 0 });
   expect(paxos).toMatchObject({ electedBehind: 21, proposers: 2, lostWrites: 0 });
-  // 24 commands. Under Raft n3 stood in vain, and both leaders began with an entry of their own.
+  // There are 24 commands. In Raft, n3 loses an election, and each of the two leaders starts with a no-op
+  // entry.
   expect(paxos['ballotsPerDecision']).toBeCloseTo(2 / 24, 6);
   expect(raft['ballotsPerDecision']).toBeCloseTo(3 / 26, 6);
 });

@@ -93,7 +93,7 @@ describe('a simulated workload', () => {
     ]);
     const [closed, open, again, off] = counts;
     expect(closed).toMatchObject({ planned: 0, clients: 4 });
-    // The first 20 ms of a second are left out, in which those end that were under way.
+    // The query skips the first 20 ms of the second, in which the operations in flight complete.
     expect(open?.calls).toBeGreaterThanOrEqual(95);
     expect(open?.calls).toBeLessThanOrEqual(100);
     expect(open).toMatchObject({ planned: open?.calls, clients: 4 });

@@ -1,4 +1,7 @@
-/** The cost of a command by protocol, as the shipped experiment measures it, held against what counting by hand gives. */
+/**
+ * Checks the cost of a command in each protocol, as measured by the shipped experiment, against the
+ * theoretical counts.
+ */
 import { expect, it, vi } from 'vitest';
 import { readExperiment, shippedExperimentFile } from '../../../../src-main/experiments/trials/experiment.ts';
 import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
@@ -7,7 +10,7 @@ vi.setConfig({ testTimeout: 60_000 });
 
 const { experiment } = readExperiment(shippedExperimentFile('raft-and-paxos'));
 
-/** One client, no loss: messages between servers, round trips and syncs a command. */
+/** The messages between servers, round trips and fsyncs per command, with one client and no message loss. */
 const COSTS: Readonly<Record<string, (nodes: number) => readonly [number, number, number]>> = {
   raft: (nodes) => [2 * (nodes - 1), 1, nodes],
   paxos: (nodes) => [2 * (nodes - 1), 1, nodes],

@@ -29,7 +29,7 @@ measures: [election, detection, campaign, firstCommit, downtime, splitVotes]
 `;
 const HEAD = { text, versions: {}, machine: {} };
 
-/** Threads take their time to begin on a busy machine. */
+/** Threads start slowly on a busy machine. */
 vi.setConfig({ testTimeout: 90_000 });
 
 let folder: string;
@@ -39,7 +39,9 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const file = () => path.join(folder, 'crashes.yaml');
 const experiment = () => parseExperiment(file(), text);
 
-/** Runs it until `signal` ends it. @returns the summary, if it was not ended */
+/**
+ * Runs the experiment, aborting it after `stopAfter` progress reports, and returns its progress and summary.
+ */
 async function run(name: string, threads: number, stopAfter = Infinity) {
   const out = path.join(folder, name);
   const results = ResultsFile.open(path.join(out, 'results.db'), experiment(), HEAD);

@@ -46,7 +46,7 @@ describe('the figures of a point', () => {
   it('are compared as far as all trials were seen', () => {
     const given = upTo(50).map(() => ({ atLeast: 60 }));
     const { figures } = summarizePoint(asked, point, trialsOf([...upTo(50), ...given]), against(upTo(100)));
-    // Up to 60 the other one has ten more; what comes first beyond nobody knows.
+    // Up to 60, the reference has ten more values. The order of the values beyond 60 is unknown.
     expect(figures['election']?.comparison?.distance).toBeCloseTo(0.1, 12);
     expect(figures['election']?.comparison?.larger).toBeCloseTo(0.525, 12);
     expect(
