@@ -68,7 +68,7 @@ describe('acknowledged writes', () => {
     expect(await measure(300, 'lostWrites')).toEqual({ lostWrites: 1 });
   });
 
-  it('are lost in Paxos when the last leader, or else who knows most as chosen, holds another value', async () => {
+  it('are lost in Paxos if the last leader, or else the node with the most chosen slots, has a different value', async () => {
     const write = { client: 'c1', call: 'put', key: 'k', value: 'v' } as const;
     run.at(20).record('load', { kind: 'invoke', operation: 'c1/1', ...write });
     const slot = { first: 1, last: 1, hash: 1 } as const;
@@ -80,7 +80,7 @@ describe('acknowledged writes', () => {
     expect(await measure(100, 'lostWrites')).toEqual({ lostWrites: 1 });
   });
 
-  it('are not lost when the last leader has them in a snapshot of another one', async () => {
+  it('are not lost if the last leader received them in a snapshot', async () => {
     elect(10, 'n1', 1);
     for (const index of [1, 2, 3]) replicate(run.at(10 + 10 * index), 'n1', ['n2'], 1, index);
     install(50, 'n3', 3);
@@ -91,7 +91,7 @@ describe('acknowledged writes', () => {
   });
 });
 
-it('A log has a gap where an entry came without the one before it', async () => {
+it('counts a log gap when an entry is appended without its predecessor', async () => {
   elect(10, 'n1', 1);
   replicate(run.at(20), 'n1', ['n2', 'n3'], 1, 1);
   replicate(run.at(30), 'n1', ['n2'], 1, 2);
@@ -101,7 +101,7 @@ it('A log has a gap where an entry came without the one before it', async () => 
   expect(await measure(100, 'logGaps')).toEqual({ logGaps: 2 });
 });
 
-it('A sync is one whatever was saved; those of logs have a measure of their own', async () => {
+it('counts every fsync whatever it saved, and counts log fsyncs separately', async () => {
   const vote = { ids: [1], tookNs: 1, lastIndex: 0, term: 1, votedFor: 'n1' } as const;
   for (const node of ['n1', 'n2', 'n3']) {
     run.at(5).record(node, { kind: 'persist-begun', ids: [1], rows: 1 });
@@ -113,7 +113,7 @@ it('A sync is one whatever was saved; those of logs have a measure of their own'
   expect(measured).toEqual({ syncsPerDecision: 3.5, logSyncsPerDecision: 2 });
 });
 
-it('An election is its votes; a change of leader also what the next one was taught', async () => {
+it('counts only vote messages for an election, and also catch-up messages for a leader change', async () => {
   elect(10, 'n1', 1);
   replicate(run.at(20), 'n1', ['n2', 'n3'], 1, 1);
   kill(100, 'n1', 'f1');
@@ -136,7 +136,7 @@ it('An election is its votes; a change of leader also what the next one was taug
   });
 });
 
-it('A write has waited since it was due, which may be long before its client could call', async () => {
+it('measures the latency of a write from when it was due, which can be long before the client sent it', async () => {
   const write = (operation: string, ms: number, waited: { readonly waitedNs?: number }): void => {
     const call = { client: 'c1', call: 'put', key: 'k', value: operation } as const;
     run.at(ms).record('load', { kind: 'invoke', operation, ...call, ...waited });
@@ -161,20 +161,20 @@ describe('catching up', () => {
     run.at(55).record('n2', { kind: 'apply', from: 1, to: 2, hash: 1 });
   }
 
-  it('lasts until the last server has applied what was committed', async () => {
+  it('lasts until the last server has applied all committed entries', async () => {
     cutOff();
     run.at(80).record('n3', { kind: 'apply', from: 1, to: 2, hash: 1 });
     expect(await measure(100, 'catchUp')).toEqual({ catchUp: 30 });
   });
 
-  it('lasts at least until the end when one of them never does', async () => {
+  it('lasts at least until the end if a server never catches up', async () => {
     cutOff();
     expect(await measure(100, 'catchUp')).toEqual({ catchUp: { atLeast: 50 } });
   });
 });
 
-describe('a leader who was lost', () => {
-  it('is the one measured although a follower is killed later', async () => {
+describe('the loss of a leader', () => {
+  it('is what is measured, even if a follower is killed later', async () => {
     elect(10, 'n1', 1);
     replicate(run.at(20), 'n1', ['n2', 'n3'], 1, 1);
     kill(100, 'n1', 'f1');
@@ -186,7 +186,7 @@ describe('a leader who was lost', () => {
     expect(measured).toEqual({ election: 155, detection: 150, outage: 162, messagesPerElection: 0 });
   });
 
-  it('that only lost its quorum is missed until it commits again, without an election', async () => {
+  it('that only lost its quorum lasts until it commits again, without an election', async () => {
     elect(10, 'n1', 1);
     replicate(run.at(20), 'n1', ['n2', 'n3'], 1, 1);
     const cut = ['n1>n2', 'n2>n1', 'n1>n3', 'n3>n1'];
@@ -207,7 +207,7 @@ describe('a leader who was lost', () => {
     });
   });
 
-  it('is missed at least until the end when nobody is served again', async () => {
+  it('lasts at least until the end if no client is served again', async () => {
     elect(10, 'n1', 1);
     replicate(run.at(20), 'n1', ['n2', 'n3'], 1, 1);
     kill(100, 'n1', 'f1');
@@ -221,7 +221,7 @@ describe('a leader who was lost', () => {
     });
   });
 
-  it('is missed at least until the end when somebody is served only after it', async () => {
+  it('causes an outage at least until the end if a client is served only after the end', async () => {
     elect(10, 'n1', 1);
     kill(100, 'n1', 'f1');
     elect(250, 'n2', 2);

@@ -59,8 +59,8 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('the page of measures', () => {
-  it('speaks of every measure, and has SQL that gives what the gauges give', () => {
+describe('the manual page on measures', () => {
+  it('covers every measure, with SQL that agrees with the gauges', () => {
     const told = new Set<string>();
     for (const { result, trace } of trials) {
       expect(result).toMatchObject({ failure: null, unmet: [] });
@@ -98,7 +98,7 @@ describe('the page of measures', () => {
     database.close();
   });
 
-  it('is held against trials that show something of each', () => {
+  it('is checked against trials in which each measure is positive at least once', () => {
     // These stay at zero in a correct Raft run. `costs.test.ts` and `new-leader.test.ts` use Paxos traces.
     const never = ['lostWrites', 'logGaps', 'slotsRecovered', 'electedBehind'];
     for (const id of MEASURES.keys())

@@ -18,7 +18,7 @@ measures: [electedBehind, proposers, ballotsPerDecision, lostWrites]
 `,
 );
 
-it('A new leader of Raft lacks nothing committed, and one of Paxos may lack all that it missed', async () => {
+it('a new Raft leader has every committed entry, while a new Paxos leader can lack all that it missed', async () => {
   const read = async (point: number) => (await runSimulatedTrial(experiment, { point, number: 1 })).readings;
   const [raft, paxos] = [await read(0), await read(1)];
   expect(raft).toMatchObject({ electedBehind: 0, proposers: 2, lostWrites: 0 });

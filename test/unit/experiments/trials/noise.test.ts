@@ -9,7 +9,7 @@ const timer = (source: string, timeoutMs: number, lateMs: number): TraceEvent[] 
 ];
 
 describe('the noise of a run', () => {
-  it('is how late its timers fired, also by how long they were to run', () => {
+  it('is how late its timers fired, in ms and as a fraction of their timeouts', () => {
     const meter = new NoiseMeter();
     for (const event of [...timer('n1', 10, 1), ...timer('n2', 100, 2), ...timer('n3', 100, 4)])
       meter.feed(event);
@@ -21,19 +21,19 @@ describe('the noise of a run', () => {
     });
   });
 
-  it('is unknown of a run without timers', () => {
+  it('is unknown for a run without timers', () => {
     expect(new NoiseMeter().read()).toMatchObject({ timerLateMsP50: null, timerLateShare: null });
   });
 
-  it('spoils figures when timers run too long or others have the processors', () => {
+  it('produces a warning if timers are late, fsyncs are slow or the CPUs are contended', () => {
     const quiet: Noise = {
       ...{ timerLateMsP50: 1, timerLateMsP99: 2, timerLateMsMax: 3, timerLateShare: 0.01 },
       ...{ syncMsP50: 1, syncShare: 0.01, stolen: 0, busy: 0.3 },
     };
     expect(noiseWarning([quiet, quiet])).toBeUndefined();
-    expect(noiseWarning([{ ...quiet, timerLateShare: 0.08 }])).toContain('timers ran 8 % too long');
+    expect(noiseWarning([{ ...quiet, timerLateShare: 0.08 }])).toContain('timers fired 8 % late');
     expect(noiseWarning([{ ...quiet, syncShare: 0.3 }])).toContain(
-      'a write to disk took as long as 30 % of a timeout',
+      'an fsync took 30 % of an election timeout',
     );
     expect(noiseWarning([{ ...quiet, stolen: 0.2, busy: 0.97 }])).toContain(
       "other guests of the host had 20 % of the processors' time, the processors were busy for 97 % of the time",

@@ -28,7 +28,7 @@ const cluster =
   'cluster: { nodes: 3, profile: raft-paper, options: { electionTimeoutMs: { min: 2000, max: 3000 } } }';
 
 describe('a simulated workload', () => {
-  it('tells of a stall in its 99th percentile when operations are due at a rate, and hardly when clients wait', async () => {
+  it('shows a stall in its p99 latency with an open loop, but barely with a closed loop', async () => {
     const experiment = parse(
       'scenario:',
       `  ${cluster}`,
@@ -50,7 +50,7 @@ describe('a simulated workload', () => {
     expect(open?.['throughput']).toBeLessThan(410);
   });
 
-  it('changes between a rate and clients that wait for their answers, and ends', async () => {
+  it('can switch between an open and a closed loop, and can be stopped', async () => {
     const experiment = parse(
       'scenario:',
       `  ${cluster}`,

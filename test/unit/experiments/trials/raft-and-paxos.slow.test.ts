@@ -19,7 +19,7 @@ const COSTS: Readonly<Record<string, (nodes: number) => readonly [number, number
 };
 
 it.each(Object.keys(COSTS))(
-  'A command of %s costs what its messages say, however many servers',
+  'the cost of a command in %s matches the theory for every cluster size',
   async (protocol) => {
     const points = experiment.points.flatMap(({ labels }, point) =>
       labels['protocol'] === protocol ? [{ point, nodes: Number(labels['nodes']) }] : [],

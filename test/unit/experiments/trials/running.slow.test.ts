@@ -63,7 +63,7 @@ async function run(name: string, threads: number, stopAfter = Infinity) {
 }
 
 describe('a simulated trial', () => {
-  it('comes to the same by the same seed, and with a recorder beside it', async () => {
+  it('gives the same result for the same seed, with or without a recorder', async () => {
     const key = { point: 1, number: 7 };
     const trial = await runSimulatedTrial(experiment(), key);
     expect(trial.readings['election']).toBeGreaterThan(70);
@@ -81,8 +81,8 @@ describe('a simulated trial', () => {
   });
 });
 
-describe('an experiment that runs', () => {
-  it('gives one result whatever the number of threads, interrupted or not, and runs nothing twice', async () => {
+describe('running an experiment', () => {
+  it('gives the same result for any number of threads, interrupted or not, and runs no trial twice', async () => {
     const whole = await run('whole', 1);
     expect(whole.isWhole).toBe(true);
     const first = await run('parts', 2, 2);
@@ -101,22 +101,20 @@ describe('an experiment that runs', () => {
     );
   });
 
-  it('does not go on with the results of another one, nor with a file of something else', () => {
+  it('does not resume the results of another experiment, or a file of another kind', () => {
     const other = parseExperiment(
       file(),
       text.replace('title: Crashes', 'title: Others').replace('[3, 5]', '[3]'),
     );
     expect(() => ResultsFile.open(path.join(folder, 'whole', 'results.db'), other, HEAD)).toThrow(
-      /holds results of another experiment: "Crashes" by the simulation engine, begun .* Name another folder with --out/,
+      /contains results of another experiment, "Crashes" on the simulation engine, started at .* Choose another folder with --out/,
     );
     const text_ = path.join(folder, 'notes.db');
     writeFileSync(text_, 'bread, milk');
-    expect(() => ResultsFile.open(text_, other, HEAD)).toThrow(
-      'notes.db is no results file of an experiment',
-    );
+    expect(() => ResultsFile.open(text_, other, HEAD)).toThrow('notes.db is not an experiment results file');
   });
 
-  it('does not write into those of a later lab', () => {
+  it('does not write to the results of a newer version', () => {
     const later = path.join(folder, 'later', 'results.db');
     const experiment = parseExperiment(file(), text);
     ResultsFile.open(later, experiment, HEAD).close();
@@ -124,19 +122,19 @@ describe('an experiment that runs', () => {
     database.pragma('user_version = 2');
     database.close();
     expect(() => ResultsFile.open(later, experiment, HEAD)).toThrow(
-      `${later} was written by a later Quorum Lab (results version 2; this one knows 1). Update Quorum Lab`,
+      `${later} was written by a newer version of Quorum Lab (results version 2; this version supports 1). Update Quorum Lab`,
     );
   });
 });
 
-it('Trials on disks in memory are not mixed with those on real ones', () => {
+it('does not mix trials on in-memory disks with trials on real disks', () => {
   const by = (engine: string, disks: string) =>
     experimentFingerprint(parseExperiment(file(), `${text}engine: ${engine}\ndisks: ${disks}\n`));
   expect(by('process', 'memory')).not.toBe(by('process', 'real'));
   expect(by('simulation', 'memory')).toBe(by('simulation', 'real'));
 });
 
-it('Results of the first release are gone on with, where a number was typed as 30.0, too', async () => {
+it('resumes results from the first release, even if a number was typed as 30.0', async () => {
   const stored = path.resolve('test/golden/results');
   const { experiment: asked, text: typed } = readExperiment(path.join(stored, 'heartbeats.yaml'));
   const out = mkdtempSync(path.join(folder, 'stored-'));
@@ -154,10 +152,10 @@ it('Results of the first release are gone on with, where a number was typed as 3
     results.close();
   }
   const slower = parseExperiment(file, typed.replace('30.0', '31.0'));
-  expect(() => ResultsFile.open(file, slower, HEAD)).toThrow('as it was before its file');
+  expect(() => ResultsFile.open(file, slower, HEAD)).toThrow('an earlier version of');
 });
 
-it('An interrupted run is found again, and named where it cannot go on', () => {
+it('finds an interrupted run again, and reports it if it cannot be resumed', () => {
   const root = path.join(folder, 'interrupted');
   const left = path.join(root, '2026-01-01T00-00-00');
   ResultsFile.open(path.join(left, 'results.db'), experiment(), HEAD).close();
@@ -172,8 +170,8 @@ it('An interrupted run is found again, and named where it cannot go on', () => {
   expect(chooseResultsFolder(root, other).leftBehind).toBeUndefined();
 });
 
-describe('what only a trial needs', () => {
-  it('is gone when threads were ended in the midst of one', async () => {
+describe('the temporary files of a trial', () => {
+  it('are removed if the threads are stopped during the trial', async () => {
     const temporary = path.join(folder, 'temporary');
     mkdirSync(temporary);
     for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, temporary);
@@ -201,8 +199,8 @@ describe('what only a trial needs', () => {
   });
 });
 
-describe('a rule to stop by', () => {
-  it('ends where the median is known well enough, and says the same every time', async () => {
+describe('a stopping rule', () => {
+  it('stops once the median is precise enough, at the same trial for any number of threads', async () => {
     const rule = text.replace('trials: 20', 'trials: { atLeast: 10, atMost: 100, medianWithin: 0.3 }');
     const ruled = parseExperiment(file(), rule);
     const counts = [];

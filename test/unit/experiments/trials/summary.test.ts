@@ -15,8 +15,8 @@ const asked = { measures: ['election' as const, 'splitVotes' as const], quantile
 const point = { labels: {}, values: {}, published: undefined };
 const against = (values: readonly MeasureReading[]) => new ReferenceSample(trialsOf(values), asked.measures);
 
-describe('the figures of a point', () => {
-  it('say where each quantile lies, and nothing where that falls on trials that were given up', () => {
+describe('the metrics of a configuration', () => {
+  it('give a confidence interval for each quantile, with no bound that falls on timed-out trials', () => {
     const { figures } = summarizePoint(asked, point, trialsOf(upTo(100)), null);
     const { p50, p90 } = figures['election']?.intervals ?? {};
     expect([p50?.from, p50?.to]).toEqual([40, 60]);
@@ -27,7 +27,7 @@ describe('the figures of a point', () => {
     });
   });
 
-  it('are held against those of another, by how likely a trial takes longer and by chance', () => {
+  it('are compared with a reference by the probability that a trial takes longer, with p-values', () => {
     const { figures } = summarizePoint(asked, point, trialsOf(upTo(100, 26)), against(upTo(100)));
     const { larger = 0, largerP = 1, distance, distanceP = 1 } = figures['election']?.comparison ?? {};
     expect(larger).toBeCloseTo(1 - (75 * 75) / (2 * 100 * 100), 2);
@@ -43,7 +43,7 @@ describe('the figures of a point', () => {
     });
   });
 
-  it('are compared as far as all trials were seen', () => {
+  it('are compared only up to the time at which trials timed out', () => {
     const given = upTo(50).map(() => ({ atLeast: 60 }));
     const { figures } = summarizePoint(asked, point, trialsOf([...upTo(50), ...given]), against(upTo(100)));
     // Up to 60, the reference has ten more values. The order of the values beyond 60 is unknown.
@@ -54,7 +54,7 @@ describe('the figures of a point', () => {
     ).toBeNull();
   });
 
-  it('say that the most trials did not make the median as sure as the rule wants it', () => {
+  it('report if the maximum number of trials did not make the median precise enough', () => {
     const ruled = (medianWithin: number, count = 100) =>
       summarizePoint(
         { ...asked, trials: { atLeast: 30, atMost: 100, medianWithin } },
@@ -67,7 +67,7 @@ describe('the figures of a point', () => {
     expect(ruled(0.1, 50).medianNotWithin).toBeNull();
   });
 
-  it('have the share of split votes that the closed form expects beside the counted one', () => {
+  it('include the split vote rate that the closed form predicts next to the measured one', () => {
     const closedForm = { servers: 5, alive: 4, latencyMs: 15, timeoutMs: '<range.timeouts>' };
     const at = (min: number, max: number) =>
       summarizePoint(
