@@ -128,7 +128,7 @@ inCluster('disk faults', (whole) => {
     await restart(b);
     await expect.poll(() => status(b), { timeout: WAIT_MS }).toBe('failed');
     await inspector
-      .getByText(/older|not the last|forgotten/)
+      .getByText(/older copy/)
       .first()
       .waitFor();
 
