@@ -1,4 +1,7 @@
-/** Basic Paxos as golden transcripts tell it: as Multi-Paxos, with ballots for single slots. */
+/**
+ * The basic Paxos adapter for golden transcripts. It formats output like Multi-Paxos, but each ballot covers
+ * one slot.
+ */
 import type { BasicPaxosOptionsInput } from '../../src-main/consensus/basic-paxos/options.ts';
 import { BASIC_PAXOS_BUGS } from '../../src-main/consensus/basic-paxos/planted-bugs.ts';
 import { createBasicPaxos } from '../../src-main/consensus/basic-paxos/replica.ts';

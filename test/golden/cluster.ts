@@ -1,4 +1,7 @@
-/** The cluster of a golden transcript: servers, messages under way, cut links, one clock; and what happens, in lines. */
+/**
+ * The in-memory cluster behind a golden transcript: its servers, messages in flight, partitions, one clock,
+ * and the output lines.
+ */
 import { InvariantBroken } from '../../src-main/consensus/invariant.ts';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../src-main/consensus/configuration.ts';
 import type { ReplicaStatus, InspectableReplica } from '../../src-main/consensus/status.ts';
@@ -10,7 +13,7 @@ import { entryText } from './raft-lines.ts';
 export interface ClusterSetup {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
-  /** Each server's disk has a name of its own, which the configuration knows. */
+  /** If true, each server's disk has an id, which the configuration records. */
   readonly disks: boolean;
   readonly settings: Settings;
 }
@@ -18,7 +21,7 @@ export interface ClusterSetup {
 interface Line {
   readonly depth: number;
   readonly text: string;
-  /** False once a line that says the same more fully has come. */
+  /** False once a later, more complete line has replaced this one. */
   shown: boolean;
 }
 
@@ -40,7 +43,7 @@ export class GoldenCluster implements World {
   readonly #group = new Map<NodeId, number>();
   #lines: Line[] = [];
   #depth = 0;
-  /** The node that a line speaks of unless it names somebody. */
+  /** The node that output lines refer to unless they name another. */
   #subject: NodeId | undefined;
   readonly #writes = new WeakMap<Write['persist'], string>();
 
@@ -56,7 +59,7 @@ export class GoldenCluster implements World {
     for (const id of members) this.#add(id, configuration).start();
   }
 
-  /** A server that knows nobody. */
+  /** Adds a server with an empty configuration. */
   join(id: NodeId): Server {
     return this.#add(id, EMPTY_CONFIGURATION);
   }
@@ -103,7 +106,7 @@ export class GoldenCluster implements World {
     this.#line(text);
   }
 
-  /** What `act` does is told of `id`, without naming it. */
+  /** Runs `act` with `id` as the implied subject of its output lines. */
   as(id: NodeId, act: () => void): void {
     const before = this.#subject;
     this.#subject = id;
@@ -134,7 +137,10 @@ export class GoldenCluster implements World {
     this.#group.clear();
   }
 
-  /** Delivers what is under way now and fits, in the order it was sent; what comes of it stays under way. */
+  /**
+   * Delivers the matching messages that are in flight now, in send order. Messages sent in response stay in
+   * flight.
+   */
   deliver(fits: (message: Message) => boolean, which: 'all' | 'first' | 'last'): void {
     const fitting = this.underWay.filter(({ message }) => fits(message));
     const chosen = which === 'all' ? fitting : fitting.slice(...(which === 'first' ? [0, 1] : [-1]));
@@ -142,7 +148,7 @@ export class GoldenCluster implements World {
     for (const each of chosen) this.#deliver(each);
   }
 
-  /** Delivers until nothing is under way among these servers. */
+  /** Delivers messages until none is in flight among the selected servers. */
   stabilize(among: (id: NodeId) => boolean): void {
     for (let count = 0; ; count++) {
       const next = this.underWay.find(({ message: { from, to } }) => among(from) && among(to));
@@ -167,7 +173,7 @@ export class GoldenCluster implements World {
     for (const { message } of this.underWay.filter((each) => fits(each.message))) this.send(message);
   }
 
-  /** The server comes up with a disk that holds what the words say. */
+  /** Restarts the server with the disk contents that `words` describe. */
   history(id: NodeId, words: readonly string[]): void {
     const server = this.server(id);
     server.crash();
@@ -182,14 +188,14 @@ export class GoldenCluster implements World {
     server.wipe(this.#setup.disks ? diskOf(id, count) : undefined);
   }
 
-  // World
+  // The following methods implement `World`.
 
   stepped(server: Server, input: Input, before: ReplicaStatus, effects: Effects): void {
     this.#about(server, () => {
       const { replica, prompt } = server;
       if (replica === undefined) return;
       for (const text of this.protocol.transitionTexts(effects, replica)) {
-        // The answer that was just delivered has said it.
+        // Skip a line that repeats the reply that was just delivered.
         if (input.kind === 'receive' && this.protocol.isSaidBy(input.message, text)) continue;
         this.#line(text);
       }
@@ -214,7 +220,7 @@ export class GoldenCluster implements World {
   }
 
   applying(): void {
-    // Said in `stepped`.
+    // `stepped` prints the applied entries.
   }
 
   restored(server: Server, index: number): void {
@@ -286,7 +292,7 @@ function replyText(reply: Reply): string {
   }
 }
 
-/** `d4`, and once it was replaced `d4-1`. */
+/** Returns a disk id: `d4`, or `d4-1` after one replacement. */
 function diskOf(id: NodeId, count: number): string {
   return `d${id.slice(1)}${count === 0 ? '' : `-${count}`}`;
 }

@@ -1,10 +1,13 @@
-/** What a golden transcript must know of a protocol: how its replicas are made, and how what they do reads. */
+/**
+ * The interface between golden transcripts and a protocol: how to create its replicas and format their
+ * output.
+ */
 import type { Effects, Message, PersistRequest, Row, Transition } from '../../src-main/consensus/replica.ts';
 import type { LogView, ReplicaStatus, InspectableReplica } from '../../src-main/consensus/status.ts';
 import type { Telling } from './raft-lines.ts';
 import type { Found } from '../unit/consensus/server.ts';
 
-/** What the words behind `cluster` come to. */
+/** The parsed options of the `cluster` command. */
 export interface Settings {
   readonly options: object;
   readonly bug: string | undefined;
@@ -12,27 +15,29 @@ export interface Settings {
 
 export interface GoldenProtocol {
   create(found: Found, settings: Settings): InspectableReplica;
-  /** Where everybody begins: `term 0`. */
+  /** Describes the initial state of every node, such as `term 0`. */
   readonly beginning: string;
-  /** Options by the words of a transcript: those that are said or not, and those with a number. */
+  /**
+   * Maps transcript keywords to protocol options: `switches` are flags, and `numbers` take a numeric value.
+   */
   readonly switches: Readonly<Record<string, object>>;
   readonly numbers: Readonly<Record<string, string>>;
-  /** Options of other forms. @returns undefined for a word that is none of them */
+  /** Parses an option that is neither a flag nor a number. Returns undefined for an unknown name. */
   optionOf(name: string, value: string): object | undefined;
-  /** The rows of a disk that `history` tells of. */
+  /** Converts the arguments of `history` to disk rows. */
   rowsOf(words: readonly string[]): Row[];
 
   messageText(message: Message): string;
   persistText(persist: PersistRequest, log: LogView): string;
-  /** What changed, one line each. */
+  /** Formats the transitions of a step, one per line. */
   transitionTexts(effects: Effects, replica: InspectableReplica): string[];
-  /** One of these lines; undefined for what is left out. */
+  /** Formats one transition, or returns undefined to omit it. */
   transitionText(each: Transition, telling: Telling): string | undefined;
-  /** Whether the message, which was just delivered, has said as much. */
+  /** True if the line only repeats the message that was just delivered. */
   isSaidBy(message: Message, text: string): boolean;
-  /** What a leader has learned of the others. */
+  /** Formats the changes in a leader's view of its followers. */
   progressTexts(before: ReplicaStatus, after: ReplicaStatus): string[];
   statusText(status: ReplicaStatus): string;
-  /** What `status NODE` says besides. */
+  /** Returns the additional lines that `status NODE` prints. */
   moreTexts(status: ReplicaStatus, settings: Settings): string[];
 }

@@ -1,4 +1,7 @@
-/** Paxos as golden transcripts tell it: ballots by their numbers, 203 for round 2 of n3. */
+/**
+ * The Multi-Paxos adapter for golden transcripts. It prints ballots as encoded numbers, so 203 is round 2 of
+ * n3.
+ */
 import { proposerOf } from '../../src-main/consensus/paxos/ballots.ts';
 import type { AcceptedEntry, PaxosMessage, SlotRange } from '../../src-main/consensus/paxos/messages.ts';
 import type { PaxosOptionsInput } from '../../src-main/consensus/paxos/options.ts';
@@ -48,7 +51,7 @@ export const GOLDEN_PAXOS: GoldenProtocol = {
         Array.from({ length: last - first + 1 }, (_, at) => textAt(log, first + at)).join(', '),
     };
     return transitions.flatMap((each) => {
-      // The message or the answer that leaves says it.
+      // The outgoing message or reply already gives the reason.
       if (each.kind === 'refuse' && said.includes(JSON.stringify(each.reason))) return [];
       return changeText(each, telling) ?? [];
     });
@@ -60,7 +63,11 @@ export const GOLDEN_PAXOS: GoldenProtocol = {
   moreTexts: () => [],
 };
 
-/** `x@101` is a value first proposed and accepted in ballot 101, `x@101/203` one that was accepted again in 203, `-` a hole; `promise 303`, `chosen 1`. */
+/**
+ * Parses the arguments of `history`. `x@101` is a value first proposed and accepted in ballot 101,
+ * `x@101/203` is one that was accepted again in ballot 203, and `-` is an empty slot. `promise 303` and
+ * `chosen 1` may follow.
+ */
 function rowsOf(words: readonly string[]): Row[] {
   const at = words.indexOf('promise');
   const chosen = words.indexOf('chosen');
@@ -82,7 +89,7 @@ function rowsOf(words: readonly string[]): Row[] {
   return [...rows, { space: 'meta', key: 0, value: { term: promise, votedFor: proposerOf(promise) } }];
 }
 
-/** `3@101 "x"`, and where it was accepted again since, `3@101 "x" of 203`. */
+/** Formats an entry as `3@101 "x"`, or as `3@101 "x" accepted in 203` if a later ballot accepted it again. */
 function acceptedText({ ballot, ...entry }: AcceptedEntry): string {
   return ballot === entry.term ? entryText(entry) : `${entryText(entry)} of ${ballot}`;
 }
@@ -143,7 +150,7 @@ function slotsText(slots: readonly SlotRange[]): string {
   return `${count === 1 ? 'slot' : 'slots'} ${slots.map(([first, last]) => rangeText(first, last)).join(', ')}`;
 }
 
-/** `slot 3; promise 203`. */
+/** Formats a disk write, such as `slot 3; promise 203`. */
 function persistText({ deletes, puts }: PersistRequest, _log: LogView): string {
   const removed = deletes.filter(({ space }) => space === 'log');
   const parts = removed.map(({ from, to }) => `the removal of ${rangeText(from, to)}`);
@@ -159,7 +166,7 @@ function persistText({ deletes, puts }: PersistRequest, _log: LogView): string {
   return parts.join('; ');
 }
 
-/** As for Raft, but for what Paxos has words of its own for. */
+/** Formats a transition in Paxos terms, and falls back to the Raft wording for the shared kinds. */
 function changeText(each: Transition, telling: Telling): string | undefined {
   switch (each.kind) {
     case 'term':

@@ -1,4 +1,4 @@
-/** How messages, transitions, writes and states of Raft read in a golden transcript. */
+/** Formats Raft messages, transitions, writes and states for golden transcripts. */
 import { describeConfiguration, readConfiguration } from '../../src-main/consensus/configuration.ts';
 import type { LogView } from '../../src-main/consensus/status.ts';
 import type { RaftMessage } from '../../src-main/consensus/raft/messages.ts';
@@ -13,7 +13,7 @@ import type {
   Transition,
 } from '../../src-main/consensus/replica.ts';
 
-/** `3@2 "x"`: entry 3 of term 2. */
+/** Formats an entry. `3@2 "x"` is entry 3 of term 2, with the command x. */
 export function entryText({ index, term, kind, data }: Omit<Entry, 'id'>): string {
   const what =
     kind === 'command'
@@ -24,7 +24,7 @@ export function entryText({ index, term, kind, data }: Omit<Entry, 'id'>): strin
   return `${index}@${term} ${what}`;
 }
 
-/** `n1 → n2  AppendEntries …`, without the nodes. */
+/** Formats a message without its sender and receiver. */
 export function messageText(unread: Message): string {
   const message = unread as RaftMessage;
   const { term, type } = message;
@@ -76,7 +76,7 @@ export function messageText(unread: Message): string {
   }
 }
 
-/** `term 2, vote n1; entries 3@2–4@2`. */
+/** Formats a disk write, such as `entries 3–4; term 2, vote n1`. */
 export function persistText({ deletes, puts }: PersistRequest, log: LogView): string {
   const parts: string[] = [];
   for (const { from, to } of deletes) parts.push(`the removal of ${rangeText(from, to)}`);
@@ -100,7 +100,10 @@ export function rangeText(from: number, to: number): string {
   return from === to ? String(from) : `${from}–${to}`;
 }
 
-/** What changed, one line each; what a message of the same step says already, and timers, are left out. */
+/**
+ * Formats the transitions of a step, one per line. Omits timers, and rejections whose reason is already in an
+ * outgoing message.
+ */
 export function transitionTexts(effects: Effects, { log, status }: RaftReplica): string[] {
   const { transitions } = effects;
   const telling: Telling = {
@@ -121,23 +124,23 @@ export function transitionTexts(effects: Effects, { log, status }: RaftReplica):
   return texts;
 }
 
-/** The node whose transition it is, and what it stands beside. */
+/** The context for formatting a transition: its node, and the rest of its step. */
 export interface Telling {
   readonly id: NodeId;
   readonly leads: boolean;
-  /** Everything that the same step has to say. */
+  /** All transitions of the same step. */
   readonly step: readonly Told[];
-  /** What stands there. */
+  /** Formats the entries in the range that a transition covers. */
   entries(each: Extract<Transition, { kind: 'append' | 'accept' | 'choose' }>): string;
 }
 
-/** As much of a transition as it takes to see that another one repeats it. */
+/** The fields needed to detect that one transition repeats another. */
 interface Told {
   readonly kind: string;
   readonly reason?: unknown;
 }
 
-/** One line; undefined for what is left out. */
+/** Formats one transition, or returns undefined to omit it. */
 export function transitionText(each: Transition, { id, leads, step, entries }: Telling): string | undefined {
   switch (each.kind) {
     case 'term':
@@ -220,7 +223,7 @@ function snapshotText(each: Extract<Transition, { kind: 'snapshot' }>): string {
   }
 }
 
-/** `leader of term 2, vote n1, log 4@2, commit 4, applied 4`. */
+/** Formats a node's status, such as `leader in term 2, voted for n1, log 4@2, commit 4`. */
 export function statusText(status: RaftStatus): string {
   const { role, term, votedFor, leader, runs, lastIndex, commitIndex, appliedIndex, snapshot } = status;
   const lastTerm = runs.at(-1)?.term ?? snapshot?.term ?? 0;

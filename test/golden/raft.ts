@@ -1,4 +1,4 @@
-/** Raft as golden transcripts tell it. */
+/** The Raft adapter for golden transcripts. */
 import { chainHash } from '../../src-main/consensus/chain-hash.ts';
 import { RAFT_BUGS } from '../../src-main/consensus/raft/planted-bugs.ts';
 import type { RaftOptionsInput } from '../../src-main/consensus/raft/options.ts';
@@ -64,7 +64,10 @@ function progressOf(status: ReplicaStatus): RaftStatus['progress'] {
   return (status as RaftStatus).progress;
 }
 
-/** `1 1 2 term 3 vote n2`: as in the paper's figures, an entry shows its term. */
+/**
+ * Parses the arguments of `history`, such as `1 1 2 term 3 vote n2`. As in the Raft paper's figures, each
+ * entry is written as its term.
+ */
 function rowsOf(words: readonly string[]): Row[] {
   const at = words.indexOf('term');
   const terms = words.slice(0, at === -1 ? undefined : at).map(Number);
@@ -81,7 +84,7 @@ function rowsOf(words: readonly string[]): Row[] {
   return rows;
 }
 
-/** `n1:5,n2:1` */
+/** Parses priorities such as `n1:5,n2:1`. */
 function prioritiesOf(text: string): Record<NodeId, number> {
   return Object.fromEntries(
     text.split(',').map((each) => {

@@ -1,4 +1,4 @@
-/** A run of the simulation told like a golden transcript, from the events that it records. */
+/** Formats the recorded events of a simulated run as a golden transcript. */
 import { describeCommand } from '../../src-main/consensus/kv/command.ts';
 import type { Entry, LogIndex, Message, NodeId, Term, Transition } from '../../src-main/consensus/replica.ts';
 import type { RecordedEntries } from '../../src-main/node/host/recorded-body.ts';
@@ -18,11 +18,14 @@ export const GOLDEN: Readonly<Record<ProtocolId, GoldenProtocol>> = {
   'basic-paxos': GOLDEN_BASIC_PAXOS,
 };
 
-/** Marks what shows that a rule is broken. */
+/** Marks the events that show a rule violation. */
 const MARK = '! ';
 const PLAIN = '  ';
 
-/** Runs the schedule and tells it step by step; what broke stands at the end, and the events that show it are marked. */
+/**
+ * Runs the schedule and returns its transcript. The last line gives the violation, and the events that show
+ * it are marked.
+ */
 export function replay(schedule: Schedule): string[] {
   const events: TraceEvent[] = [];
   const { finding } = runSchedule(schedule, (event) => events.push(event));
@@ -61,13 +64,16 @@ class Replay {
     }
   }
 
-  /** Whether the line begins a step or stands for itself, and what it says. */
+  /**
+   * Returns the line for an event, or undefined to omit it. `head` is true if the line starts a step or
+   * stands alone, and so gets a timestamp.
+   */
   #text(event: TraceEvent, step: readonly TraceEvent[]): [head: boolean, text: string] | undefined {
     const { source } = event;
     switch (event.kind) {
       case 'send':
         this.#sent.set(eventId(event), this.#protocol.messageText(this.#messageOf(event)));
-        // Else its delivery says it.
+        // An unmarked message is shown only when it is delivered.
         return this.#marked.has(eventId(event))
           ? [false, `${source} → ${event.to}  ${this.#sent.get(eventId(event)) ?? ''}`]
           : undefined;
@@ -161,7 +167,10 @@ class Replay {
     };
   }
 
-  /** Only who makes an entry says what it is; everybody else is told of it by index and term (Log Matching). */
+  /**
+   * Only the node that creates an entry records its contents. Other nodes record just the index and term,
+   * which identify it (Log Matching).
+   */
   #learn({ first, term, entries }: Extract<Transition, { kind: 'append' | 'accept' }>): void {
     entries?.forEach(({ data }, at) => {
       const kind = data === '' ? 'no-op' : data.startsWith('{"voters"') ? 'configuration' : 'command';
@@ -177,7 +186,7 @@ class Replay {
     });
   }
 
-  /** The message that was sent, as far as its recorded body tells. */
+  /** Reconstructs a sent message from its recorded body. */
   #messageOf({ source, to, type, term, body }: TraceEvent & { readonly kind: 'send' }): Message {
     const { entries, data } = body as { entries?: RecordedEntries; data?: number };
     const runs = entries?.terms ?? [];

@@ -1,4 +1,7 @@
-/** `npm run golden:replay FILE.schedule.json`: a violation that the simulation found, told like a golden transcript. */
+/**
+ * `npm run golden:replay FILE.schedule.json`: prints a violation that the simulation found as a golden
+ * transcript.
+ */
 import { readFileSync } from 'node:fs';
 import { readSchedule } from '../../src-main/simulation/schedule/read.ts';
 import { replay } from './replay-lines.ts';

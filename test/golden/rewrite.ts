@@ -1,4 +1,7 @@
-/** `npm run golden:rewrite [NAME…]`: every transcript as it comes out now. Review the difference before you commit it. */
+/**
+ * `npm run golden:rewrite [NAME…]`: regenerates the output in the transcripts. Review the diff before you
+ * commit it.
+ */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { GOLDEN } from './replay-lines.ts';

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts: plain prose with commands in it (`> propose n1 x`) and below each command, indented, what came
- * of it. `README.md` beside this file lists the commands.
+ * Runs golden transcripts: prose with commands (`> propose n1 x`), each followed by its indented output. The
+ * `README.md` in this folder lists the commands.
  */
 import { describeConfiguration } from '../../src-main/consensus/configuration.ts';
 import type { MembershipChange, Message, NodeId, OperatorInput } from '../../src-main/consensus/replica.ts';
@@ -12,9 +12,9 @@ const COMMAND = '> ';
 const OUTPUT = '  ';
 
 /**
- * The transcript as it must be: the same prose and commands, with what really comes of them.
+ * Returns the transcript with the same prose and commands, and with the output that the commands produce now.
  *
- * @throws Error that names the line of a command that makes no sense
+ * @throws Error with the line number of an invalid command
  */
 export function runTranscript(protocol: GoldenProtocol, name: string, text: string): string {
   const runner = new Runner(protocol);
@@ -57,7 +57,7 @@ class Runner {
     return this.#take();
   }
 
-  /** Only how many messages were delivered is said: the situation is to be set up, not told. */
+  /** Runs a setup command, and prints only the number of delivered messages. */
   #quietly(words: readonly string[]): string[] {
     this.#carryOut(words);
     const { delivered } = this.#here;
@@ -227,7 +227,7 @@ function clock({ now }: GoldenCluster): string {
   return `${Math.round(now)} ms`;
 }
 
-/** `+n4` a voter, `learner=n5`, `-n2`. */
+/** Changes the membership: `+n4` adds a voter, `learner=n5` adds a learner, and `-n2` removes a node. */
 function change(cluster: GoldenCluster, [id = '', ...words]: readonly string[]): void {
   const kinds = { auto: 'auto', simple: 'simple', joint: 'joint', explicit: 'joint-explicit' } as const;
   let transition: (typeof kinds)[keyof typeof kinds] = 'auto';
@@ -249,7 +249,10 @@ function changeOf(cluster: GoldenCluster, word: string): MembershipChange {
   throw new Error(`${word} is no change: say +n4, -n4 or learner=n4`);
 }
 
-/** `n1->n2`, `n2` for whatever goes there, and if wanted the type of message. */
+/**
+ * Parses a message filter: `n1->n2` for one link or `n2` for all messages to n2, optionally followed by
+ * message types.
+ */
 function selector(words: readonly string[]): (message: Message) => boolean {
   const types = words.filter((word) => /^[A-Z]/.test(word));
   const links = words.filter((word) => !/^[A-Z]/.test(word)).map((word) => word.split('->'));

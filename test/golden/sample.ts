@@ -1,4 +1,6 @@
-/** `npm run sample:rewrite`: records the sample that ships with the lab anew, from real processes, and puts it in the place of the old one. */
+/**
+ * `npm run sample:rewrite`: records the shipped sample run again on real processes, and replaces the old one.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, hostname, tmpdir, type } from 'node:os';
@@ -10,7 +12,7 @@ import { tableNames } from '../../src-main/trace/schema.ts';
 import { openDatabase, type SqliteDatabase } from '../../src-main/trace/sqlite.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
-/** So much is seen before there is a leader. */
+/** Playback starts this long before the first leader is elected. */
 const BEFORE_NS = 400_000_000;
 const PACKED_BYTES_MAX = 400_000;
 
@@ -39,7 +41,11 @@ function record(trace: string, home: string): void {
   if (status !== 0) throw new Error('The run was not as its scenario expects. Record again.');
 }
 
-/** @throws where the run would be a poor sample: on a busy machine more happens than was asked for */
+/**
+ * Reads the key times of the run.
+ *
+ * @throws if the run would be a poor sample. On a busy machine, extra elections can happen.
+ */
 function storyOf(database: SqliteDatabase): Story {
   const rows = <T>(sql: string): T[] => database.prepare(sql).all() as T[];
   const [kill, ...others] = rows<{ fromNs: number; toNs: number }>(
@@ -61,7 +67,10 @@ function storyOf(database: SqliteDatabase): Story {
   return { first, second, killedNs: kill.fromNs, restartedNs: kill.toNs, endNs: run.endNs };
 }
 
-/** The window shows these one after the other while the sample plays, and begins at the first that shows a stretch. */
+/**
+ * Returns the captions, which the window shows in turn during playback. Playback starts at the first caption
+ * that has a time range.
+ */
 function captionsOf(story: Story): [atNs: number, title: string, note: string][] {
   const { first, second, killedNs, restartedNs } = story;
   return [
@@ -102,7 +111,7 @@ function addCaptions(database: SqliteDatabase, story: Story): void {
     });
 }
 
-/** The trace says on what it was recorded; the sample goes to everybody. */
+/** Removes the details of this machine from the trace, because the sample is distributed to all users. */
 function forgetThisMachine(database: SqliteDatabase): void {
   const cores = database.prepare("SELECT json_extract(machine, '$.cores') FROM run").pluck().get();
   const machine = JSON.stringify({ os: type(), cpu: 'unknown', cores });

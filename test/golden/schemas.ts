@@ -1,4 +1,7 @@
-/** `npm run schema:rewrite`: writes the JSON Schemas of files that people write anew, from the very schemas that read them. */
+/**
+ * `npm run schema:rewrite`: regenerates the JSON Schemas of user-written files from the schemas that parse
+ * those files.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { claimJsonSchema } from '../../src-main/experiments/claims/json-schema.ts';
@@ -20,7 +23,7 @@ function fileOf(name: SchemaName): string {
   return path.resolve(import.meta.dirname, `../../resources/schemas/${name}.schema.json`);
 }
 
-/** As the file should read. */
+/** Returns the expected contents of a schema file. */
 export function schemaText(name: SchemaName): Promise<string> {
   return formatted(fileOf(name), JSON.stringify(SCHEMAS[name](), null, 2));
 }

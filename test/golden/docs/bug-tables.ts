@@ -1,4 +1,4 @@
-/** Planted bugs, and the scenarios that bring them out. */
+/** Generates the manual's sections on planted bugs and the scenarios that expose them. */
 import { PROTOCOLS, type ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import { BUG_NOTES } from '../../../src-main/node/bug-notes.ts';
 import { PLANTED_BUGS, type PlantedBug } from '../../../src-main/node/planted-bugs.ts';
@@ -9,7 +9,10 @@ import { protocolName } from '../../../src-main/trace/model/protocols.ts';
 import { code, listed, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
-/** As the scenario expects them, each with the protocol under which it does if it names one. */
+/**
+ * Lists the rules that the bug's scenario expects to be violated, each with its protocol if the scenario
+ * names one.
+ */
 function rulesOf(bug: PlantedBug): string {
   const rules = shippedScenario(`bugs/${bug}`).scenario.expect.flatMap(({ finding = [], under }) =>
     finding.map((rule) => (under === undefined ? code(rule) : `${code(rule)} (${protocolName(under)})`)),
@@ -21,7 +24,7 @@ function overview(): string {
   const shipped = bugScenarios().map(({ scenario }) => scenario);
   const protocols = Object.keys(PROTOCOLS) as ProtocolId[];
   const rows = PLANTED_BUGS.toSorted().map((bug) => {
-    // Some have steps of their own for a protocol.
+    // Some bugs have a separate scenario for one protocol.
     const scenarios = shipped.filter((scenario) => scenario.bug === bug);
     const played = protocols.filter((id) => scenarios.some((one) => applicableProtocols(one).includes(id)));
     const drawn = protocols.filter((id) => simulatedBugsOf(id).some((one) => one === bug));
@@ -35,7 +38,7 @@ function overview(): string {
   return table(['bug', 'its scenario runs with', 'random schedules have it with'], rows);
 }
 
-/** The last sentence asks what this page answers. */
+/** Matches the last sentence of a description, which sets a task that this page would answer. */
 const QUESTION = / Look (?:at|for) [^.]*\.$/;
 
 function sectionOf(bug: PlantedBug): string {

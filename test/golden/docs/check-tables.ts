@@ -1,4 +1,4 @@
-/** The rules of the checks, and what histories from elsewhere may be. */
+/** Generates the manual's tables of rules, linearizability models and external history formats. */
 import { HISTORY_FORMAT_DESCRIPTIONS } from '../../../src-main/checks/histories/read-history.ts';
 import {
   MODEL_NAMES,
@@ -36,7 +36,7 @@ function rules(): string {
   return table(['rule', 'says', 'kept by', 'needs', 'looks at'], rows);
 }
 
-/** Where the words are others than those of Raft. */
+/** Lists the rules whose Paxos wording differs from their Raft wording. */
 function rulesInPaxos(): string {
   const rows = rulesForProtocol('paxos').flatMap((id) => {
     const { name, says, source } = describeRule(id, 'paxos');

@@ -1,4 +1,4 @@
-/** Every command with its arguments and options, as the command line itself knows them. */
+/** Generates the command reference from the command-line parser's own definitions. */
 import { Command, type Argument, type Option } from 'commander';
 import { COMMANDS } from '../../../src-main/cli/commands.ts';
 import {
@@ -11,7 +11,7 @@ import {
 import { code, listed, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
-/** Where it is told what the command is good for. */
+/** The page of the manual that explains each command. */
 const TOLD: Readonly<Record<string, string>> = {
   run: 'scenarios.md',
   simulate: 'simulation.md',
@@ -27,7 +27,7 @@ const TOLD: Readonly<Record<string, string>> = {
 };
 
 interface Known {
-  /** Without `lab`. */
+  /** The name without the `quorum-lab` prefix. */
   readonly name: string;
   readonly command: Command;
 }
@@ -79,7 +79,7 @@ function overview(): string {
   ].join('\n\n');
 }
 
-/** Some say their default in words, because it is found out later. */
+/** Some options state their default in their description, because it is computed at run time. */
 const DEFAULT_IN_WORDS = / \(default: ([^)]+)\)/;
 
 function defaultText({ mandatory, defaultValue, description }: Option): string {
@@ -103,7 +103,7 @@ function optionsOf(known: Known): string {
       .filter(({ long }) => long !== JSON_OPTION)
       .map((option) => [code(option.flags), defaultText(option), meaningOf(option)]),
   ];
-  // Whoever installed the lab types `quorum-lab`, and links must lead to the heading for them too.
+  // The heading omits the program's name, so that links work however the command is invoked.
   const heading = `### ${known.name}`;
   return rows.length === 0 ? '' : [heading, table(['option', 'default', 'meaning'], rows)].join('\n\n');
 }

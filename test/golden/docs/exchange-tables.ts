@@ -1,4 +1,4 @@
-/** What a trace can leave as. */
+/** Generates the manual's tables of export methods and formats. */
 import { EXPORT_FORMAT_DESCRIPTIONS, EXPORT_METHODS } from '../../../src-renderer/wording/export-options.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';

@@ -1,11 +1,11 @@
-/** The fields of experiment and claim files, with their defaults. */
+/** Generates the tables of the fields of experiment and claim files, with their defaults. */
 import { CLAIM_METRIC_DOCS } from '../../../src-main/experiments/claims/json-schema.ts';
 import { experimentFields } from '../../../src-main/experiments/trials/experiment-fields.ts';
 import { EXPERIMENT_FIELD_DOCS } from '../../../src-main/experiments/trials/json-schema.ts';
 import { code, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
-/** The least that a file must say, which leaves the defaults of all other fields. */
+/** A minimal experiment file. Parsing it yields the defaults of all other fields. */
 const LEAST = {
   format: 'quorum-lab/experiment',
   version: 1,

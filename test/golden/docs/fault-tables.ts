@@ -1,4 +1,6 @@
-/** Every fault with its parameters, as the schema of faults and the window know them. */
+/**
+ * Generates the section for each fault and its parameters, from the fault schema and the window's catalogue.
+ */
 import { z } from 'zod';
 import { FAILPOINT_DESCRIPTIONS } from '../../../src-main/trace/model/faults/failpoint-names.ts';
 import type { FaultType } from '../../../src-main/trace/model/faults/fault.ts';
@@ -10,16 +12,16 @@ import type { TableMaker } from './tables.ts';
 
 type Form = z.core.JSONSchema.BaseSchema;
 
-/** Whom it acts on. */
+/** Fields that identify a fault or its targets, and are not listed as parameters. */
 const TARGETS: ReadonlySet<string> = new Set(['type', 'kind', 'node', 'links']);
 const CHOICES_MAX = 8;
 
-/** Those of the same values together. */
+/** Lists the parameters of a schema, grouping those that accept the same values. */
 function parametersOf(schema: z.ZodType): string {
   const { properties = {}, required = [] } = z.toJSONSchema(schema, { io: 'input' });
   const names = new Map<string, string[]>();
   for (const [name, form] of Object.entries(properties)) {
-    // A free text is for people.
+    // Skip free-text fields, which are only labels.
     if (TARGETS.has(name) || typeof form !== 'object' || form.maxLength !== undefined) continue;
     const values = `${valuesOf(form)}${required.includes(name) ? '' : ', optional'}`;
     names.set(values, [...(names.get(values) ?? []), code(name)]);

@@ -1,4 +1,4 @@
-/** What the forms mean in which the window draws. */
+/** Generates the tables that explain the window's symbols. */
 import {
   BALLOT_SYMBOLS,
   laneSymbols,

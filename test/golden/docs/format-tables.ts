@@ -1,4 +1,7 @@
-/** The trace format: the tables and columns that a trace has, the fields that its events have, and the queries of `resources/sql`. */
+/**
+ * Generates the reference for the trace format: tables, columns, event fields, and the queries in
+ * `resources/sql`.
+ */
 import { EVENT_FIELD_SCHEMAS } from '../../../src-main/trace/exchange/event-field-schemas.ts';
 import type { FieldSchemas } from '../../../src-main/trace/exchange/field-schema.ts';
 import { EVENT_DOCS } from '../../../src-main/trace/model/event-docs.ts';
@@ -20,7 +23,7 @@ function queries(name: string): TableMaker {
       .join('\n\n');
 }
 
-/** The columns that a statement makes, but for the one that only says in which order rows were written. */
+/** Returns the columns of a CREATE TABLE statement, except `key`, which only records the insertion order. */
 function columnsOf(statement: string): string[] {
   return [...statement.matchAll(/^ {4}([a-z_]+) (?:INTEGER|TEXT|REAL)/gm)]
     .map(([, column = '']) => column)
@@ -46,7 +49,7 @@ function tables(isDensity: boolean): TableMaker {
       .join('\n\n');
 }
 
-/** Those whose names say it all need no row. */
+/** Formats described columns as a table, and lists self-explanatory columns by name only. */
 function describedColumns(told: readonly (readonly [name: string, says: string])[]): string[] {
   const rows = told.filter(([, says]) => says !== '');
   const others = told.filter(([, says]) => says === '').map(([name]) => name);
@@ -56,7 +59,7 @@ function describedColumns(told: readonly (readonly [name: string, says: string])
   ];
 }
 
-/** With the words that it may be, where its form names them. */
+/** Formats a field name, followed by its allowed values if its schema lists them. */
 function fieldText(name: string, forms: FieldSchemas): string {
   const form = forms[name];
   const words = /^must be one of (.+)$/.exec(form?.validate(undefined) ?? '')?.[1];

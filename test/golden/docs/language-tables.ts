@@ -1,4 +1,7 @@
-/** The words of scenarios, experiments and claims. An example that the language does not take is no example. */
+/**
+ * Generates the reference tables of the scenario language. Every example is parsed, so an invalid one fails
+ * the generation.
+ */
 import { parse } from 'yaml';
 import type { z } from 'zod';
 import { CONDITIONS } from '../../../src-main/scenarios/language/condition.ts';
@@ -31,7 +34,7 @@ function read<Value>(schema: z.ZodType<Value>, example: string, more = ''): Valu
   throw new Error(`The example "${example}" is refused: ${found.error.message}`);
 }
 
-/** A fault or a change of membership, for those fields that only stand beside one. */
+/** The step with which to parse each qualifier that is valid only on certain steps. */
 const BESIDE: Readonly<Record<string, string>> = {
   transition: 'promote: n6',
   awaited: 'promote: n6',
@@ -54,7 +57,7 @@ function steps(): string {
   return table(['step', 'what it does'], rows);
 }
 
-/** Side by side: on links, and on a node. */
+/** Lists link faults and node faults side by side. */
 function faults(): string {
   const columns: [links: string[], nodes: string[]] = [[], []];
   for (const examples of Object.values(FAULT_EXAMPLES)) {
@@ -94,7 +97,7 @@ function expectations(): string {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** With what holds where the field is left out. */
+/** Returns a row for each field, with its default. */
 function fieldRows(words: Readonly<Record<string, string>>, defaults: Fields, within = ''): string[][] {
   return Object.entries(words).map(([name, says]) => [
     code(`${within}${name}`),

@@ -1,4 +1,4 @@
-/** Tables of Markdown; the formatter lines up their columns. */
+/** Helpers for Markdown tables. The formatter aligns the columns afterwards. */
 
 export type Cell = string | number;
 
@@ -12,12 +12,12 @@ export function code(text: string): string {
   return `\`${text}\``;
 }
 
-/** With thousands apart, as the manual writes them. */
+/** Formats a number with thousands separators, as the manual does. */
 export function figure(value: number): string {
   return value.toLocaleString('en-US', { maximumFractionDigits: 5 });
 }
 
-/** `a, b and c`. */
+/** Joins words as `a, b and c`. */
 export function listed(words: readonly string[]): string {
   if (words.length < 2) return words.join('');
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1) ?? ''}`;

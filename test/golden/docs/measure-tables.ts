@@ -1,4 +1,4 @@
-/** Every measure of an experiment, and the SQL that reads it from a trace. */
+/** Generates the table of experiment measures, and the SQL that computes them from a trace. */
 import { MEASURE_DEFINITIONS } from '../../../src-main/experiments/measures/definitions.ts';
 import { MEASURES } from '../../../src-main/experiments/measures/measures.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS } from '../../../src-main/experiments/measures/sql.ts';
@@ -19,7 +19,7 @@ function sqlBlock(sql: string): string {
   return `\`\`\`sql\n${sql}\n\`\`\``;
 }
 
-/** The measures that a query gives: what its columns are called. */
+/** Returns the measures that a query computes, from its column names. */
 function namesIn(sql: string): string[] {
   const columns = [...sql.matchAll(/\bAS (\w+)/g)].map(([, name = '']) => name);
   return columns.filter((name) => MEASURES.has(name));
