@@ -25,7 +25,7 @@ interface Line {
   shown: boolean;
 }
 
-interface UnderWay {
+interface InFlight {
   readonly message: Message;
   readonly line: Line;
 }
@@ -36,7 +36,7 @@ export class GoldenCluster implements World {
   readonly protocol: GoldenProtocol;
   now = 0;
   readonly servers = new Map<NodeId, Server>();
-  underWay: UnderWay[] = [];
+  inFlight: InFlight[] = [];
   delivered = 0;
 
   readonly #setup: ClusterSetup;
@@ -85,7 +85,7 @@ export class GoldenCluster implements World {
 
   server(id: NodeId): Server {
     const server = this.servers.get(id);
-    if (server === undefined) throw new Error(`There is no server ${id}`);
+    if (server === undefined) throw new Error(`Unknown server ${id}`);
     return server;
   }
 
@@ -121,7 +121,7 @@ export class GoldenCluster implements World {
         this.server(id).step(input);
       } catch (error) {
         if (!(error instanceof InvariantBroken)) throw error;
-        this.say(`stops for good. ${error.message}`);
+        this.say(`halts. ${error.message}`);
         this.server(id).crash();
       }
     });
@@ -142,26 +142,27 @@ export class GoldenCluster implements World {
    * flight.
    */
   deliver(fits: (message: Message) => boolean, which: 'all' | 'first' | 'last'): void {
-    const fitting = this.underWay.filter(({ message }) => fits(message));
+    const fitting = this.inFlight.filter(({ message }) => fits(message));
     const chosen = which === 'all' ? fitting : fitting.slice(...(which === 'first' ? [0, 1] : [-1]));
-    if (chosen.length === 0) throw new Error('No such message is under way');
+    if (chosen.length === 0) throw new Error('No such message is in flight');
     for (const each of chosen) this.#deliver(each);
   }
 
   /** Delivers messages until none is in flight among the selected servers. */
   stabilize(among: (id: NodeId) => boolean): void {
     for (let count = 0; ; count++) {
-      const next = this.underWay.find(({ message: { from, to } }) => among(from) && among(to));
+      const next = this.inFlight.find(({ message: { from, to } }) => among(from) && among(to));
       if (next === undefined) break;
-      if (count > DELIVERIES_MAX) throw new Error(`Still no end after ${DELIVERIES_MAX} messages`);
+      if (count > DELIVERIES_MAX)
+        throw new Error(`The cluster did not stabilize after ${DELIVERIES_MAX} messages`);
       this.#deliver(next);
     }
-    if (this.delivered === 0) this.say('nothing is under way');
+    if (this.delivered === 0) this.say('no messages in flight');
   }
 
   drop(fits: (message: Message) => boolean): number {
-    const dropped = this.underWay.filter(({ message }) => fits(message));
-    this.underWay = this.underWay.filter((each) => !dropped.includes(each));
+    const dropped = this.inFlight.filter(({ message }) => fits(message));
+    this.inFlight = this.inFlight.filter((each) => !dropped.includes(each));
     for (const { message, line } of dropped) {
       line.shown = false;
       this.#line(`lost: ${this.#headOf(message)}`);
@@ -170,7 +171,7 @@ export class GoldenCluster implements World {
   }
 
   repeat(fits: (message: Message) => boolean): void {
-    for (const { message } of this.underWay.filter((each) => fits(each.message))) this.send(message);
+    for (const { message } of this.inFlight.filter((each) => fits(each.message))) this.send(message);
   }
 
   /** Restarts the server with the disk contents that `words` describe. */
@@ -206,7 +207,7 @@ export class GoldenCluster implements World {
       if (persist === undefined) return;
       const text = this.protocol.persistText(persist, replica.log);
       this.#writes.set(persist, text);
-      if (!prompt) this.#line(`begins write ${persist.id}: ${text}`);
+      if (!prompt) this.#line(`starts write ${persist.id}: ${text}`);
     });
   }
 
@@ -216,7 +217,7 @@ export class GoldenCluster implements World {
       this.#line(`lost: ${this.#headOf(message)}`);
       return;
     }
-    this.underWay.push({ message, line: this.#line(this.#headOf(message)) });
+    this.inFlight.push({ message, line: this.#line(this.#headOf(message)) });
   }
 
   applying(): void {
@@ -224,7 +225,7 @@ export class GoldenCluster implements World {
   }
 
   restored(server: Server, index: number): void {
-    this.#about(server, () => this.#line(`takes over the state of entry ${index}`));
+    this.#about(server, () => this.#line(`restores its state from the snapshot at entry ${index}`));
   }
 
   durable(server: Server, { persist }: Write): void {
@@ -248,15 +249,15 @@ export class GoldenCluster implements World {
     return this.#group.get(from) !== this.#group.get(to);
   }
 
-  #deliver(each: UnderWay): void {
+  #deliver(each: InFlight): void {
     const { message, line } = each;
     line.shown = false;
-    this.underWay.splice(this.underWay.indexOf(each), 1);
+    this.inFlight.splice(this.inFlight.indexOf(each), 1);
     this.delivered += 1;
     const { to, from } = message;
     const server = this.servers.get(to);
     this.#line(
-      `${to} ← ${from}  ${this.protocol.messageText(message)}${server?.replica === undefined ? ' (nobody there)' : ''}`,
+      `${to} ← ${from}  ${this.protocol.messageText(message)}${server?.replica === undefined ? ' (node is down)' : ''}`,
     );
     if (server?.replica === undefined) return;
     this.#depth += 1;
@@ -284,11 +285,11 @@ export class GoldenCluster implements World {
 function replyText(reply: Reply): string {
   switch (reply.kind) {
     case 'redirect':
-      return `tells the client of ${reply.id}: ${reply.leader === undefined ? 'ask another' : `ask ${reply.leader}`} (${reply.reason})`;
+      return `replies to the client of ${reply.id}: ${reply.leader === undefined ? 'try another node' : `try ${reply.leader}`} (${reply.reason})`;
     case 'refused':
-      return `tells the client of ${reply.id}: not now (${reply.reason})`;
+      return `replies to the client of ${reply.id}: rejected (${reply.reason})`;
     case 'uncertain':
-      return `tells the client of ${reply.id}: it may commit or vanish (${reply.reason})`;
+      return `replies to the client of ${reply.id}: outcome unknown (${reply.reason})`;
   }
 }
 

@@ -17,7 +17,7 @@ export const GOLDEN_PAXOS: GoldenProtocol = {
     const planted = PAXOS_BUGS.find((known) => known === bug);
     return createPaxos({ ...found, options: options as PaxosOptionsInput, ...(planted && { bug: planted }) });
   },
-  beginning: 'nothing is promised',
+  beginning: 'no ballot promised',
   switches: {
     checkquorum: { checkQuorum: true },
     lease: { checkQuorum: true, reads: 'lease' },
@@ -57,7 +57,7 @@ export const GOLDEN_PAXOS: GoldenProtocol = {
     });
   },
   transitionText: changeText,
-  isSaidBy: ({ type }, text) => type === 'Reject' && text.startsWith('refuses '),
+  isSaidBy: ({ type }, text) => type === 'Reject' && text.startsWith('rejects '),
   progressTexts: () => [],
   statusText,
   moreTexts: () => [],
@@ -91,42 +91,42 @@ function rowsOf(words: readonly string[]): Row[] {
 
 /** Formats an entry as `3@101 "x"`, or as `3@101 "x" accepted in 203` if a later ballot accepted it again. */
 function acceptedText({ ballot, ...entry }: AcceptedEntry): string {
-  return ballot === entry.term ? entryText(entry) : `${entryText(entry)} of ${ballot}`;
+  return ballot === entry.term ? entryText(entry) : `${entryText(entry)} accepted in ${ballot}`;
 }
 
 function messageText(unread: Message): string {
   const message = unread as PaxosMessage;
   const { type, term } = message;
-  const about = `${type} of ballot ${term}`;
+  const about = `${type} for ballot ${term}`;
   switch (message.type) {
     case 'Prepare': {
       const { from, to } = message.body;
-      return to === from ? `${about} for slot ${from}` : `${about} for slots from ${from} on`;
+      return to === from ? `${about}, slot ${from}` : `${about}, slots from ${from}`;
     }
     case 'Promise': {
       const { entries, chosenTo, next } = message.body;
       const what = entries.length === 0 ? 'nothing accepted' : entries.map(acceptedText).join(', ');
-      return `${about}: ${what}; chosen to ${chosenTo}${next === undefined ? '' : `; more from ${next} on`}`;
+      return `${about}: ${what}; chosen up to ${chosenTo}${next === undefined ? '' : `; continues at ${next}`}`;
     }
     case 'Accept': {
       const { entries, chosenTo, round } = message.body;
-      return `${about}: ${entries.map(entryText).join(', ')}; chosen to ${chosenTo}, round ${round}`;
+      return `${about}: ${entries.map(entryText).join(', ')}; chosen up to ${chosenTo}, round ${round}`;
     }
     case 'Accepted': {
       const { slots, chosenTo } = message.body;
       const what = slots.length === 0 ? 'nothing' : slotsText(slots);
-      return `${about}: ${what}${chosenTo === undefined ? '' : `; compacted and chosen to ${chosenTo}`}`;
+      return `${about}: ${what}${chosenTo === undefined ? '' : `; compacted and chosen up to ${chosenTo}`}`;
     }
     case 'Reject':
-      return `${about}: no ${message.body.what}, ${message.body.reason}`;
+      return `${about}: ${message.body.what} rejected, ${message.body.reason}`;
     case 'Heartbeat':
-      return `${about}: chosen to ${message.body.chosenTo}, round ${message.body.round}`;
+      return `${about}: chosen up to ${message.body.chosenTo}, round ${message.body.round}`;
     case 'HeartbeatReply':
       return `${about}: round ${message.body.round}`;
     case 'Learn':
-      return `Learn: what is chosen from ${message.body.from} on?`;
+      return `Learn: requests the chosen values from slot ${message.body.from}`;
     case 'Chosen':
-      return `Chosen: ${message.body.entries.map(acceptedText).join(', ')}; chosen to ${message.body.chosenTo}`;
+      return `Chosen: ${message.body.entries.map(acceptedText).join(', ')}; chosen up to ${message.body.chosenTo}`;
     case 'InstallSnapshot': {
       const { lastIndex, lastTerm, offset, data, total } = message.body;
       return `InstallSnapshot: ${lastIndex}@${lastTerm}, bytes ${offset}–${offset + data.length} of ${total}`;
@@ -134,13 +134,13 @@ function messageText(unread: Message): string {
     case 'InstallSnapshotReply': {
       const { lastIndex, next, installed, reason } = message.body;
       if (installed) return `InstallSnapshotReply: ${lastIndex} installed`;
-      return `InstallSnapshotReply: ${lastIndex}, ${reason === undefined ? '' : `refused, ${reason}; `}next byte ${next}`;
+      return `InstallSnapshotReply: ${lastIndex}, ${reason === undefined ? '' : `rejected, ${reason}; `}next byte ${next}`;
     }
     case 'ReadIndex':
-      return `${about}: where may I read?`;
+      return `${about}: requests a read index`;
     case 'ReadIndexReply': {
       const { index, reason } = message.body;
-      return index === null ? `${about}: refused, ${reason ?? 'no reason'}` : `${about}: read at ${index}`;
+      return index === null ? `${about}: rejected, ${reason ?? 'no reason'}` : `${about}: read at ${index}`;
     }
   }
 }
@@ -180,14 +180,14 @@ function changeText(each: Transition, telling: Telling): string | undefined {
     case 'ballot':
       return ballotText(each);
     case 'tally': {
-      const whose = each.voter === telling.id ? 'its own' : each.voter;
-      return `${each.granted ? '' : 'no '}promise of ${whose}: ${each.votes} of ${each.needed} needed`;
+      const whose = each.voter === telling.id ? 'its own promise' : `${each.voter}'s promise`;
+      return `${each.granted ? 'counts' : 'does not get'} ${whose}: ${each.votes} of ${each.needed} needed`;
     }
     case 'commit':
-      return `knows that all is chosen to ${each.to}`;
+      return `knows that all slots up to ${each.to} are chosen`;
     case 'snapshot':
       if (each.stage === 'installed')
-        return `installs snapshot ${each.index}@${each.term}, and keeps what stands behind it`;
+        return `installs snapshot ${each.index}@${each.term}, and keeps the slots after it`;
       return transitionText(each, telling);
     default:
       return transitionText(each, telling);
@@ -205,15 +205,15 @@ function ballotText({
   const what = `ballot ${ballot} for slot ${slot}`;
   switch (stage) {
     case 'begun':
-      return `begins ${what} (${reason})`;
+      return `starts ${what} (${reason})`;
     case 'proposed':
       return `proposes in ${what} (${reason})`;
     case 'chosen':
       return `${what}: its value is chosen (${reason})`;
     case 'ended':
-      return `gives up ${what} (${reason})`;
+      return `abandons ${what} (${reason})`;
     case 'outbid':
-      return `${what} is outbid by ${by} (${reason}); ${pauseMs === 0 ? 'no pause' : `a pause of ${pauseMs.toFixed(0)} ms`}`;
+      return `${what} is preempted by ${by} (${reason}); ${pauseMs === 0 ? 'no backoff' : `backs off for ${pauseMs.toFixed(0)} ms`}`;
   }
 }
 
@@ -232,7 +232,7 @@ function statusText(status: ReplicaStatus): string {
     role === 'leader' ? `leads ballot ${term}` : role === 'proposer' ? '' : `${role}, promised ${term}`,
     leader === null || leader === id ? '' : `follows ${leader}`,
     lastIndex === 0 ? 'nothing accepted' : `holds ${slots.length === 0 ? 'nothing' : slots.join(' ')}`,
-    `chosen to ${commitIndex}`,
+    `chosen up to ${commitIndex}`,
     appliedIndex === commitIndex ? '' : `applied ${appliedIndex}`,
     snapshot === null ? '' : `snapshot ${snapshot.index}@${snapshot.term}`,
     status.leaseHeld ? 'holds the lease' : '',

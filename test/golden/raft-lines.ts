@@ -28,7 +28,7 @@ export function entryText({ index, term, kind, data }: Omit<Entry, 'id'>): strin
 export function messageText(unread: Message): string {
   const message = unread as RaftMessage;
   const { term, type } = message;
-  const about = `${type} of term ${term}`;
+  const about = `${type} for term ${term}`;
   switch (message.type) {
     case 'AppendEntries': {
       const { prevLogIndex, prevLogTerm, entries, leaderCommit, round } = message.body;
@@ -38,14 +38,14 @@ export function messageText(unread: Message): string {
     case 'AppendEntriesReply': {
       const { success, matchIndex, round, reason, conflictIndex } = message.body;
       if (success) return `${about}: match ${matchIndex}, round ${round}`;
-      const hint = conflictIndex === undefined ? '' : `; go on at ${conflictIndex}`;
-      return `${about}: refused, ${reason ?? 'no reason'}${hint}`;
+      const hint = conflictIndex === undefined ? '' : `; retry from ${conflictIndex}`;
+      return `${about}: rejected, ${reason ?? 'no reason'}${hint}`;
     }
     case 'RequestVote':
     case 'PreVote': {
       const { lastLogIndex, lastLogTerm, transfer, priority, disk } = message.body;
       const more = [
-        transfer === true ? ', the leader asks for it' : '',
+        transfer === true ? ', leadership transfer' : '',
         priority === undefined ? '' : `, priority ${priority}`,
         disk === undefined ? '' : `, to disk ${disk}`,
       ];
@@ -54,7 +54,7 @@ export function messageText(unread: Message): string {
     case 'RequestVoteReply':
     case 'PreVoteReply': {
       const { granted, reason } = message.body;
-      return granted ? `${about}: granted` : `${about}: refused, ${reason ?? 'no reason'}`;
+      return granted ? `${about}: granted` : `${about}: rejected, ${reason ?? 'no reason'}`;
     }
     case 'TimeoutNow':
       return about;
@@ -65,13 +65,13 @@ export function messageText(unread: Message): string {
     case 'InstallSnapshotReply': {
       const { lastIndex, next, installed, reason } = message.body;
       if (installed) return `${about}: snapshot ${lastIndex} installed`;
-      return `${about}: snapshot ${lastIndex}, ${reason === undefined ? '' : `refused, ${reason}; `}next byte ${next}`;
+      return `${about}: snapshot ${lastIndex}, ${reason === undefined ? '' : `rejected, ${reason}; `}next byte ${next}`;
     }
     case 'ReadIndex':
-      return `${about}: where may I read?`;
+      return `${about}: requests a read index`;
     case 'ReadIndexReply': {
       const { index, reason } = message.body;
-      return index === null ? `${about}: refused, ${reason ?? 'no reason'}` : `${about}: read at ${index}`;
+      return index === null ? `${about}: rejected, ${reason ?? 'no reason'}` : `${about}: read at ${index}`;
     }
   }
 }
@@ -129,13 +129,13 @@ export interface Telling {
   readonly id: NodeId;
   readonly leads: boolean;
   /** All transitions of the same step. */
-  readonly step: readonly Told[];
+  readonly step: readonly TransitionSummary[];
   /** Formats the entries in the range that a transition covers. */
   entries(each: Extract<Transition, { kind: 'append' | 'accept' | 'choose' }>): string;
 }
 
 /** The fields needed to detect that one transition repeats another. */
-interface Told {
+interface TransitionSummary {
   readonly kind: string;
   readonly reason?: unknown;
 }
@@ -157,10 +157,10 @@ export function transitionText(each: Transition, { id, leads, step, entries }: T
     case 'leader':
       if (each.leader === id || (each.leader === null && step.some(({ kind }) => kind === 'role')))
         return undefined;
-      return each.leader === null ? 'knows no leader any more' : `follows ${each.leader}`;
+      return each.leader === null ? 'no longer knows a leader' : `follows ${each.leader}`;
     case 'tally': {
-      const what = `${each.pre === true ? 'pre-vote' : 'vote'} of ${each.voter === id ? 'its own' : each.voter}`;
-      return `${each.granted ? '' : 'no '}${what}: ${each.votes} of ${each.needed} needed`;
+      const what = `${each.voter === id ? 'its own' : `${each.voter}'s`} ${each.pre === true ? 'pre-vote' : 'vote'}`;
+      return `${each.granted ? 'counts' : 'does not get'} ${what}: ${each.votes} of ${each.needed} needed`;
     }
     case 'append':
       return `appends ${entries(each)}`;
@@ -181,26 +181,26 @@ export function transitionText(each: Transition, { id, leads, step, entries }: T
       return `configuration ${each.stage}: ${describeConfiguration(each.configuration)} (entry ${each.index})`;
     case 'lease':
       return each.held
-        ? `holds the lease for ${Math.round(each.forMs)} ms more (${each.reason})`
-        : `has no lease any more (${each.reason})`;
+        ? `holds the lease for another ${Math.round(each.forMs)} ms (${each.reason})`
+        : `loses its lease (${each.reason})`;
     case 'reads': {
       const whose = each.ids.length === 0 ? "a follower's read" : `read ${each.ids.join(' ')}`;
       if (each.stage === 'confirmed')
         return `${whose} may be served at ${each.atIndex} (${each.mode}${each.round === 0 ? '' : `, round ${each.round}`})`;
       return each.round === 0
-        ? `${whose} waits ${leads ? 'for the first commit of this term' : "for the leader's answer"}`
+        ? `${whose} waits ${leads ? 'for the first commit of this term' : "for the leader's reply"}`
         : `${whose} waits for round ${each.round}, to be served at ${each.atIndex}`;
     }
     case 'transfer':
       return each.stage === 'timeout-now'
-        ? `transfer: tells ${each.to} to time out (${each.reason})`
+        ? `transfer: tells ${each.to} to start an election (${each.reason})`
         : `transfer to ${each.to} ${each.stage} (${each.reason})`;
     case 'snapshot':
       return snapshotText(each);
     case 'compact':
-      return `log begins after ${each.to}@${each.term} now`;
+      return `compacts its log up to ${each.to}@${each.term}`;
     case 'refuse':
-      return `refuses ${each.what}${each.peer === id ? '' : ` of ${each.peer}`}: ${each.reason}`;
+      return `rejects ${each.what}${each.peer === id ? '' : ` from ${each.peer}`}: ${each.reason}`;
   }
 }
 
@@ -219,7 +219,7 @@ function snapshotText(each: Extract<Transition, { kind: 'snapshot' }>): string {
     case 'installed':
       return `installs ${which} in place of its log`;
     case 'abandoned':
-      return `gives up ${which}${each.peer === undefined ? '' : ` for ${each.peer}`}${why}`;
+      return `abandons ${which}${each.peer === undefined ? '' : ` for ${each.peer}`}${why}`;
   }
 }
 
@@ -237,7 +237,7 @@ export function statusText(status: RaftStatus): string {
     status.durableIndex === lastIndex ? '' : `on disk up to ${status.durableIndex}`,
     snapshot === null ? '' : `snapshot ${snapshot.index}@${snapshot.term}`,
     status.leaseHeld ? 'holds the lease' : '',
-    status.transferTo === null ? '' : `hands over to ${status.transferTo}`,
+    status.transferTo === null ? '' : `transferring leadership to ${status.transferTo}`,
   ];
   return parts.filter((part) => part !== '').join(', ');
 }
@@ -248,7 +248,7 @@ export function progressText(progress: Readonly<ReplicationProgress>, maxMessage
     inFlight.length === 0
       ? ''
       : `, ${inFlight.length} in flight${inFlight.length >= maxMessages ? ' (full)' : ''}`;
-  const paused = state === 'probe' && probeSent ? ', waits for the answer' : '';
+  const paused = state === 'probe' && probeSent ? ', waiting for a reply' : '';
   const chunk = sending === null ? '' : `, snapshot ${sending.index} from byte ${sending.offset}`;
   return `${peer} ${state.padEnd(9)} match ${match}, next ${next}${window}${paused}${chunk}`;
 }

@@ -45,7 +45,8 @@ export const GOLDEN_RAFT: GoldenProtocol = {
   persistText,
   transitionTexts: (effects, replica) => transitionTexts(effects, replica as RaftReplica),
   transitionText,
-  isSaidBy: ({ type }, text) => type === 'AppendEntriesReply' && text.startsWith('refuses AppendEntries of '),
+  isSaidBy: ({ type }, text) =>
+    type === 'AppendEntriesReply' && text.startsWith('rejects AppendEntries from '),
   progressTexts(before, after) {
     return progressOf(after).flatMap(({ peer, state, match, next }) => {
       const earlier = progressOf(before).find((each) => each.peer === peer);

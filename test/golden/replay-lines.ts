@@ -30,7 +30,7 @@ export function replay(schedule: Schedule): string[] {
   const events: TraceEvent[] = [];
   const { finding } = runSchedule(schedule, (event) => events.push(event));
   const lines = new Replay(GOLDEN[schedule.protocol], events, new Set(finding?.events)).lines;
-  const end = finding === undefined ? 'nothing is broken' : `broken: ${finding.rule}. ${finding.text}`;
+  const end = finding === undefined ? 'no rule is violated' : `violated: ${finding.rule}. ${finding.text}`;
   return [...lines, end];
 }
 
@@ -82,40 +82,40 @@ class Replay {
       case 'drop':
         return [
           true,
-          `lost on the way to ${source}: ${this.#sent.get(event.message) ?? 'a message'} (${event.reason})`,
+          `lost in transit to ${source}: ${this.#sent.get(event.message) ?? 'a message'} (${event.reason})`,
         ];
       case 'timer-fired':
-        return [true, `${source}: the ${event.timer} timer runs out`];
+        return [true, `${source}: the ${event.timer} timer fires`];
       case 'node-started':
         return [
           true,
-          `${source} comes up in term ${event.term}, log up to ${event.lastIndex}, applied up to ${event.applied}`,
+          `${source} starts in term ${event.term}, log up to ${event.lastIndex}, applied up to ${event.applied}`,
         ];
       case 'process-exited':
         return [true, `${event.node} is down (${event.reason})`];
       case 'process-paused':
         return [true, `${event.node} is paused`];
       case 'process-resumed':
-        return [true, `${event.node} goes on`];
+        return [true, `${event.node} resumes`];
       case 'operator':
-        return [true, `asked for: ${JSON.stringify(event.command)}`];
+        return [true, `command: ${JSON.stringify(event.command)}`];
       case 'fault-started':
-        return [true, `fault ${event.fault} begins: ${event.type} ${event.targets.join(' ')}`];
+        return [true, `fault ${event.fault} starts: ${event.type} ${event.targets.join(' ')}`];
       case 'fault-ended':
         return [true, `fault ${event.fault} ends`];
       case 'persist-completed':
         return [
           true,
-          `${source}: on disk are entries up to ${event.lastIndex}, term ${event.term}, ${event.votedFor === null ? 'no vote' : `vote ${event.votedFor}`}`,
+          `${source}: synced to disk: entries up to ${event.lastIndex}, term ${event.term}, ${event.votedFor === null ? 'no vote' : `vote ${event.votedFor}`}`,
         ];
       case 'apply':
         return [false, `${source} applies ${rangeText(event.from, event.to)}`];
       case 'restore':
-        return [false, `${source} takes over the state of entry ${event.index}`];
+        return [false, `${source} restores its state from the snapshot at entry ${event.index}`];
       case 'request':
-        return [true, `${source} is asked for ${event.operation}`];
+        return [true, `${source} receives operation ${event.operation}`];
       case 'answer':
-        return [false, `${source} answers ${event.operation}: ${event.outcome}`];
+        return [false, `${source} replies to ${event.operation}: ${event.outcome}`];
       case 'invoke':
         return [
           true,

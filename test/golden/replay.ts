@@ -9,7 +9,7 @@ import { replay } from './replay-lines.ts';
 const [file] = process.argv.slice(2);
 if (file === undefined) {
   console.error(
-    'Which schedule? `npm run -s lab -- simulate` writes one beside the trace of each violation: run.schedule.json',
+    'Specify a schedule file. `npm run -s lab -- simulate` writes run.schedule.json next to the trace of each violation.',
   );
   process.exitCode = 2;
 } else {

@@ -22,4 +22,4 @@ for (const [id, protocol] of Object.entries(GOLDEN)) {
     console.log(`rewritten: test/golden/${id}/${name}`);
   }
 }
-console.log(changed === 0 ? 'nothing has changed' : `${changed} rewritten: review the difference`);
+console.log(changed === 0 ? 'no transcript changed' : `${changed} rewritten: review the diff`);

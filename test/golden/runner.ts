@@ -71,7 +71,7 @@ class Runner {
   }
 
   get #here(): GoldenCluster {
-    if (this.#cluster === undefined) throw new Error('a transcript begins with `cluster`');
+    if (this.#cluster === undefined) throw new Error('a transcript must start with `cluster`');
     return this.#cluster;
   }
 
@@ -82,7 +82,7 @@ class Runner {
     }
     const action = ACTIONS[verb];
     if (action === undefined)
-      throw new Error(`unknown command; there are ${Object.keys(ACTIONS).join(', ')}`);
+      throw new Error(`unknown command; the commands are ${Object.keys(ACTIONS).join(', ')}`);
     action(this.#here, words);
   }
 
@@ -90,10 +90,8 @@ class Runner {
     const setup = setupOf(this.#protocol, Number(size), words);
     this.#cluster = new GoldenCluster(this.#protocol, setup);
     const { voters, learners } = setup;
-    const listening = learners.length === 0 ? '' : `, ${learners.join(' ')} learning`;
-    this.#here.say(
-      `${voters.join(' ')} ${voters.length === 1 ? 'votes' : 'vote'}${listening}; ${this.#protocol.beginning}`,
-    );
+    const listening = learners.length === 0 ? '' : `; learners ${learners.join(' ')}`;
+    this.#here.say(`voters ${voters.join(' ')}${listening}; ${this.#protocol.beginning}`);
   }
 }
 
@@ -105,7 +103,7 @@ function operator(cluster: GoldenCluster, id: NodeId, command: OperatorInput): v
 
 function first(words: readonly string[]): NodeId {
   const [id] = words;
-  if (id === undefined) throw new Error('which server?');
+  if (id === undefined) throw new Error('the command needs a server');
   return id;
 }
 
@@ -124,25 +122,25 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   },
   stabilize: (cluster, words) => cluster.stabilize((id) => words.length === 0 || words.includes(id)),
   drop: (cluster, words) => {
-    if (cluster.drop(selector(words)) === 0) throw new Error('No such message is under way');
+    if (cluster.drop(selector(words)) === 0) throw new Error('No such message is in flight');
   },
   repeat: (cluster, words) => cluster.repeat(selector(words)),
   tick,
   wait: (cluster, [ms]) => {
     cluster.now += Number(ms);
-    cluster.say(`it is ${clock(cluster)}`);
+    cluster.say(`time is now ${clock(cluster)}`);
   },
   partition: (cluster, words) => {
     const groups = words
       .join(' ')
       .split('|')
       .map((group) => group.trim().split(' '));
-    cluster.say(`only these hear each other: ${groups.map((group) => group.join(' ')).join(' | ')}`);
+    cluster.say(`partitioned into ${groups.map((group) => group.join(' ')).join(' | ')}`);
     cluster.partition(groups);
   },
   heal: (cluster) => {
     cluster.heal();
-    cluster.say('everybody hears everybody');
+    cluster.say('all links are healed');
   },
   change,
   'leave-joint': (cluster, words) => operator(cluster, first(words), { kind: 'leave-joint' }),
@@ -175,11 +173,11 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   },
   async: (cluster, words) => {
     for (const id of words) cluster.server(id).prompt = false;
-    cluster.say(`writes of ${words.join(' ')} take until \`persist\``);
+    cluster.say(`writes on ${words.join(' ')} now wait for \`persist\``);
   },
   persist: (cluster, [id = '', count]) => {
     const server = cluster.server(id);
-    if (server.writes.length === 0) throw new Error('No write is under way');
+    if (server.writes.length === 0) throw new Error('No write is in progress');
     cluster.as(id, () => {
       server.finishWrites(count === undefined ? server.writes.length : Number(count));
       server.finishJobs(server.jobs.length);
@@ -207,9 +205,9 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     for (const id of ids) sayStatus(cluster, id, words.length > 0);
   },
   inflight: (cluster) => {
-    for (const { message } of cluster.underWay)
+    for (const { message } of cluster.inFlight)
       cluster.say(`${message.from} → ${message.to}  ${cluster.protocol.messageText(message)}`);
-    if (cluster.underWay.length === 0) cluster.say('nothing is under way');
+    if (cluster.inFlight.length === 0) cluster.say('no messages in flight');
   },
 };
 
@@ -217,9 +215,9 @@ function tick(cluster: GoldenCluster, [id = '', timer]: readonly string[]): void
   const { deadline, status, timer: next } = cluster.replica(id);
   const running = next ?? (status.role === 'leader' ? 'heartbeat' : 'election');
   if (timer !== running || deadline === undefined)
-    throw new Error(`${id} is ${status.role}, and the timer that runs out next is ${running}`);
+    throw new Error(`${id} is ${status.role}, and its next timer is ${running}`);
   cluster.now = Math.max(cluster.now, deadline);
-  cluster.say(`it is ${clock(cluster)}`);
+  cluster.say(`time is now ${clock(cluster)}`);
   cluster.step(id, { kind: 'timeout' });
 }
 
@@ -246,7 +244,7 @@ function changeOf(cluster: GoldenCluster, word: string): MembershipChange {
   const disk = storage === undefined ? undefined : { storage };
   if (sign === '+') return { kind: 'add-voter', node, ...disk };
   if (sign === 'learner=') return { kind: 'add-learner', node, ...disk };
-  throw new Error(`${word} is no change: say +n4, -n4 or learner=n4`);
+  throw new Error(`${word} is not a membership change: use +n4, -n4 or learner=n4`);
 }
 
 /**
@@ -256,7 +254,8 @@ function changeOf(cluster: GoldenCluster, word: string): MembershipChange {
 function selector(words: readonly string[]): (message: Message) => boolean {
   const types = words.filter((word) => /^[A-Z]/.test(word));
   const links = words.filter((word) => !/^[A-Z]/.test(word)).map((word) => word.split('->'));
-  if (links.length === 0) throw new Error('which messages? say n1->n2, or n2 for all that go there');
+  if (links.length === 0)
+    throw new Error('specify the messages: n1->n2 for one link, or n2 for all messages to n2');
   return ({ type, from, to }) =>
     (types.length === 0 || types.includes(type)) &&
     links.some((link) => (link.length === 1 ? link[0] === to : link[0] === from && link[1] === to));
@@ -272,7 +271,7 @@ function sayStatus(cluster: GoldenCluster, id: NodeId, full = false): void {
   cluster.say(`${id}  ${cluster.protocol.statusText(status)}`);
   if (!full) return;
   const { configuration, index } = status.configuration;
-  cluster.say(`    configuration of entry ${index}: ${describeConfiguration(configuration)}`);
+  cluster.say(`    configuration in entry ${index}: ${describeConfiguration(configuration)}`);
   for (const text of cluster.protocol.moreTexts(status, cluster.settings)) cluster.say(`    ${text}`);
 }
 
@@ -294,7 +293,7 @@ function setupOf(protocol: GoldenProtocol, size: number, words: readonly string[
     else if (number !== undefined) options = { ...options, [number]: Number(value) };
     else if (name === 'learners') learners = value.split(',');
     else if (name === 'bug') bug = value;
-    else if (name !== 'disks') throw new Error(`${word} is no option`);
+    else if (name !== 'disks') throw new Error(`unknown option ${word}`);
   }
   const voters = Array.from({ length: size }, (_, at) => `n${at + 1}`).filter((id) => !learners.includes(id));
   return { voters, learners, disks: words.includes('disks'), settings: { options, bug } };

@@ -38,7 +38,7 @@ function record(trace: string, home: string): void {
     env: { ...process.env, QUORUM_LAB_HOME: home },
     stdio: 'inherit',
   });
-  if (status !== 0) throw new Error('The run was not as its scenario expects. Record again.');
+  if (status !== 0) throw new Error('The run did not meet its scenario’s expectations. Record it again.');
 }
 
 /**
@@ -62,7 +62,7 @@ function storyOf(database: SqliteDatabase): Story {
   );
   if (!kill || !first || !second || !run || others.length + more.length > 0 || rivals?.count !== 0)
     throw new Error(
-      'It is not one crash and two elections with one candidate each. Record again while nothing else runs.',
+      'The run must have one crash, and two elections with one candidate each. Record it again on an idle machine.',
     );
   return { first, second, killedNs: kill.fromNs, restartedNs: kill.toNs, endNs: run.endNs };
 }
@@ -81,7 +81,7 @@ function captionsOf(story: Story): [atNs: number, title: string, note: string][]
     ],
     [
       first.electedNs,
-      `${first.leader} leads five nodes`,
+      `${first.leader} is elected leader`,
       'Each node is a separate process. The leader is about to be killed.',
     ],
     [
@@ -99,13 +99,13 @@ function captionsOf(story: Story): [atNs: number, title: string, note: string][]
 }
 
 function addCaptions(database: SqliteDatabase, story: Story): void {
-  const stretch = { fromNs: story.first.electedNs - BEFORE_NS, toNs: story.endNs };
+  const range = { fromNs: story.first.electedNs - BEFORE_NS, toNs: story.endNs };
   for (const [atNs, title, note] of captionsOf(story))
     changeBookmarks(database, {
       kind: 'add',
       bookmark: {
         ...{ id: uuid(), atNs, event: null, title, note },
-        ...(atNs === 0 ? { fromNs: null, toNs: null } : stretch),
+        ...(atNs === 0 ? { fromNs: null, toNs: null } : range),
         createdAt: new Date().toISOString(),
       },
     });
@@ -140,7 +140,7 @@ try {
   database.exec('VACUUM');
   database.close();
   const packed = packSample(readFileSync(trace));
-  if (packed.length > PACKED_BYTES_MAX) throw new Error(`The sample has ${packed.length} bytes, too many.`);
+  if (packed.length > PACKED_BYTES_MAX) throw new Error(`The sample is too large: ${packed.length} bytes.`);
   for (const old of readdirSync(samplesFolder()).filter((file) => file.endsWith('.br')))
     rmSync(path.join(samplesFolder(), old));
   const name = `leader-crash.${runId}.qlab.br`;

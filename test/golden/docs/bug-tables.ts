@@ -35,7 +35,7 @@ function overview(): string {
       drawn.map(protocolName).join(', '),
     ];
   });
-  return table(['bug', 'its scenario runs with', 'random schedules have it with'], rows);
+  return table(['bug', 'protocols of its scenario', 'protocols in random schedules'], rows);
 }
 
 /** Matches the last sentence of a description, which sets a task that this page would answer. */
@@ -45,11 +45,11 @@ function sectionOf(bug: PlantedBug): string {
   const { mistake, seen, alsoBreaks = [] } = BUG_NOTES[bug];
   const { scenario } = shippedScenario(`bugs/${bug}`);
   const also =
-    alsoBreaks.length === 0 ? '' : ` Random schedules break ${listed(alsoBreaks.map(code))} as well.`;
+    alsoBreaks.length === 0 ? '' : ` Random schedules also violate ${listed(alsoBreaks.map(code))}.`;
   return [
     `**Bug.** ${[mistake, seen].filter(Boolean).join(' ')}`,
     `**Scenario.** _${scenario.title}._ ${scenario.description.replace(QUESTION, '')}`,
-    `**Broken rule.** ${rulesOf(bug)}.${also}`,
+    `**Violated rule.** ${rulesOf(bug)}.${also}`,
   ].join('\n\n');
 }
 

@@ -33,7 +33,7 @@ function rules(): string {
       RULE_EVIDENCE[id],
     ];
   });
-  return table(['rule', 'says', 'kept by', 'needs', 'looks at'], rows);
+  return table(['rule', 'statement', 'protocols', 'required coverage', 'evidence'], rows);
 }
 
 /** Lists the rules whose Paxos wording differs from their Raft wording. */
@@ -42,7 +42,7 @@ function rulesInPaxos(): string {
     const { name, says, source } = describeRule(id, 'paxos');
     return says === RULE_BOOK[id].says ? [] : [[name, says, source]];
   });
-  return table(['rule', 'says of Paxos', 'source'], rows);
+  return table(['rule', 'statement for Paxos', 'source'], rows);
 }
 
 function models(): string {
@@ -51,11 +51,11 @@ function models(): string {
     MODEL_DESCRIPTIONS[name] ?? missing(name),
     findModel(name, 0) === undefined ? '' : 'yes',
   ]);
-  return table(['model', 'what it is', '`--initial`'], rows);
+  return table(['model', 'description', '`--initial`'], rows);
 }
 
 function missing(name: string): never {
-  throw new Error(`No word is said of the model ${name}.`);
+  throw new Error(`The model ${name} has no description.`);
 }
 
 export const checkTables: Readonly<Record<string, TableMaker>> = {
@@ -64,7 +64,7 @@ export const checkTables: Readonly<Record<string, TableMaker>> = {
   models,
   'history-formats': () =>
     table(
-      ['format', 'what it is'],
+      ['format', 'description'],
       Object.entries(HISTORY_FORMAT_DESCRIPTIONS).map(([name, says]) => [code(name), says]),
     ),
 };

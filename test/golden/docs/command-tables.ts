@@ -12,7 +12,7 @@ import { code, listed, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
 /** The page of the manual that explains each command. */
-const TOLD: Readonly<Record<string, string>> = {
+const PAGES: Readonly<Record<string, string>> = {
   run: 'scenarios.md',
   simulate: 'simulation.md',
   experiment: 'experiments.md',
@@ -66,7 +66,7 @@ function linkTo(place: string): string {
 function overview(): string {
   const without = commands.filter(({ command }) => !command.options.some(({ long }) => long === JSON_OPTION));
   const rows = commands.map((known) => {
-    const place = TOLD[known.name] ?? TOLD[known.name.split(' ')[0] ?? ''];
+    const place = PAGES[known.name] ?? PAGES[known.name.split(' ')[0] ?? ''];
     return [
       typed(known),
       firstSentence(known.command.description()),
@@ -74,8 +74,8 @@ function overview(): string {
     ];
   });
   return [
-    table(['command', 'what it does', 'more'], rows),
-    `All but ${listed(without.map(({ name }) => code(name)))} take \`${JSON_OPTION}\`.`,
+    table(['command', 'description', 'see also'], rows),
+    `All commands except ${listed(without.map(({ name }) => code(name)))} accept \`${JSON_OPTION}\`.`,
   ].join('\n\n');
 }
 
@@ -83,7 +83,7 @@ function overview(): string {
 const DEFAULT_IN_WORDS = / \(default: ([^)]+)\)/;
 
 function defaultText({ mandatory, defaultValue, description }: Option): string {
-  if (mandatory) return 'must be given';
+  if (mandatory) return 'required';
   if (defaultValue !== undefined) return code(String(defaultValue));
   return DEFAULT_IN_WORDS.exec(description)?.[1] ?? '';
 }
@@ -110,7 +110,7 @@ function optionsOf(known: Known): string {
 
 function fields(described: Readonly<Record<string, string>>): string {
   return table(
-    ['field', 'what it holds'],
+    ['field', 'contents'],
     Object.entries(described).map(([name, text]) => [code(name), text]),
   );
 }

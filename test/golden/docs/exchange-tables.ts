@@ -6,12 +6,12 @@ import type { TableMaker } from './tables.ts';
 export const exchangeTables: Readonly<Record<string, TableMaker>> = {
   'ways-out': () =>
     table(
-      ['what you send', 'what it holds, and what it needs'],
+      ['export', 'contents and requirements'],
       EXPORT_METHODS.map(({ title, needs }) => [title, needs]),
     ),
   'formats-out': () =>
     table(
-      ['`--format`', 'what it is', 'for'],
+      ['`--format`', 'description', 'purpose'],
       EXPORT_FORMAT_DESCRIPTIONS.map(({ format, title, purpose }) => [code(format), title, purpose]),
     ),
 };

@@ -33,7 +33,7 @@ export const experimentTables: Readonly<Record<string, TableMaker>> = {
   'experiment-fields': fields,
   'claim-figures': () =>
     table(
-      ['of a figure', 'meaning'],
+      ['field of a metric', 'meaning'],
       Object.entries(CLAIM_METRIC_DOCS).map(([name, says]) => [code(name), says]),
     ),
 };

@@ -30,7 +30,7 @@ function parametersOf(schema: z.ZodType): string {
 }
 
 function valuesOf(form: Form): string {
-  if (form.oneOf !== undefined) return '[a time](#delay-distributions)';
+  if (form.oneOf !== undefined) return '[a delay distribution](#delay-distributions)';
   if (form.type === 'array') return 'types';
   if (form.enum !== undefined)
     return form.enum.length > CHOICES_MAX
@@ -68,7 +68,7 @@ export const faultTables: Readonly<Record<string, TableMaker>> = {
   ),
   'death-points': () =>
     table(
-      ['point', 'how things stand there'],
+      ['point', 'state at that point'],
       Object.entries(FAILPOINT_DESCRIPTIONS).map(([point, text]) => [code(point), text]),
     ),
   distributions,

@@ -11,7 +11,7 @@ import type { TableMaker } from './tables.ts';
 
 function meanings(forms: readonly { looks: string; means: string }[]): string {
   return table(
-    ['what you see', 'what it means'],
+    ['symbol', 'meaning'],
     forms.map(({ looks, means }) => [looks, means]),
   );
 }
@@ -19,7 +19,7 @@ function meanings(forms: readonly { looks: string; means: string }[]): string {
 export const formTables: Readonly<Record<string, TableMaker>> = {
   'forms-roles': () =>
     table(
-      ['role', 'in Cluster', 'in the Timeline'],
+      ['role', 'in the Cluster view', 'in the Timeline'],
       Object.values(ROLE_SYMBOLS).map(({ role, cluster, lane }) => [role, cluster, lane]),
     ),
   'forms-lanes': () => meanings([...TIMELINE_SYMBOLS, ...laneSymbols({ commitRises: '' })]),

@@ -37,11 +37,11 @@ function tables(isDensity: boolean): TableMaker {
       .filter(([, statement]) => /^ {4}slot_ns /m.test(statement) === isDensity)
       .map(([name, statement]) => {
         const words = TABLE_DOCS[name];
-        if (words === undefined) throw new Error(`No word is said of the table ${name}.`);
+        if (words === undefined) throw new Error(`The table ${name} has no description.`);
         const columns = columnsOf(statement).filter((column) => !isDensity || !column.startsWith('slot'));
         const told = columns.map((column): [name: string, says: string] => {
           const says = words.columns[column];
-          if (says === undefined) throw new Error(`No word is said of the column ${name}.${column}.`);
+          if (says === undefined) throw new Error(`The column ${name}.${column} has no description.`);
           return [code(column), says];
         });
         return [`### \`${name}\``, words.says, ...describedColumns(told)].join('\n\n');
@@ -54,8 +54,10 @@ function describedColumns(told: readonly (readonly [name: string, says: string])
   const rows = told.filter(([, says]) => says !== '');
   const others = told.filter(([, says]) => says === '').map(([name]) => name);
   return [
-    ...(rows.length === 0 ? [] : [table(['column', 'what it says'], rows)]),
-    ...(others.length === 0 ? [] : [`${rows.length === 0 ? 'Columns' : 'Also'}: ${others.join(', ')}.`]),
+    ...(rows.length === 0 ? [] : [table(['column', 'description'], rows)]),
+    ...(others.length === 0
+      ? []
+      : [`${rows.length === 0 ? 'Columns' : 'Other columns'}: ${others.join(', ')}.`]),
   ];
 }
 
@@ -73,7 +75,7 @@ function events(): string {
     const fields = Object.keys(forms).map((name) => fieldText(name, forms));
     return [code(kind), by, fields.join(', '), says];
   });
-  return table(['kind', 'said by', 'fields', 'more'], rows);
+  return table(['kind', 'recorded by', 'fields', 'notes'], rows);
 }
 
 export const formatTables: Readonly<Record<string, TableMaker>> = {

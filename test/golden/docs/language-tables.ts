@@ -31,7 +31,7 @@ import type { TableMaker } from './tables.ts';
 function read<Value>(schema: z.ZodType<Value>, example: string, more = ''): Value {
   const found = schema.safeParse(parse(`{ ${example}${more} }`));
   if (found.success) return found.data;
-  throw new Error(`The example "${example}" is refused: ${found.error.message}`);
+  throw new Error(`The example "${example}" is invalid: ${found.error.message}`);
 }
 
 /** The step with which to parse each qualifier that is valid only on certain steps. */
@@ -45,7 +45,7 @@ function qualifiers(): string {
     for (const example of examples) read(stepSchema, example, `, ${BESIDE[name] ?? 'kill: leader'}`);
     return [examples.map(code).join(', '), says];
   });
-  return table(['beside a step', 'what it says'], rows);
+  return table(['qualifier', 'meaning'], rows);
 }
 
 function steps(): string {
@@ -54,7 +54,7 @@ function steps(): string {
     for (const example of examples) read(stepSchema, example);
     return [examples.map(code).join(', '), says];
   });
-  return table(['step', 'what it does'], rows);
+  return table(['step', 'description'], rows);
 }
 
 /** Lists link faults and node faults side by side. */
@@ -70,18 +70,18 @@ function faults(): string {
     links[at] ?? '',
     nodes[at] ?? '',
   ]);
-  return table(['on links', 'on a node'], rows);
+  return table(['link faults', 'node faults'], rows);
 }
 
 function conditions(): string {
   const rows = [true, false].flatMap((happens) =>
     CONDITIONS.filter((condition) => condition.happens === happens).map(({ example, says }) => [
       code(example),
-      happens ? 'happens' : 'stands',
+      happens ? 'event' : 'state',
       says,
     ]),
   );
-  return table(['condition', 'it', 'more'], rows);
+  return table(['condition', 'kind', 'notes'], rows);
 }
 
 function expectations(): string {

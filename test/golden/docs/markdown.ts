@@ -5,7 +5,8 @@ export type Cell = string | number;
 export function table(head: readonly string[], rows: readonly (readonly Cell[])[]): string {
   const line = (cells: readonly Cell[]): string =>
     `| ${cells.map((cell) => String(cell).replaceAll('|', '\\|').replaceAll('\n', ' ')).join(' | ')} |`;
-  return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n');
+  const headings = head.map((text) => text.charAt(0).toUpperCase() + text.slice(1));
+  return [line(headings), line(head.map(() => '---')), ...rows.map(line)].join('\n');
 }
 
 export function code(text: string): string {

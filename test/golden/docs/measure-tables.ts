@@ -12,7 +12,7 @@ function overview(): string {
     unit,
     MEASURE_DEFINITIONS[id],
   ]);
-  return table(['measure', 'title', 'unit', 'what it counts'], rows);
+  return table(['measure', 'title', 'unit', 'definition'], rows);
 }
 
 function sqlBlock(sql: string): string {
