@@ -5,19 +5,22 @@ import { builtinModules } from 'node:module';
 import ts from 'typescript';
 
 export interface ImportFound {
-  /** As written, except that Node's modules always carry `node:`. */
+  /** The specifier as written, except that Node's built-in modules always have the `node:` prefix. */
   readonly source: string;
-  /** The file meant, from the top with forward slashes; undefined for packages. */
+  /** The imported file, relative to the repository root and with forward slashes. Undefined for a package. */
   readonly target: string | undefined;
   readonly typeOnly: boolean;
-  /** Loaded only once the code comes to it: `import()`. */
+  /** True for a dynamic `import()`. */
   readonly later: boolean;
 }
 
 const builtin = new Set(builtinModules);
 const isSource = /\.(ts|vue)$/;
 
-/** All sources below `folder`, as paths from `root`. An absent folder holds none. */
+/**
+ * Lists all source files under `folder`, relative to `root`. Returns an empty list if the folder does not
+ * exist.
+ */
 export async function sourcesUnder(root: string, folder: string): Promise<string[]> {
   const entries = await readdir(path.join(root, folder), { recursive: true, withFileTypes: true }).catch(
     (error: NodeJS.ErrnoException) => {
@@ -75,8 +78,8 @@ export async function importsOf(root: string, file: string): Promise<ImportFound
 }
 
 /**
- * The circles among what lies directly in `folder`, of which there should be none: for each step of one, from folder to folder, an
- * import that makes it.
+ * Finds import cycles among the direct children of `folder`. Returns one example import for each edge of a
+ * cycle.
  */
 export function circlesAmong(
   imports: readonly (readonly [from: string, to: string])[],
@@ -99,9 +102,9 @@ export function circlesAmong(
 }
 
 /**
- * Every file and package that loading `entries` loads; imports of types load nothing.
+ * Returns every file and package that `entries` load, directly or indirectly. Type imports load nothing.
  *
- * @param atOnce without what is loaded only when the code comes to it
+ * @param atOnce If true, dynamic imports are ignored.
  */
 export async function reachableFrom(
   root: string,

@@ -1,4 +1,4 @@
-/** ESLint rule: imports run one way (data in `layers.ts`), and name the file they mean. */
+/** ESLint rule: imports must follow the layer order in `layers.ts`, and must include the file extension. */
 import path from 'node:path';
 import { builtinModules } from 'node:module';
 import type { Rule } from 'eslint';
@@ -11,7 +11,7 @@ interface Import {
 }
 
 interface Options {
-  /** The top of the repository; layers are named from there. */
+  /** The repository root. Layer paths are relative to it. */
   readonly root?: string;
 }
 
@@ -22,7 +22,7 @@ function stringOf(value: unknown): string | undefined {
   return typeof value.value === 'string' ? value.value : undefined;
 }
 
-/** Only `import type` is erased whole; `import { type A }` still loads the module. */
+/** Only `import type` is erased completely. `import { type A }` still loads the module. */
 const saysType = (node: object, key: 'importKind' | 'exportKind') =>
   key in node && (node as Record<string, unknown>)[key] === 'type';
 
@@ -79,7 +79,7 @@ export const layering: Rule.RuleModule = {
         const source = stringOf(node.source);
         if (source !== undefined) check({ node, source, typeOnly: false });
       },
-      // `import('../x.ts').Name` inside a type
+      // Matches `import('../x.ts').Name` inside a type.
       TSImportType(node: Rule.Node) {
         const source = 'source' in node ? stringOf(node.source) : undefined;
         if (source !== undefined) check({ node, source, typeOnly: true });

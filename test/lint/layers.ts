@@ -1,26 +1,33 @@
 /**
- * The layers of the sources and who may import whom (`resources/docs/architecture.md`), as data. The lint rule beside this file and the
- * test that walks the import graph both read it.
+ * The source layers and their allowed imports (see `resources/docs/architecture.md`). Both the lint rule and
+ * the import graph test use this data.
  */
 
-/** A folder with rules of its own. The longest matching path wins, so `trace/model` is not `trace`. */
+/**
+ * A folder with its own import rules. The longest matching path wins, so `trace/model` is separate from
+ * `trace`.
+ */
 export interface Layer {
-  /** Path from the top of the repository, with forward slashes. */
+  /** The path relative to the repository root, with forward slashes. */
   readonly path: string;
   /** Paths of the layers that may be imported, besides the layer itself. */
   readonly mayImport: readonly string[];
-  /** Layers of which only types may be imported. */
+  /** Layers from which only types may be imported. */
   readonly typesOnlyFrom?: readonly string[];
-  /** Which packages may be imported: all, or those named. Node's own modules count as the package `node:`. */
+  /** The packages that may be imported. Node's built-in modules count as the package `node:`. */
   readonly packages: 'any' | readonly string[];
 }
 
 const main = (folder: string) => `src-main/${folder}`;
 const inWindow = (folder: string) => `src-renderer/${folder}`;
 
-/** From the outside in: a folder may import every group behind its own, and never a neighbour within its group. */
+/**
+ * Groups from outermost to innermost. A folder may import any later group, but not another folder in its own
+ * group.
+ */
 const groups: readonly (readonly string[])[] = [
-  // The command line starts either host (`lab serve`) and examines the machine for both (`lab doctor`).
+  // The command line starts either host (`quorum-lab serve`) and checks the machine for both
+  // (`quorum-lab doctor`).
   ['cli'],
   ['desktop', 'browser'],
   ['lab'],
@@ -36,7 +43,7 @@ const groups: readonly (readonly string[])[] = [
   ['consensus'],
 ];
 
-/** Pure parts that live inside a folder of the chain and may be imported wherever their folder may. */
+/** Pure modules inside a layer's folder. They may be imported wherever that folder may. */
 const pureParts: Readonly<Record<string, readonly string[]>> = {
   trace: ['trace/model'],
   checks: ['checks/model'],
@@ -59,12 +66,15 @@ function chainLayer(folder: string, behind: readonly string[]): Layer {
   };
 }
 
-/** The same for the window. What two features need lies behind both of them. */
+/**
+ * The groups of the window, in the same order. Code that two features share belongs to a later group than
+ * both.
+ */
 const windowGroups: readonly (readonly string[])[] = [
-  // The frame around every page knows which pages there are.
+  // The shell surrounds every page, so it imports the views.
   ['shell'],
   ['views'],
-  // Finds what every feature has.
+  // Search covers the contents of every feature.
   ['features/search'],
   ['features/runs'],
   ['features/compare', 'features/report'],
@@ -94,7 +104,7 @@ const windowGroups: readonly (readonly string[])[] = [
   ['wording', 'bridge'],
 ];
 
-/** Geometry, colours and words need neither Vue nor any other package. */
+/** Drawing and wording need neither Vue nor any other package. */
 const plain = new Set(['drawing', 'wording']);
 
 function windowLayer(folder: string, behind: readonly string[]): Layer {
@@ -117,7 +127,7 @@ export const layers: readonly Layer[] = [
     path: main('trace/model'),
     mayImport: [main('consensus'), main('consensus/members.ts')],
     typesOnlyFrom: [main('consensus')],
-    // Faults come from windows and scenarios alike, and meet one schema.
+    // Faults come from both the window and scenarios, and are validated by one schema.
     packages: ['zod'],
   },
   {
@@ -145,11 +155,11 @@ export const layers: readonly Layer[] = [
   ...windowGroups.flatMap((group, at) =>
     group.map((folder) => windowLayer(folder, windowGroups.slice(at + 1).flat())),
   ),
-  // What puts the window together, and nobody imports.
+  // The entry files that assemble the window. No other layer imports them.
   { path: 'src-renderer', mayImport: [...windowGroups.flat().map(inWindow), main('api')], packages: 'any' },
 ];
 
-/** Node's own modules may not be reached from a window; these layers are what it loads of the main sources. */
+/** The layers of `src-main` that the window loads. They must not import Node's built-in modules. */
 const loadedByWindow = new Set([
   main('api'),
   main('trace/model'),
@@ -163,7 +173,7 @@ const loadedByWindow = new Set([
 
 const holds = (folder: string, file: string) => file === folder || file.startsWith(`${folder}/`);
 
-/** The layer that `file` (a path from the top, forward slashes) belongs to, if any. */
+/** Returns the layer of `file` (relative to the repository root, with forward slashes), if it has one. */
 export function layerOf(file: string): Layer | undefined {
   return layers
     .filter((layer) => holds(layer.path, file))
@@ -174,8 +184,8 @@ export function layerOf(file: string): Layer | undefined {
 }
 
 /**
- * Why `from` may not import the file `to` (both paths from the top), or undefined when it may.
- * Only code has layers: resources and settings at the top may be read by all.
+ * Returns why `from` may not import the file `to`, or undefined if it may. Both paths are relative to the
+ * repository root. Only code has layers, so resources and root configuration files are generally importable.
  */
 export function forbiddenFile(from: string, to: string, typeOnly: boolean): string | undefined {
   const layer = layerOf(from);
@@ -195,7 +205,7 @@ export function forbiddenFile(from: string, to: string, typeOnly: boolean): stri
   return undefined;
 }
 
-/** Why `from` may not import the package or Node module `name`, or undefined when it may. */
+/** Returns why `from` may not import the package or built-in module `name`, or undefined if it may. */
 export function forbiddenPackage(from: string, name: string): string | undefined {
   const layer = layerOf(from);
   if (!layer) return undefined;

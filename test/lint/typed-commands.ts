@@ -1,6 +1,6 @@
 /**
- * ESLint rule: a message names a command as its reader can type it. Somebody who installed the lab has no npm scripts and no `lab`; `commandText()`
- * knows how the command is called there.
+ * ESLint rule: a message must name a command in a form that its reader can type. An installed lab has no npm
+ * scripts and no `lab` command, and `commandText()` returns the right form.
  */
 import type { Rule } from 'eslint';
 
@@ -9,7 +9,7 @@ const OF_A_CHECKOUT = new RegExp(
   `\\bnpm (?:start|test|ci|install|run)\\b|(?<!the |this |a )\\blab (?:${COMMANDS})(?![\\w-])`,
 );
 
-/** Whether `node` is what a checkout is told: `isCheckout() ? HERE : …`. */
+/** True if `node` is in the first branch of `isCheckout() ? … : …`. */
 function isToldInCheckout(node: Rule.Node): boolean {
   for (let at = node; at.type !== 'Program'; at = at.parent) {
     const { parent } = at;

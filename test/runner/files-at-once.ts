@@ -1,16 +1,19 @@
-/** How many test files run side by side. */
+/** How many test files run in parallel. */
 import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 
-/** Files with real processes or windows wait half of their time: three of them keep two processors busy. */
+/**
+ * Files with real processes or windows spend half their time waiting, so three of them keep two CPUs busy.
+ */
 export const FILES_AT_ONCE = 3;
 
-/** Node starts in less on a quick processor, and takes 55 ms and more on a server's of 2 GHz. */
+/** Node starts faster than this on a fast CPU. On a 2 GHz server CPU it takes 55 ms or more. */
 const QUICK_START_MS_MAX = 40;
 
 /**
- * On a slow processor a window and its cluster wait for nothing else. A third file then only makes each test last longer, and its cluster costs
- * for as long as it lasts.
+ * Returns how many window test files to run in parallel. On a slow CPU, a window and its cluster are
+ * CPU-bound. A third file then only makes each test take longer, and its cluster uses CPU time for as long as
+ * the test runs.
  */
 export function windowsAtOnce(): number {
   if (availableParallelism() >= FILES_AT_ONCE) return FILES_AT_ONCE;

@@ -1,7 +1,10 @@
-/** What takes longest begins first: begun last, it would keep one worker busy while the other has nothing left to do. */
+/**
+ * Runs the longest test files first. If one started last, it would keep one worker busy while the others are
+ * idle.
+ */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The longest files of each project, the longest first. */
+/** The longest files of each project, in descending order. */
 const LONGEST = [
   'unit/scenarios/shipped-scenarios',
   'unit/exercises/shipped-exercises',

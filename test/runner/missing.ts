@@ -1,10 +1,16 @@
-/** Skips a test because software is missing, in a form from which the runner builds one install command. */
+/**
+ * Skips a test because software is missing, and records the packages so that the runner can print one install
+ * command.
+ */
 import type { TestContext } from 'vitest';
 import { hasTool } from '../../src-main/desktop/packaging/tool.ts';
 
 export interface Missing {
   readonly reason: string;
-  /** The Debian packages that provide it. Empty where no package does; the reason then includes the remedy. */
+  /**
+   * The Debian packages that provide the software. If there is none, this is empty and `reason` includes the
+   * remedy.
+   */
   readonly packages: readonly string[];
 }
 
@@ -22,7 +28,11 @@ export function skipIfMissing(context: TestContext, missing: Missing | undefined
   context.skip(missing.reason);
 }
 
-/** @param tools the Debian package of each program that the test runs */
+/**
+ * Returns the programs that are not installed, or undefined if all are.
+ *
+ * @param tools Maps each program that the test runs to its Debian package.
+ */
 export function missingTools(tools: Readonly<Record<string, string>>): Missing | undefined {
   const absent = Object.entries(tools).filter(([tool]) => !hasTool(tool));
   if (absent.length === 0) return undefined;

@@ -5,7 +5,7 @@ import path from 'node:path';
 /** `full` is the campaign: every test file, at its full size. */
 export type Suite = 'quick' | 'slow' | 'full';
 
-/** Each is also a folder of `test`. */
+/** The stages that run tests. Each is also a folder under `test`. */
 export const TEST_STAGES = ['unit', 'cluster', 'package', 'e2e'] as const;
 export const CHECK_STAGES = ['types', 'lint'] as const;
 
@@ -18,7 +18,7 @@ export interface Selection {
   readonly tests: readonly { readonly stage: TestStage; readonly files: readonly string[] }[];
 }
 
-/** The arguments select nothing. The message says what to type instead. */
+/** Thrown if an argument selects no tests. The message suggests what to type instead. */
 export class SelectionError extends Error {}
 
 const COMMANDS: Readonly<Record<Suite, string>> = {
@@ -27,7 +27,7 @@ const COMMANDS: Readonly<Record<Suite, string>> = {
   full: 'npm run campaign:full',
 };
 
-/** The smallest suite that includes the file. */
+/** Returns the smallest suite that includes the file. */
 function suiteOf(file: string): Suite {
   if (file.endsWith('.campaign.test.ts')) return 'full';
   return file.endsWith('.slow.test.ts') ? 'slow' : 'quick';
@@ -45,7 +45,10 @@ function listTests(root: string): string[] {
   ).sort();
 }
 
-/** The test files and folders that an argument stands for. A source path stands for the test folders that are named after its area. */
+/**
+ * Resolves an argument to test files and folders. A source path selects the test folders named after its
+ * area.
+ */
 function placesOf(root: string, argument: string): string[] {
   if (TEST_STAGES.some((stage) => stage === argument)) return [`test/${argument}`];
   const absolute = path.resolve(root, argument);
@@ -72,7 +75,8 @@ function filesOf(root: string, suite: Suite, argument: string, all: readonly str
 }
 
 /**
- * Without arguments the whole suite is selected, and the quick suite includes types and lint.
+ * Selects the stages and test files to run. With no arguments, it selects the whole suite. The quick suite
+ * includes types and lint.
  *
  * @throws SelectionError if any argument selects nothing
  */

@@ -1,4 +1,7 @@
-/** The commands of each stage. Every tool is started as a script of this Node, because Windows cannot spawn `node_modules/.bin/NAME`. */
+/**
+ * The commands of each stage. Every tool runs as a script of the current Node, because Windows cannot spawn
+ * `node_modules/.bin/NAME`.
+ */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -13,7 +16,7 @@ const CACHE = 'node_modules/.cache/checks';
 /** A script, relative to the checkout, and its arguments. */
 type Command = readonly [script: string, ...args: string[]];
 
-/** The native compiler takes a tenth of the time. ESLint and vue-tsc need the other one. */
+/** The native compiler is ten times faster. ESLint and vue-tsc still need the JavaScript compiler. */
 const TSC = 'node_modules/typescript-native/bin/tsc';
 const VITEST: Command = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vitest.config.ts'];
 
@@ -45,7 +48,11 @@ const COMMANDS: Readonly<Record<CheckStage | 'build', () => Command[]>> = {
   build: () => [['src-main/desktop/launcher/build.ts', '--if-stale']],
 };
 
-/** @param collect receives the output; without it, the output goes to the terminal */
+/**
+ * Runs a command and returns its exit code.
+ *
+ * @param collect Receives the output. By default, the output goes to the terminal.
+ */
 function runCommand(
   [script, ...args]: Command,
   environment: Readonly<Record<string, string>>,

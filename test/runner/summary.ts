@@ -1,4 +1,4 @@
-/** Decides the state of each stage and words the lines that the runner prints. */
+/** Determines the state of each stage, and formats the runner's summary lines. */
 import type { Skip, Tally } from './tally.ts';
 
 /** Which skips are acceptable: all, only those of tests that do not apply to the system, or none. */
@@ -36,7 +36,7 @@ export function stageLine(outcome: Outcome, policy: SkipPolicy): string {
   return tally === undefined ? line : `${line}  ${counts(tally)}`;
 }
 
-/** More files than this are named by their folder. */
+/** If more files than this were skipped, their folder is shown instead. */
 const NAMED_FILES_MAX = 3;
 
 function describeSkips(skips: readonly Skip[]): string {
@@ -51,7 +51,10 @@ function describeSkips(skips: readonly Skip[]): string {
   return groups.join('; ');
 }
 
-/** The end of the output. Its last line has the totals, the skipped tests, and the command that installs what they need. */
+/**
+ * Returns the final lines of the output. The last line has the totals, the skipped tests, and the command
+ * that installs the missing software.
+ */
 export function closingLines(outcomes: readonly Outcome[], policy: SkipPolicy, isRoot: boolean): string[] {
   const tallies = outcomes.flatMap(({ tally }) => tally ?? []);
   const failed = tallies.flatMap((tally) => tally.failed);

@@ -1,4 +1,4 @@
-/** The options of the protocols, and what the profiles make of them. */
+/** Generates the tables of protocol options and profiles. */
 import type { OptionSchema } from '../../../src-main/consensus/option-schema.ts';
 import { OPTION_NOTES } from '../../../src-main/consensus/option-notes.ts';
 import {
@@ -12,7 +12,7 @@ import type { TableMaker } from './tables.ts';
 
 type OptionName = keyof AllProtocolOptions;
 
-/** A profile says them, and the protocol has no default of its own. */
+/** Options that only a profile sets. The protocol has no default for them. */
 const TIMERS: ReadonlySet<string> = new Set(['electionTimeoutMs', 'heartbeatMs']);
 
 function namesOf(protocol: ProtocolId): OptionName[] {
@@ -65,7 +65,7 @@ function raftOptions(): string {
   return table(['option', 'what it is for', 'default', 'values', 'source'], rows);
 }
 
-/** What the two forms of Paxos have and Raft has not; the rest is named. */
+/** Tabulates the options that only the two Paxos variants have, and lists those that they share with Raft. */
 function paxosOptions(): string {
   const raft = new Set(namesOf('raft'));
   const kinds = ['paxos', 'basic-paxos'] as const;

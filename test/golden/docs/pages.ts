@@ -1,6 +1,6 @@
 /**
- * `npm run docs:rewrite`: makes the generated parts of the manual anew. Such a part stands between `<!-- generated: NAME -->` and
- * `<!-- end -->` in a page.
+ * `npm run docs:rewrite`: regenerates the generated parts of the manual. Each part is enclosed by
+ * `<!-- generated: NAME -->` and `<!-- end -->`.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -16,7 +16,7 @@ export function pageInFile(name: string): string {
   return readFileSync(path.join(FOLDER, name), 'utf8');
 }
 
-/** As the page should read. Rejects where it names a table that there is not. */
+/** Returns the page with its generated parts up to date. Rejects if it names an unknown table. */
 export async function pageText(name: string): Promise<string> {
   const file = path.join(FOLDER, name);
   const text = pageInFile(name).replaceAll(GENERATED, (_all, begin: string, table: string, end: string) => {

@@ -1,4 +1,6 @@
-/** The statements that the manual gives to people who read traces with other tools. Tests run the very same. */
+/**
+ * Reads the SQL that the manual offers for querying traces with other tools. Tests run the same statements.
+ */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
@@ -13,7 +15,7 @@ export interface Query {
   readonly sql: string;
 }
 
-/** Each begins with its title as a comment. */
+/** Returns the queries in a file. Each starts with a comment that gives its title. */
 export function queriesIn(name: string): Query[] {
   return [...sqlIn(name).matchAll(/^-- (.+:)\n([^]+?;)$/gm)].map(([, title = '', sql = '']) => ({
     title,

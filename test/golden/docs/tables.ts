@@ -1,4 +1,6 @@
-/** The reference tables of the manual, by name. Each is made of what the code knows, so that it cannot go out of date. */
+/**
+ * The reference tables of the manual, by name. Each is generated from the code, so it cannot go out of date.
+ */
 import { bugTables } from './bug-tables.ts';
 import { checkTables } from './check-tables.ts';
 import { commandTables } from './command-tables.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ensureBuilt, isBuilt } from '../../../src-main/desktop/launcher/build.ts';
 
-/** Stands where electron-vite stands, and makes the products of a build. */
+/** A fake electron-vite that writes the output files of a build. */
 const BUNDLER = `
   import { mkdirSync, writeFileSync } from 'node:fs';
   if (process.env.BUNDLER_FAILS) { console.error('src-main/x.ts: unexpected token'); process.exit(1); }

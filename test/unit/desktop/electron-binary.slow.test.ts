@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { downloadElectron, findElectron } from '../../../src-main/desktop/launcher/electron-binary.ts';
 
-/** A checkout whose electron package has this installer. */
+/** Creates a checkout whose electron package has the given install script. */
 async function checkout(root: string, installer: string): Promise<string> {
   const electron = path.join(root, 'node_modules/electron');
   await mkdir(electron, { recursive: true });

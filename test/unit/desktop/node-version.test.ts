@@ -6,7 +6,8 @@ const root = path.resolve(import.meta.dirname, '../../..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 
 it('asks for the same Node in the command, in the package and in the manual', () => {
-  // The command looks at its Node before it loads anything, so the number stands in its own file.
+  // The command checks the Node version before it imports anything, so its entry file has its own copy of the
+  // number.
   const [, major = '', minor = ''] = /NODE_MIN = \[(\d+), (\d+)\]/.exec(read('src-main/cli/main.ts')) ?? [];
   const { engines } = JSON.parse(read('package.json')) as { engines: { node: string } };
   expect(engines.node).toBe(`>=${major}.${minor}`);

@@ -1,4 +1,6 @@
-/** The workflows run elsewhere, and a release's only with a tag: whatever can be wrong in them without running is looked for here. */
+/**
+ * Static checks of the GitHub workflows, which cannot run locally. The release workflow runs only for a tag.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-/** Whatever leads to a page of the manual, to a section or to a picture, arrives. */
+/** Checks that every link to a page, section or picture of the manual resolves. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -10,7 +10,7 @@ const root = path.resolve(import.meta.dirname, '../../..');
 const DOCS = 'resources/docs';
 const LINK = /\]\(([^)\s]+)\)/g;
 const OUTSIDE = /^[a-z][a-z-]+:/;
-/** Pages of GitHub, beside the repository. */
+/** Matches links to GitHub pages outside the repository's file tree. */
 const BESIDE = /^\.\.\/\.\.\//;
 
 const pages = filesIn(DOCS, /\.md$/);
@@ -40,12 +40,12 @@ function hasSection(page: string, section: string): boolean {
   return splitIntoSections(summary, read(page)).some((known) => known.section === section);
 }
 
-/** The window also leads to rows of tables that begin with a name in bold. */
+/** The window also links to table rows that start with a name in bold. */
 function hasRow(page: string, name: string): boolean {
   return [...read(page).matchAll(/^\| \*\*(.+?)\*\*/gm)].some(([, bold = '']) => headingId(bold) === name);
 }
 
-/** Undefined when it is there. */
+/** Describes a broken link, or returns undefined if the target exists. */
 function missing(target: string, section: string | undefined): string | undefined {
   if (!existsSync(path.join(root, target))) return `${target} is not there`;
   return section === undefined || hasSection(target, section)
@@ -75,7 +75,7 @@ describe('the code', () => {
   it('names pages that there are, and sections that they have', () => {
     const broken = sources.flatMap((file) =>
       [...read(file).matchAll(/resources\/docs\/([\w-]+\.md)(?:#([\w-]+))?/g)]
-        // This one is an example of an import, in a test of the rule about imports.
+        // This page appears only as an example import in the test of the layering rule.
         .filter(([, page]) => page !== 'keys.md')
         .flatMap(([, page = '', section]) => {
           const problem = missing(`${DOCS}/${page}`, section);

@@ -1,4 +1,4 @@
-/** Whoever copies an example from the manual has a file that works. */
+/** Checks that the example files in the manual are valid. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -26,7 +26,7 @@ const examples = readdirSync(DOCS)
       ),
     ].map(([, text = '', format = '']) => ({ page, text, format })),
   )
-  // Some leave a part out, and show that.
+  // Skip examples that are explicitly abbreviated.
   .filter(({ text }) => !text.includes(': …'));
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-examples-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -8,7 +8,7 @@ import { forbiddenFile, forbiddenPackage, layerOf } from '../../lint/layers.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 
-/** What the rule says about `code` if it stood in `file` (a path from the top). */
+/** Returns the rule's messages for `code`, as if it were in `file` (relative to the repository root). */
 function lint(file: string, code: string): string[] {
   const linter = new Linter({ cwd: root });
   const messages = linter.verify(
@@ -127,7 +127,7 @@ describe('the sources as they stand', () => {
     expect(stray).toEqual([]);
   });
 
-  // Every source is read and parsed.
+  // This parses every source file, so it needs a long timeout.
   it('obey the direction of imports, without a circle of folders', { timeout: 90_000 }, async () => {
     const broken: string[] = [];
     const imports: [string, string][] = [];

@@ -4,7 +4,10 @@ import { reachableFrom } from '../../lint/graph.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 
-/** Each module takes most of a millisecond to load, in every process of a cluster. */
+/**
+ * Modules that each entry point must not load at startup. A module takes nearly a millisecond to load, in
+ * every process of a cluster.
+ */
 const NEEDLESS = [
   [
     'a node, which loads its own protocol once it knows it',

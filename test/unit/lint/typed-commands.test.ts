@@ -7,7 +7,7 @@ import vueParser from 'vue-eslint-parser';
 
 import { typedCommands } from '../../lint/typed-commands.ts';
 
-/** The words that a reader of `code` could not type. */
+/** Returns the commands in `code` that the rule rejects. */
 function refused(code: string, file = 'a.ts'): string[] {
   const messages = new Linter().verify(
     code,
