@@ -32,7 +32,7 @@ export const layering: Rule.RuleModule = {
     schema: [{ type: 'object', properties: { root: { type: 'string' } }, additionalProperties: false }],
     messages: {
       direction: '{{reason}} (see resources/docs/architecture.md).',
-      extension: "'{{source}}' must name the file with its extension: the sources run as they are.",
+      extension: "'{{source}}' must include the file extension, because Node runs the sources directly.",
       builtin: "Write 'node:{{source}}'.",
     },
   },

@@ -194,13 +194,13 @@ export function forbiddenFile(from: string, to: string, typeOnly: boolean): stri
   const target = layerOf(to);
   if (!target) {
     return holds('src-main', to) || layer.packages.length === 0
-      ? `${layer.path} may not import ${to}, which is in no layer it knows`
+      ? `${layer.path} may not import ${to}, which is not in a layer`
       : undefined;
   }
   if (target === layer) return undefined;
   if (!layer.mayImport.includes(target.path)) return `${layer.path} may not import ${target.path}`;
   if (!typeOnly && layer.typesOnlyFrom?.includes(target.path)) {
-    return `${layer.path} may import types of ${target.path}, and nothing that runs`;
+    return `${layer.path} may import only types from ${target.path}`;
   }
   return undefined;
 }

@@ -5,12 +5,12 @@
 import type { Rule } from 'eslint';
 
 const COMMANDS = 'run|serve|trace|check|check-history|doctor|simulate|bench|experiment|fork|schema';
-const OF_A_CHECKOUT = new RegExp(
+const CHECKOUT_COMMAND = new RegExp(
   `\\bnpm (?:start|test|ci|install|run)\\b|(?<!the |this |a )\\blab (?:${COMMANDS})(?![\\w-])`,
 );
 
 /** True if `node` is in the first branch of `isCheckout() ? … : …`. */
-function isToldInCheckout(node: Rule.Node): boolean {
+function isInCheckoutBranch(node: Rule.Node): boolean {
   for (let at = node; at.type !== 'Program'; at = at.parent) {
     const { parent } = at;
     if (parent.type !== 'ConditionalExpression' || parent.consequent !== at) continue;
@@ -38,13 +38,13 @@ export const typedCommands: Rule.RuleModule = {
     schema: [],
     messages: {
       cannotType:
-        'Whoever installed the lab cannot type "{{words}}": take commandText(), or say it where isCheckout() holds.',
+        'Users of an installed lab cannot type "{{words}}". Use commandText(), or show it only if isCheckout() is true.',
     },
   },
   create(context) {
     function check(node: Rule.Node, text: string): void {
-      const words = OF_A_CHECKOUT.exec(text)?.[0];
-      if (words !== undefined && !isToldInCheckout(node))
+      const words = CHECKOUT_COMMAND.exec(text)?.[0];
+      if (words !== undefined && !isInCheckoutBranch(node))
         context.report({ node, messageId: 'cannotType', data: { words } });
     }
     const script: Rule.RuleListener = {
@@ -53,7 +53,7 @@ export const typedCommands: Rule.RuleModule = {
     };
     const services = context.sourceCode.parserServices as TemplateVisitors;
     const inTemplate = (node: { value: string } & Rule.Node) => {
-      const words = OF_A_CHECKOUT.exec(node.value)?.[0];
+      const words = CHECKOUT_COMMAND.exec(node.value)?.[0];
       if (words !== undefined) context.report({ node, messageId: 'cannotType', data: { words } });
     };
     return (

@@ -40,7 +40,7 @@ function valuesOf(form: OptionSchema): string {
     case 'by-phase':
       return `\`prepare\`, \`accept\`: ${valuesOf(form.of)}`;
     case 'by-node':
-      return `by node: ${valuesOf(form.of)}`;
+      return `per node: ${valuesOf(form.of)}`;
   }
 }
 
@@ -62,7 +62,7 @@ function raftOptions(): string {
     const { purpose, source = '' } = OPTION_NOTES[name];
     return [code(name), purpose, defaultOf('raft', name), valuesOf(formOf('raft', name)), source];
   });
-  return table(['option', 'what it is for', 'default', 'values', 'source'], rows);
+  return table(['option', 'purpose', 'default', 'values', 'source'], rows);
 }
 
 /** Tabulates the options that only the two Paxos variants have, and lists those that they share with Raft. */
@@ -79,10 +79,10 @@ function paxosOptions(): string {
   });
   const shared = kinds.map((protocol) => {
     const names = namesOf(protocol).filter((name) => raft.has(name));
-    return `- Shared by \`${protocol}\` with Raft: ${listed(names.map(code))}.`;
+    return `- Options that \`${protocol}\` shares with Raft: ${listed(names.map(code))}.`;
   });
   return [
-    table(['option', 'protocol', 'what it is for', 'default', 'values', 'source'], rows),
+    table(['option', 'protocol', 'purpose', 'default', 'values', 'source'], rows),
     shared.join('\n'),
   ].join('\n\n');
 }
@@ -107,7 +107,7 @@ export const optionTables: Readonly<Record<string, TableMaker>> = {
   'options-paxos': paxosOptions,
   profiles: () =>
     table(
-      ['profile', 'title', 'election timeout (ms)', 'heartbeat (ms)', 'other than the default'],
+      ['profile', 'title', 'election timeout (ms)', 'heartbeat (ms)', 'non-default options'],
       listProfiles().map(profileRow),
     ),
 };

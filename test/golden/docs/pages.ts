@@ -21,7 +21,7 @@ export async function pageText(name: string): Promise<string> {
   const file = path.join(FOLDER, name);
   const text = pageInFile(name).replaceAll(GENERATED, (_all, begin: string, table: string, end: string) => {
     const make = TABLES[table];
-    if (make === undefined) throw new Error(`${name}: there is no generated table "${table}".`);
+    if (make === undefined) throw new Error(`${name}: unknown generated table "${table}".`);
     return `${begin}\n${make()}\n\n${end}`;
   });
   return formatted(file, text);

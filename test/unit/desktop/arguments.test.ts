@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseArguments } from '../../../src-main/desktop/launcher/arguments.ts';
 
 describe('the arguments of npm start', () => {
-  it('tells traces and links from switches', () => {
+  it('separate traces and links from switches', () => {
     expect(parseArguments(['a.qlab', '--no-sandbox', 'quorum-lab://run/x', '--force-dark-mode'])).toEqual({
       browser: false,
       noSandbox: true,
@@ -12,12 +12,12 @@ describe('the arguments of npm start', () => {
     });
   });
 
-  it('never adds --no-sandbox on its own', () => {
+  it('never include --no-sandbox by default', () => {
     expect(parseArguments([]).noSandbox).toBe(false);
     expect(parseArguments([]).switches).toEqual([]);
   });
 
-  it('takes --browser and --no-electron for the same wish', () => {
+  it('treat --browser and --no-electron as synonyms', () => {
     expect(parseArguments(['--browser']).browser).toBe(true);
     expect(parseArguments(['--no-electron']).browser).toBe(true);
   });

@@ -13,7 +13,7 @@ const BUNDLER = `
     writeFileSync(file, '');
   }`;
 
-describe('the build of npm start', () => {
+describe('the build for npm start', () => {
   let root = '';
   beforeEach(async () => {
     root = await mkdtemp(path.join(os.tmpdir(), 'quorum-lab-test-'));
@@ -30,7 +30,7 @@ describe('the build of npm start', () => {
     await rm(root, { recursive: true });
   });
 
-  it('is made when there is none, and then left alone', async () => {
+  it('is created if it is missing, and then reused', async () => {
     const said: string[] = [];
     expect(await isBuilt(root)).toBe(false);
     await ensureBuilt(root, (line) => said.push(line));
@@ -39,7 +39,7 @@ describe('the build of npm start', () => {
     expect(said).toHaveLength(1);
   });
 
-  it('is stale when a source changed, came or went, or a product is gone', async () => {
+  it('is stale if a source file is changed or added, or an output file is missing', async () => {
     const file = path.join(root, 'src-main/a.ts');
     await ensureBuilt(root, () => undefined);
     await utimes(file, new Date(), new Date(Date.now() + 5_000));
@@ -54,7 +54,7 @@ describe('the build of npm start', () => {
     expect(await isBuilt(root)).toBe(false);
   });
 
-  it('fails with the words of the bundler, and counts as not made', async () => {
+  it('fails with the bundler’s error message, and does not count as built', async () => {
     process.env['BUNDLER_FAILS'] = '1';
     await expect(ensureBuilt(root, () => undefined)).rejects.toThrow('src-main/x.ts: unexpected token');
     expect(await isBuilt(root)).toBe(false);

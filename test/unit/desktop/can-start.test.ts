@@ -25,13 +25,13 @@ function machine(given: Given = {}): Machine {
   };
 }
 
-describe('the question whether Electron can start', () => {
-  it('finds no display where neither X nor Wayland is named', () => {
+describe('the check whether Electron can start', () => {
+  it('finds no display if neither X nor Wayland is configured', () => {
     expect(checkDisplay(machine())?.reason).toContain('no display');
     expect(checkDisplay(machine({ platform: 'darwin' }))).toBeUndefined();
   });
 
-  it('finds no display where the one named does not answer', () => {
+  it('finds no display if the configured one has no socket', () => {
     expect(checkDisplay(machine({ environment: { DISPLAY: ':7' } }))?.reason).toContain('DISPLAY=:7');
     expect(
       checkDisplay(machine({ environment: { DISPLAY: ':7.0' }, files: { '/tmp/.X11-unix/X7': '' } })),
@@ -51,13 +51,13 @@ describe('the question whether Electron can start', () => {
     expect(checkDisplay(machine({ environment: { DISPLAY: 'far:0' } }))).toBeUndefined();
   });
 
-  it('refuses root on Linux, and names the switch that only a person may add', async () => {
+  it('rejects root on Linux, and suggests --no-sandbox without adding it', async () => {
     const obstacle = await checkSandbox(machine({ isRoot: true }), undefined);
     expect(obstacle?.remedy).toContain('--no-sandbox');
     expect(await checkSandbox(machine({ platform: 'win32' }), undefined)).toBeUndefined();
   });
 
-  it('asks the system whether users may have namespaces', async () => {
+  it('checks whether user namespaces are allowed', async () => {
     const may = machine({ programs: { unshare: { code: 0, output: '' } } });
     const mayNot = machine({ programs: { unshare: { code: 1, output: 'Operation not permitted' } } });
     const saysNot = machine({ files: { '/proc/sys/user/max_user_namespaces': '0\n' } });
@@ -75,16 +75,18 @@ describe('the question whether Electron can start', () => {
     const allowing = { '/proc/sys/kernel/unprivileged_userns_clone': '1\n' };
     const files = { ...allowing, [`/proc/sys/${file}`]: `${value}\n` };
     const obstacle = await checkSandbox(machine({ programs, files }), undefined);
-    expect(obstacle?.remedy).toBe(`allow them ("sudo sysctl ${remedy}"), or say "npm start -- --no-sandbox"`);
+    expect(obstacle?.remedy).toBe(
+      `enable them ("sudo sysctl ${remedy}"), or run "npm start -- --no-sandbox"`,
+    );
   });
 
-  it('names no setting where none forbids namespaces, as in a container', async () => {
+  it('names no setting if none forbids namespaces, as in a container', async () => {
     const programs = { unshare: { code: 1, output: 'Operation not permitted' } };
     const obstacle = await checkSandbox(machine({ programs }), undefined);
-    expect(obstacle?.remedy).toBe('say "npm start -- --no-sandbox"');
+    expect(obstacle?.remedy).toBe('run "npm start -- --no-sandbox"');
   });
 
-  it('names the package of the sound library as this system calls it', async () => {
+  it('uses this system’s package name for the sound library', async () => {
     const programs = {
       '/e/electron': { code: 127, output: '' },
       ldd: { code: 0, output: '\tlibasound.so.2 => not found\n' },
@@ -97,18 +99,18 @@ describe('the question whether Electron can start', () => {
     expect(await remedyWith('libssl3')).toContain('apt-get install libasound2"');
   });
 
-  it('names the libraries that are missing and the packages that bring them', async () => {
+  it('names the missing libraries and the packages that provide them', async () => {
     const output =
       '\tlibnss3.so => not found\n\tlibgtk-3.so.0 => not found\n\tlibc.so.6 => /lib/libc.so.6 (0x1)\n';
     const obstacle = await checkElectronBinary(
       machine({ programs: { '/e/electron': { code: 127, output: '' }, ldd: { code: 0, output } } }),
       '/e/electron',
     );
-    expect(obstacle?.reason).toBe('Electron lacks the libraries libnss3.so, libgtk-3.so.0');
+    expect(obstacle?.reason).toBe('Electron needs the missing libraries libnss3.so, libgtk-3.so.0');
     expect(obstacle?.remedy).toContain('apt-get install libnss3 libgtk-3-0');
   });
 
-  it('says so when the binary does not run for another reason', async () => {
+  it('reports any other reason why the binary does not run', async () => {
     const broken = machine({ programs: { '/e/electron': { code: 126, output: 'Exec format error\n' } } });
     expect((await checkElectronBinary(broken, '/e/electron'))?.reason).toContain('Exec format error');
     const sound = machine({ programs: { '/e/electron': { code: 0, output: '45.4.1' } } });

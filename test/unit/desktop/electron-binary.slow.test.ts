@@ -28,7 +28,7 @@ describe('the Electron binary', () => {
     await rm(root, { recursive: true });
   });
 
-  it('is the one that ELECTRON_EXEC_PATH names, before any other', async () => {
+  it('is taken from ELECTRON_EXEC_PATH first', async () => {
     vi.stubEnv('ELECTRON_EXEC_PATH', process.execPath);
     expect(findElectron(root)).toEqual({ found: true, executable: process.execPath });
     vi.stubEnv('ELECTRON_EXEC_PATH', path.join(root, 'nowhere'));
@@ -38,7 +38,7 @@ describe('the Electron binary', () => {
     });
   });
 
-  it('is the one that the package has installed', async () => {
+  it('is otherwise the one that the electron package installed', async () => {
     const electron = await checkout(root, '');
     expect(findElectron(root)).toBeUndefined();
     await mkdir(path.join(electron, 'dist'));
@@ -47,7 +47,7 @@ describe('the Electron binary', () => {
     expect(findElectron(root)).toEqual({ found: true, executable: path.join(electron, 'dist/electron') });
   });
 
-  it('is fetched by the package, and progress is told', async () => {
+  it('is downloaded by the package, with progress reports', async () => {
     await checkout(
       root,
       `const fs = require('fs');
@@ -68,19 +68,19 @@ describe('the Electron binary', () => {
     expect(said).toContain('downloading Electron: 20 MB');
   });
 
-  it('is given up at once when the network refuses', async () => {
+  it('download fails immediately on a network error', async () => {
     await checkout(root, `console.error('Error: getaddrinfo ENOTFOUND github.com'); process.exit(1);`);
     const binary = await downloadElectron(root, () => undefined);
     expect(binary).toMatchObject({ found: false, reason: expect.stringContaining('ENOTFOUND') as string });
   });
 
-  it('is given up when no byte comes, and the installer is ended', async () => {
+  it('download times out if no data arrives, and the installer is killed', async () => {
     await checkout(
       root,
       `require('fs').writeFileSync(__dirname + '/pid', String(process.pid)); setInterval(() => {}, 1000);`,
     );
     const binary = await downloadElectron(root, () => undefined, limits);
-    expect(binary).toMatchObject({ found: false, reason: expect.stringContaining('stood still') as string });
+    expect(binary).toMatchObject({ found: false, reason: expect.stringContaining('stalled') as string });
     const pid = Number(await readFile(path.join(root, 'node_modules/electron/pid'), 'utf8'));
     await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow(), { timeout: 5_000 });
   });

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LastFolders } from '../../../src-main/desktop/last-folders.ts';
 
-describe('the folders of dialogs', () => {
+describe('the last folders used in dialogs', () => {
   let home = '';
   let file = '';
   beforeEach(async () => {
@@ -14,7 +14,7 @@ describe('the folders of dialogs', () => {
   });
   afterEach(() => rm(home, { recursive: true }));
 
-  it('outlast a restart, opening and saving apart', () => {
+  it('survive a restart, separately for opening and saving', () => {
     const folders = new LastFolders(file);
     expect(folders.last('open')).toBeUndefined();
     folders.remember('open', path.join(home, 'traces/crash.qlab'));
@@ -24,14 +24,14 @@ describe('the folders of dialogs', () => {
     expect(afterRestart.last('save')).toBe(path.join(home, 'reports'));
   });
 
-  it('are not worth an error where they cannot be kept', async () => {
+  it('cause no error if they cannot be saved', async () => {
     await mkdir(file, { recursive: true });
     const folders = new LastFolders(file);
     folders.remember('save', path.join(home, 'reports/crash.html'));
     expect(folders.last('save')).toBeUndefined();
   });
 
-  it('are forgotten once they are gone, or their file is damaged', async () => {
+  it('are forgotten if they no longer exist or their file is damaged', async () => {
     const folders = new LastFolders(file);
     folders.remember('open', path.join(home, 'traces/crash.qlab'));
     await rm(path.join(home, 'traces'), { recursive: true });

@@ -21,7 +21,7 @@ describe("the desktop's log", () => {
   });
   afterEach(() => rm(folder, { recursive: true }));
 
-  it('is on the disk as soon as it is said', async () => {
+  it('is written to disk immediately', async () => {
     const log = openLog(folder, new Date('2026-03-04T05:06:07Z'));
     log.warn('the recorder was started again');
     const text = await readFile(path.join(folder, 'desktop-2026-03-04.log'), 'utf8');
@@ -29,7 +29,7 @@ describe("the desktop's log", () => {
     expect(JSON.parse(text)).toMatchObject({ level: 40, msg: 'the recorder was started again' });
   });
 
-  it('keeps a fortnight, and touches no other file', async () => {
+  it('keeps 14 days of logs, and touches no other file', async () => {
     for (let day = 1; day <= 20; day += 1)
       await writeFile(path.join(folder, `desktop-2026-03-${String(day).padStart(2, '0')}.log`), '');
     await writeFile(path.join(folder, 'cli.log'), '');

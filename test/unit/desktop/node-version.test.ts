@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 const root = path.resolve(import.meta.dirname, '../../..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 
-it('asks for the same Node in the command, in the package and in the manual', () => {
+it('requires the same Node version in the command, the package and the manual', () => {
   // The command checks the Node version before it imports anything, so its entry file has its own copy of the
   // number.
   const [, major = '', minor = ''] = /NODE_MIN = \[(\d+), (\d+)\]/.exec(read('src-main/cli/main.ts')) ?? [];

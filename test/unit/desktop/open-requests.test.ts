@@ -8,8 +8,8 @@ import {
 
 const link = 'quorum-lab://run/019c0000-0000-7000-8000-000000000000/timeline?at=5';
 
-describe('what the system asks the app to open', () => {
-  it('is found among arguments, relative to the folder they were given in', () => {
+describe('a request from the system to open a trace or link', () => {
+  it('is parsed from the arguments, relative to their working directory', () => {
     const argv = ['--no-sandbox', '/apps/quorum-lab', 'runs/a.qlab', link, '/b/C.QLAB', 'notes.txt'];
     expect(parseOpenRequests(argv, '/home/ada')).toEqual([
       { kind: 'trace', file: path.resolve('/home/ada/runs/a.qlab') },
@@ -18,11 +18,11 @@ describe('what the system asks the app to open', () => {
     ]);
   });
 
-  it('is no link unless it is one of ours', () => {
+  it('is ignored for any other kind of link', () => {
     expect(parseOpenRequests(['https://example.org/', 'quorum-lab://elsewhere'], '/')).toEqual([]);
   });
 
-  it('waits for somebody to take it, and is then taken once, in order', () => {
+  it('is queued until there is a handler, and then handled once, in order', () => {
     const requests = new OpenRequestQueue();
     const first: OpenRequest = { kind: 'link', link };
     const second: OpenRequest = { kind: 'trace', file: '/a.qlab' };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { macSigning, signForWindows } from '../../../src-main/desktop/packaging/signing.ts';
 
 describe('signing packages', () => {
-  it('is left out, and says so in a line, where there is no certificate', async () => {
+  it('is skipped with a message if there is no certificate', async () => {
     const said: string[] = [];
     expect(macSigning({}, (line) => said.push(line))).toEqual({});
     await signForWindows({ files: ['there-is-none.exe'] }, 'the installer', {}, (line) => said.push(line));
@@ -12,7 +12,7 @@ describe('signing packages', () => {
     ]);
   });
 
-  it('hardens the runtime on macOS, has the compiler of V8 allowed, and asks Apple with a whole key alone', () => {
+  it('on macOS hardens the runtime, allows V8’s JIT, and notarizes only with a complete API key', () => {
     const said: string[] = [];
     const identity = { MACOS_SIGNING_IDENTITY: 'Developer ID Application: Nobody' };
     const key = { APPLE_API_KEY: 'key.p8', APPLE_API_KEY_ID: 'ID' };

@@ -34,7 +34,7 @@ const workflows = readdirSync(folder).map((name) => {
 });
 
 describe.each(workflows)('the workflow $name', ({ permissions, jobs, steps, scripts }) => {
-  it('has scripts that a shell can read, and into which nothing is pasted', () => {
+  it('has syntactically valid scripts with no interpolated expressions', () => {
     expect(scripts.length).toBeGreaterThan(0);
     for (const script of scripts) {
       const { status, stderr } = spawnSync('bash', ['-n'], { input: script, encoding: 'utf8' });
@@ -55,16 +55,16 @@ describe.each(workflows)('the workflow $name', ({ permissions, jobs, steps, scri
     }
   });
 
-  it('may only read unless a job says more, and takes actions as they were when they were chosen', () => {
+  it('has read-only permissions by default, and pins actions to commit hashes', () => {
     expect(permissions).toEqual({ contents: 'read' });
     for (const { uses } of steps)
       if (uses !== undefined) expect(uses).toMatch(/^[\w-]+\/[\w-]+@[0-9a-f]{40}$/);
   });
 });
 
-it('a release is refused where the tag is not the version', () => {
+it('a release is rejected if the tag does not match the version', () => {
   const release = workflows.find(({ name }) => name === 'release.yml');
-  const script = release?.steps.find(({ name }) => name?.startsWith('Refuse a tag'))?.run ?? 'exit 9';
+  const script = release?.steps.find(({ name }) => name?.startsWith('Reject a tag'))?.run ?? 'exit 9';
   const statusWith = (tag: string) =>
     spawnSync('bash', ['-e'], {
       input: script,

@@ -47,14 +47,14 @@ function hasRow(page: string, name: string): boolean {
 
 /** Describes a broken link, or returns undefined if the target exists. */
 function missing(target: string, section: string | undefined): string | undefined {
-  if (!existsSync(path.join(root, target))) return `${target} is not there`;
+  if (!existsSync(path.join(root, target))) return `${target} does not exist`;
   return section === undefined || hasSection(target, section)
     ? undefined
     : `${target} has no section #${section}`;
 }
 
-describe('a link of the manual', () => {
-  it.each(documents)('leads somewhere: %s', (file) => {
+describe('a link in the manual', () => {
+  it.each(documents)('resolves: %s', (file) => {
     const prose = read(file).replaceAll(/^```[^]*?^```$/gm, '');
     const broken = [...prose.matchAll(LINK)].flatMap(([, link = '']) => {
       if (OUTSIDE.test(link) || BESIDE.test(link)) return [];
@@ -64,7 +64,7 @@ describe('a link of the manual', () => {
     expect(broken).toEqual([]);
   });
 
-  it('shows a picture in both themes', () => {
+  it('to a picture has files for both themes', () => {
     const pictures = pages.flatMap((page) => [...read(page).matchAll(/\]\((images\/[\w-]+)\.png\)/g)]);
     const files = pictures.flatMap(([, name = '']) => [`${name}.png`, `${name}-dark.png`]);
     expect(files.filter((file) => !existsSync(path.join(root, DOCS, file)))).toEqual([]);
@@ -72,7 +72,7 @@ describe('a link of the manual', () => {
 });
 
 describe('the code', () => {
-  it('names pages that there are, and sections that they have', () => {
+  it('refers only to pages and sections that exist', () => {
     const broken = sources.flatMap((file) =>
       [...read(file).matchAll(/resources\/docs\/([\w-]+\.md)(?:#([\w-]+))?/g)]
         // This page appears only as an example import in the test of the layering rule.
@@ -85,7 +85,7 @@ describe('the code', () => {
     expect(broken).toEqual([]);
   });
 
-  it('opens pages of Help that there are', () => {
+  it('opens only Help pages that exist', () => {
     const broken = sources
       .filter((file) => file.startsWith('src-renderer'))
       .flatMap((file) =>
@@ -96,7 +96,7 @@ describe('the code', () => {
     expect(broken).toEqual([]);
   });
 
-  it('opens the section of every rule and of every fault', () => {
+  it('has a Help section for every rule and every fault', () => {
     const problems = [
       ...RULE_IDS.filter((id) => !hasRow(`${DOCS}/checks.md`, ruleHelpAnchor(id) ?? '')).map((id) =>
         missing(`${DOCS}/checks.md`, ruleHelpAnchor(id)),

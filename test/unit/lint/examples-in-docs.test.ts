@@ -31,14 +31,14 @@ const examples = readdirSync(DOCS)
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-examples-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-describe('a whole file in the manual', () => {
-  it.each(examples)('is one that the lab reads: $format in $page', ({ text, format }) => {
+describe('a complete example file in the manual', () => {
+  it.each(examples)('is valid: $format in $page', ({ text, format }) => {
     const file = path.join(folder, 'example.yaml');
     writeFileSync(file, text);
     expect(READERS[format]?.(file)).toBeDefined();
   });
 
-  it('is there for every format', () => {
+  it('exists for every format', () => {
     expect([...new Set(examples.map(({ format }) => format))].sort()).toEqual(Object.keys(READERS).sort());
   });
 });

@@ -25,13 +25,13 @@ function lint(file: string, code: string): string[] {
 }
 
 describe('the import rule', () => {
-  it('lets a folder import every folder behind it in the chain', () => {
+  it('allows imports from any lower layer', () => {
     expect(lint('src-main/lab/lab.ts', "import { a } from '../cluster/supervisor.ts';")).toEqual([]);
     expect(lint('src-main/node/main.ts', "import { a } from '../consensus/raft/raft.ts';")).toEqual([]);
     expect(lint('src-main/cli/main.ts', "import { a } from '../trace/model/events.ts';")).toEqual([]);
   });
 
-  it('refuses an import against the chain, in every form an import has', () => {
+  it('rejects an import from a higher layer, in every import syntax', () => {
     const forms = [
       "import { a } from '../lab/lab.ts';",
       "import type { A } from '../lab/lab.ts';",
@@ -47,14 +47,14 @@ describe('the import rule', () => {
     }
   });
 
-  it('refuses an import between neighbours of one group', () => {
+  it('rejects an import between folders of the same group', () => {
     expect(lint('src-main/desktop/main.ts', "import { a } from '../browser/server.ts';")).toHaveLength(1);
     expect(lint('src-main/simulation/run.ts', "import { a } from '../cluster/supervisor.ts';")).toHaveLength(
       1,
     );
   });
 
-  it('keeps consensus to itself: no folder, no package, no Node module', () => {
+  it('allows consensus to import no other folder, package or Node module', () => {
     const file = 'src-main/consensus/raft/raft.ts';
     expect(lint(file, "import type { Input } from '../replica.ts';")).toEqual([]);
     expect(lint(file, "import type { E } from '../../trace/model/events.ts';")).toHaveLength(1);
@@ -62,7 +62,7 @@ describe('the import rule', () => {
     expect(lint(file, "import { hash } from 'node:crypto';")).toHaveLength(1);
   });
 
-  it('keeps the models of trace and checks to themselves and to consensus', () => {
+  it('allows the trace and checks models to import only models and consensus', () => {
     expect(
       lint('src-main/trace/model/events.ts', "import type { Term } from '../../consensus/replica.ts';"),
     ).toEqual([]);
@@ -75,18 +75,18 @@ describe('the import rule', () => {
     ).toHaveLength(1);
   });
 
-  it('lets the API have types of consensus, and nothing that runs', () => {
+  it('allows the API to import only types from consensus', () => {
     expect(lint('src-main/api/calls.ts', "import type { Term } from '../consensus/replica.ts';")).toEqual([]);
     expect(
       lint('src-main/api/calls.ts', "import { type Term } from '../consensus/replica.ts';"),
-      'what is left of it without its types still loads the module',
+      'an inline type import still loads the module',
     ).toHaveLength(1);
     expect(lint('src-main/api/calls.ts', "import { hash } from '../consensus/chain.ts';")).toHaveLength(1);
     expect(lint('src-main/api/calls.ts', "import { z } from 'zod';")).toEqual([]);
     expect(lint('src-main/api/calls.ts', "import fs from 'node:fs';")).toHaveLength(1);
   });
 
-  it('lets the renderer import the API and nothing else of the main sources', () => {
+  it('allows the renderer to import only the API from src-main', () => {
     const file = 'src-renderer/stores/run.ts';
     expect(lint(file, "import type { Call } from '../../src-main/api/calls.ts';")).toEqual([]);
     expect(lint(file, "import text from '../../resources/docs/keys.md?raw';")).toEqual([]);
@@ -95,11 +95,14 @@ describe('the import rule', () => {
     expect(lint(file, "import path from 'path';")).toHaveLength(2);
   });
 
-  it('orders the window as it does the main sources', () => {
+  it('applies layers to the window too', () => {
     const file = 'src-renderer/features/inspector/NodeMoment.ts';
     expect(lint(file, "import { a } from '../faults/catalogue.ts';")).toEqual([]);
     expect(lint(file, "import { a } from '../../wording/time.ts';")).toEqual([]);
-    expect(lint(file, "import { a } from '../timeline/scope.ts';"), 'a neighbour').toHaveLength(1);
+    expect(
+      lint(file, "import { a } from '../timeline/scope.ts';"),
+      'a folder in the same group',
+    ).toHaveLength(1);
     expect(lint(file, "import { a } from '../../views/available.ts';")).toHaveLength(1);
     expect(lint(file, "import { a } from '../../App.vue';")).toHaveLength(1);
     expect(
@@ -108,16 +111,16 @@ describe('the import rule', () => {
     expect(lint('src-renderer/wording/time.ts', "import { ref } from 'vue';")).toHaveLength(1);
   });
 
-  it('refuses tests in the sources, and imports that do not name their file', () => {
+  it('rejects imports of tests, and imports without a file extension', () => {
     expect(lint('src-main/lab/lab.ts', "import { a } from '../../test/lint/graph.ts';")).toHaveLength(1);
     expect(lint('src-main/lab/lab.ts', "import { a } from './runs';")).toEqual([
-      "'./runs' must name the file with its extension: the sources run as they are.",
+      "'./runs' must include the file extension, because Node runs the sources directly.",
     ]);
   });
 });
 
-describe('the sources as they stand', () => {
-  it.each(['src-main', 'src-renderer'])('belong to a layer for each folder of %s', async (tree) => {
+describe('the current sources', () => {
+  it.each(['src-main', 'src-renderer'])('have a layer for each folder of %s', async (tree) => {
     const files = await sourcesUnder(root, tree);
     expect(files.length).toBeGreaterThan(0);
     const stray = files.filter((file) => {
@@ -128,7 +131,7 @@ describe('the sources as they stand', () => {
   });
 
   // This parses every source file, so it needs a long timeout.
-  it('obey the direction of imports, without a circle of folders', { timeout: 90_000 }, async () => {
+  it('follow the layer order, with no cycle between folders', { timeout: 90_000 }, async () => {
     const broken: string[] = [];
     const imports: [string, string][] = [];
     for (const file of [
@@ -146,7 +149,7 @@ describe('the sources as they stand', () => {
       expect(circlesAmong(imports, folder), folder).toEqual([]);
   });
 
-  it('would be found in a circle, however long, by the imports that close it', () => {
+  it('would fail with a cycle of any length, naming its imports', () => {
     const imports = [
       ['src-main/lab/a.ts', 'src-main/node/a.ts'],
       ['src-main/node/b.ts', 'src-main/trace/a.ts'],
@@ -161,7 +164,7 @@ describe('the sources as they stand', () => {
     ]);
   });
 
-  it('reach no Node module from the API, however far one follows the imports', async () => {
+  it('reach no Node module from the API, even indirectly', async () => {
     const entries = await sourcesUnder(root, 'src-main/api');
     const reached = await reachableFrom(root, entries);
     expect(reached.packages.filter((name) => name.startsWith('node:'))).toEqual([]);

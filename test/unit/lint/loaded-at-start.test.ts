@@ -10,16 +10,20 @@ const root = path.resolve(import.meta.dirname, '../../..');
  */
 const NEEDLESS = [
   [
-    'a node, which loads its own protocol once it knows it',
+    'a node, which loads its protocol on demand',
     'node/main.ts',
     /^consensus\/[^/]+\/(record|replica|state)\.ts$/,
   ],
   ['the clients', 'node/client/main.ts', /^consensus\/(?!kv\/)[^/]+\/|^node\/(disk|host)\/|^better-sqlite3$/],
-  ['`lab run` on real processes', 'cli/run.ts', /^simulation\/engine\/|^trace\/migrate\/|^better-sqlite3$/],
+  [
+    '`quorum-lab run` on real processes',
+    'cli/run.ts',
+    /^simulation\/engine\/|^trace\/migrate\/|^better-sqlite3$/,
+  ],
 ] as const;
 
-describe('what is loaded for nothing', () => {
-  it.each(NEEDLESS)('is not loaded by %s', async (_who, entry, needless) => {
+describe('unnecessary modules', () => {
+  it.each(NEEDLESS)('are not loaded at startup by %s', async (_who, entry, needless) => {
     const { files, packages } = await reachableFrom(root, [`src-main/${entry}`], true);
     const loaded = [...files.map((file) => path.posix.relative('src-main', file)), ...packages];
     expect(loaded.length).toBeGreaterThan(20);

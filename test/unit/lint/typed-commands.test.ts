@@ -25,15 +25,15 @@ function refused(code: string, file = 'a.ts'): string[] {
   return messages.map(({ message }) => /"([^"]+)"/.exec(message)?.[1] ?? message);
 }
 
-describe('the rule of commands that are typed', () => {
-  it('refuses commands of a checkout in texts, templates and windows', () => {
+describe('the typed-commands rule', () => {
+  it('rejects checkout-only commands in strings, template literals and Vue templates', () => {
     expect(refused("throw new Error('Run npm start first.');")).toEqual(['npm start']);
     expect(refused('say(`Try "lab check ${file}".`);')).toEqual(['lab check']);
     const window = '<template><p title="npm run lab">Start lab serve again.</p></template>';
     expect(refused(window, 'a.vue')).toEqual(['npm run', 'lab serve']);
   });
 
-  it('lets a checkout be told of them, and everybody of what the lab does', () => {
+  it('allows them in an isCheckout() branch, and allows ordinary sentences about the lab', () => {
     expect(refused("const a = isCheckout() ? 'Run npm start.' : 'Install it again.';")).toEqual([]);
     expect(refused("const a = isCheckout() ? 'Run it.' : 'Run npm start.';")).toEqual(['npm start']);
     expect(refused("say('the lab runs; see the lab check nothing');")).toEqual([]);
@@ -44,7 +44,7 @@ describe('the shipped pages', () => {
   const folder = path.resolve(import.meta.dirname, '../../../resources/docs');
   const pages = readdirSync(folder).filter((name) => name.endsWith('.md'));
 
-  it.each(pages)('%s names commands that whoever installed the lab can type', (name) => {
+  it.each(pages)('%s names only commands that work in an installed lab', (name) => {
     const text = readFileSync(path.join(folder, name), 'utf8');
     const wrong = text
       .split(/\n{2,}|(?<=[.:]) |\n(?=[-|])/)

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { findChromium } from '../../e2e/runtime/chromium.ts';
 
-it('finds a browser anywhere on the PATH, and passes over a placeholder that does not run', (context) => {
+it('finds a browser anywhere on the PATH, and skips a placeholder that does not run', (context) => {
   if (process.platform === 'win32') context.skip('Windows does not run shell scripts');
   const folder = mkdtempSync(path.join(tmpdir(), 'browsers-'));
   context.onTestFinished(() => rmSync(folder, { recursive: true }));
