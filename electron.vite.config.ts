@@ -8,12 +8,18 @@ import { build, type Plugin } from 'vite';
 const root = import.meta.dirname;
 const source = (file: string) => path.join(root, file);
 
-/** What runs inside Electron keeps to what Electron 33 has, until the official binary is all that is tested. */
+/**
+ * Code that runs inside Electron targets Electron 33, for as long as the tests also run on that version
+ * instead of only the official binary.
+ */
 process.env['ELECTRON_MAJOR_VER'] = '33';
 const NODE = 'node20.18';
 const CHROMIUM = 'chrome130';
 
-/** The main process and, beside it, the children that it forks; each is one file of `out/main` by this name. */
+/**
+ * The entry points of the main process and its child processes. Each is built to a file of this name in
+ * `out/main`.
+ */
 const entries = {
   main: source('src-main/desktop/main.ts'),
   cli: source('src-main/cli/main.ts'),
@@ -35,7 +41,7 @@ const entries = {
   'split-votes': source('src-main/experiments/split-votes/worker.ts'),
 };
 
-/** Every run starts them, and somebody waits for it. */
+/** Entry points that every run starts while the user waits. */
 const STARTED_OFTEN: readonly (keyof typeof entries)[] = [
   'node',
   'load',
@@ -46,7 +52,10 @@ const STARTED_OFTEN: readonly (keyof typeof entries)[] = [
   'writer',
 ];
 
-/** Bundles each once more by itself: finding and linking the chunks that it shares with others takes a quarter of its start. */
+/**
+ * Bundles each entry again as a standalone file, because finding and linking shared chunks takes a quarter of
+ * its startup time.
+ */
 function withoutSharedChunks(names: readonly string[]): Plugin {
   return {
     name: 'without-shared-chunks',
@@ -69,7 +78,10 @@ function withoutSharedChunks(names: readonly string[]): Plugin {
   };
 }
 
-/** Fonts come through style sheets, of whose packages the bundler lists no licence. */
+/**
+ * Emits the licences of the fonts. They are imported through style sheets, for whose packages the bundler
+ * lists no licences.
+ */
 function fontLicences(): Plugin {
   const fonts = ['inter', 'jetbrains-mono'];
   return {
@@ -91,12 +103,13 @@ export default defineConfig({
     plugins: [withoutSharedChunks(STARTED_OFTEN)],
     build: {
       target: NODE,
-      // Children would look for the hundred files of some and compile them anew at each start, and an installed lab needs better-sqlite3 alone.
+      // Bundle these packages. Otherwise each child process would resolve and compile hundreds of files at
+      // every start. It also leaves better-sqlite3 as the only dependency of an installed lab.
       externalizeDeps: { exclude: ['commander', 'msgpackr', 'pino', 'uuid', 'ws', 'yaml', 'zod'] },
       license: { fileName: 'licences.md' },
       rolldownOptions: {
         input: entries,
-        // Flat, so that `import.meta.dirname` is `out/main` in every file.
+        // Keep the output flat, so that `import.meta.dirname` is `out/main` in every file.
         output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
       },
     },
@@ -104,7 +117,7 @@ export default defineConfig({
   preload: {
     build: {
       target: NODE,
-      // A sandboxed preload script may require Electron and nothing else.
+      // A sandboxed preload script can require only Electron.
       externalizeDeps: false,
       rolldownOptions: {
         input: { preload: source('src-main/desktop/preload/preload.ts') },
@@ -114,7 +127,7 @@ export default defineConfig({
   },
   renderer: {
     root: source('src-renderer'),
-    // Taken out and put in anew by whoever serves the page: see src-main/lab/ui-files.ts.
+    // A placeholder that the host replaces each time it serves the page. See src-main/lab/ui-files.ts.
     html: { cspNonce: 'NONCE-OF-THIS-LOAD' },
     plugins: [vue(), tailwindcss(), fontLicences()],
     build: {
@@ -122,7 +135,7 @@ export default defineConfig({
       license: { fileName: 'licences.md' },
       minify: true,
       chunkSizeWarningLimit: 2_000,
-      // Fonts and pictures stay files: the content security policy allows no data: addresses for fonts.
+      // Do not inline fonts and pictures, because the content security policy forbids data: URLs for fonts.
       assetsInlineLimit: 0,
       rolldownOptions: { input: source('src-renderer/index.html') },
     },

@@ -6,7 +6,7 @@ import tseslint from 'typescript-eslint';
 import { layering } from './test/lint/layering.ts';
 import { typedCommands } from './test/lint/typed-commands.ts';
 
-/** Pure code knows no clock, no randomness, no world: what it needs comes in as an argument. */
+/** Globals that pure code must not use. It receives time, randomness and I/O results as arguments. */
 const worldly = [
   'Date',
   'performance',
@@ -34,9 +34,9 @@ const pure = [
 
 export default tseslint.config(
   { ignores: ['out/', 'dist/', 'coverage/', 'node_modules/', 'test/.results/'] },
-  // A build keeps its bundled configuration here for a moment, and lint runs beside it.
+  // A build briefly writes its bundled configuration here, possibly while lint is running.
   { ignores: ['electron.vite.config.*.mjs'] },
-  // No comment in the sources can switch a rule off.
+  // Inline comments cannot disable a rule.
   { linterOptions: { noInlineConfig: true, reportUnusedInlineConfigs: 'error' } },
   ...tseslint.configs.strict,
   ...vue.configs['flat/recommended'],
@@ -59,7 +59,7 @@ export default tseslint.config(
   },
   {
     files: ['src-main/**', 'src-renderer/**'],
-    // These run in a checkout alone.
+    // These files run only in a checkout.
     ignores: [
       'src-main/desktop/{launcher,packaging}/**',
       'src-main/cli/doctor-in-checkout.ts',
@@ -85,11 +85,12 @@ export default tseslint.config(
     },
   },
   {
-    // Loops over arrays these files filled themselves; nothing from outside comes in undecoded.
+    // These files index arrays that they filled themselves, and external data is validated before it reaches
+    // them.
     files: ['src-main/consensus/**', 'test/**'],
     rules: { '@typescript-eslint/no-non-null-assertion': 'off' },
   },
-  // What Electron loads before the app cannot be a module.
+  // Scripts that Electron loads before the app cannot be ES modules.
   { files: ['**/*.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
   {
     files: ['test/**'],

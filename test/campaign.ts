@@ -1,13 +1,16 @@
 /**
- * `npm run campaign [-- ROUNDS [PART…]]`: what a test run has no time for, so many rounds long (50), each part or those named:
- * - `kills`: the kill tests many more times, lab and recorder together (`kills-together`) twice as often;
- * - `failpoints`: a death at each point of a node's work, twenty times in 50 rounds;
- * - `hostile`: two hundred traces that are damaged or made to do harm, once;
- * - `power-loss`: a loss of power at a thousand arbitrary bytes in 50 rounds;
- * - `commands`: long commands ended by Ctrl-C and by SIGKILL, at ten moments each in 50 rounds;
- * - `scenarios`: the leader-crash scenario twenty times in a row, and those of membership five times each.
+ * `npm run campaign [-- ROUNDS [PART…]]`: stress tests that take too long for the suites. Runs the named
+ * parts, or all of them, for ROUNDS rounds (default: 50).
  *
- * Exit 0 when all of it held.
+ * - `kills`: repeats the kill tests. `kills-together` kills the lab and the recorder together, for twice as
+ *   many rounds.
+ * - `failpoints`: crashes a node at each failpoint, 20 times per 50 rounds.
+ * - `hostile`: opens 200 damaged or malicious traces, once.
+ * - `power-loss`: simulates a power loss at 1,000 random byte offsets per 50 rounds.
+ * - `commands`: interrupts long commands with Ctrl+C and SIGKILL, at ten points in time each per 50 rounds.
+ * - `scenarios`: runs the leader-crash scenario 20 times, and each membership scenario five times.
+ *
+ * Exits with 0 if everything passed.
  */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
@@ -16,7 +19,7 @@ const root = path.resolve(import.meta.dirname, '..');
 const rounds = Number(process.argv[2] ?? '50');
 const asked = process.argv.slice(3);
 
-/** Whether the tests of a file held, so many rounds long. */
+/** Runs the tests of a file for this many rounds, and returns true if they passed. */
 function hold(file: string, times: number): boolean {
   const { status } = spawnSync(process.execPath, ['test/run.ts', 'full', file], {
     cwd: root,
@@ -26,7 +29,7 @@ function hold(file: string, times: number): boolean {
   return status === 0;
 }
 
-/** Runs a shipped scenario and tells how it went. */
+/** Runs a shipped scenario, prints its result, and returns true if it passed. */
 function runScenario(name: string, run: number, runs: number): boolean {
   const lab = spawnSync(process.execPath, [path.join(root, 'src-main/cli/main.ts'), 'run', name, '--json'], {
     cwd: root,

@@ -1,6 +1,7 @@
 /**
- * Long commands that are ended by Ctrl-C and by SIGKILL at so many moments each (10), and the lab that starts next: nothing of a person is lost,
- * and nothing else is left. `npm run campaign -- 50 commands` runs it.
+ * Interrupts long commands with Ctrl+C and SIGKILL at N points in time each (default: 10), and then starts
+ * the lab again. Checks that the user's trace is still readable and that no temporary files remain.
+ * `npm run campaign -- 50 commands` runs this script.
  */
 import { spawn } from 'node:child_process';
 import {
@@ -18,7 +19,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 
 const root = path.resolve(import.meta.dirname, '..');
 const moments = Number(process.argv[2] ?? '10');
-/** Children may still be ending, and the next start cleans up behind them. */
+/** Child processes may still be exiting. The next start of the lab cleans up after them. */
 const TIDY_MS_MAX = 12_000;
 
 const base = mkdtempSync(path.join(tmpdir(), 'ended-commands-'));
@@ -26,12 +27,12 @@ const at = (...parts: string[]): string => path.join(base, ...parts);
 const older = path.join(root, 'test/golden/traces/v4.qlab');
 const text = at('text.ndjson');
 const out = at('mine', 'run.qlab');
-/** What a person has there before. */
+/** The user's own files and the requested outputs, which may remain. */
 const MINE = ['notes.txt', 'results', 'run.qlab'];
 
 interface Command {
   readonly args: readonly string[];
-  /** About as long as it takes, so that the moments lie in all of it. */
+  /** The approximate duration of the command, so that the interruptions cover all of it. */
   readonly ms: number;
 }
 const commands: readonly Command[] = [
@@ -44,7 +45,9 @@ const commands: readonly Command[] = [
 
 const names = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : []);
 
-/** Resolves with its exit code, or the signal that ended it. */
+/**
+ * Runs the command line, optionally interrupting it. Resolves with the exit code or the signal that ended it.
+ */
 async function lab(
   args: readonly string[],
   end?: { afterMs: number; signal: NodeJS.Signals },
@@ -63,7 +66,7 @@ async function lab(
   return ended;
 }
 
-/** What is there and should not be, once the lab has started again; empty when all is well. */
+/** Starts the lab again and returns any leftovers. The list is empty if cleanup succeeded. */
 async function leftBehind(): Promise<string[]> {
   const lastMs = performance.now() + TIDY_MS_MAX;
   for (;;) {

@@ -1,8 +1,10 @@
 /**
- * `npm run campaign:installed -- PACKAGE.deb [STARTS] [--bare]`: as root, installs the package and uses it as a new ordinary user with Chromium's
- * sandbox on, upgrades it under a running cluster, removes it and looks for what is left. STARTS more starts tell whether the window always comes.
+ * `npm run campaign:installed -- PACKAGE.deb [STARTS] [--bare]`: run as root. Installs the package, uses it
+ * as a new unprivileged user with Chromium's sandbox on, upgrades it while a cluster runs, removes it, and
+ * checks for leftovers. It also starts the app STARTS more times, to check that the window always appears.
  *
- * With `--bare` all this happens on a new Debian that has nothing else, in a folder of its own. It needs Xvfb, and `debootstrap` for that.
+ * The script needs Xvfb. With `--bare`, it runs in a minimal new Debian system in a separate folder, which
+ * needs `debootstrap`.
  */
 import { copyFileSync, existsSync, rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -12,11 +14,11 @@ import { demandNothingLeft } from './installed/leftovers.ts';
 import { demand, Machine, USER } from './installed/machine.ts';
 import { upgradeUnderIt, useIt } from './installed/use.ts';
 
-/** What every desktop has for its menu, its types of files and its links. */
+/** The packages that every desktop has for its menu, file types and links. */
 const OF_A_DESKTOP = ['libglib2.0-bin', 'shared-mime-info', 'desktop-file-utils'];
 const USAGE = 'As root: npm run campaign:installed -- PACKAGE.deb [STARTS] [--bare]';
 
-/** What follows is done all the same. */
+/** Reports an error without stopping, so that the cleanup still runs. */
 function tell(error: unknown): void {
   console.error(error instanceof Error ? error.message : String(error));
   process.exitCode = 1;

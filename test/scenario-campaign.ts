@@ -1,11 +1,13 @@
 /**
- * `npm run campaign:scenarios [-- ROUNDS [NAME…] [--at-once N] [--keep FOLDER]]`: every shipped scenario so often (10) on real processes, and
- * once in the simulation where it applies, with each of its protocols. `random` is run with the seeds 1 to ROUNDS. The scenarios of planted bugs,
- * `bugs/ID`, are run as often with their bug, which must be found while they run and again in the saved trace, as without it, when nothing may be.
+ * `npm run campaign:scenarios [-- ROUNDS [NAME…] [--at-once N] [--keep FOLDER]]`: runs every shipped scenario
+ * with each of its protocols, ROUNDS times on real processes (default: 10) and once in the simulation if it
+ * supports that. `random` uses the seeds 1 to ROUNDS. Each planted-bug scenario, `bugs/ID`, runs both with
+ * and without its bug. With the bug, it must be found during the run and again in the saved trace. Without
+ * it, there must be no finding.
  *
- * A NAME is a scenario, or `shipped`, `bugs` or `random`; without any it is all of them, `shipped` first. As many runs go on at once as there
- * are processors, or N: one to whose cluster many clients write takes two places. The traces of runs that failed stay in FOLDER
- * (`test/.results/campaign`). Exit 0 when all of it held.
+ * A NAME is a scenario, `shipped`, `bugs` or `random`. By default all of them run, `shipped` first. Up to N
+ * runs execute in parallel (default: one per CPU), and a run with many clients counts as two. The traces of
+ * failed runs are kept in FOLDER (default: `test/.results/campaign`). Exits with 0 if every run passed.
  */
 import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
@@ -30,7 +32,7 @@ const folder = path.resolve(values.keep);
 const places = Number(values['at-once']);
 const [rounds = '10', ...asked] = positionals;
 
-/** So many clients keep a cluster's processes busy. */
+/** This many clients keep a cluster's processes busy. */
 const MANY_CLIENTS = 4;
 
 interface Run {
@@ -38,7 +40,7 @@ interface Run {
   readonly engine: Engine;
   readonly seed: number;
   readonly protocol: ProtocolId;
-  /** Run without the bug that the scenario names. */
+  /** True to run without the bug that the scenario names. */
   readonly sound: boolean;
   readonly places: number;
 }
@@ -60,7 +62,7 @@ function lab(...args: string[]): Promise<Ended> {
   });
 }
 
-/** What speaks against it; nothing when all was as expected. */
+/** Returns the reasons why a run failed, or an empty list if it passed. */
 function complaintsOf(result: Partial<ScenarioResult>, { code, stderr }: Ended): string[] {
   if (result.ok === true && code === 0) return [];
   const { expectations = [], findings = [], failure } = result;
@@ -71,7 +73,10 @@ function complaintsOf(result: Partial<ScenarioResult>, { code, stderr }: Ended):
   ];
 }
 
-/** A bug that was found while it ran is found again in what was saved; without a bug there is nothing to find. */
+/**
+ * Checks the saved trace. A bug found during the run must be found again, and a run without a bug must have
+ * no violation.
+ */
 async function complaintsOfTrace(trace: string, found: readonly string[]): Promise<string[]> {
   const { code, stdout, stderr } = await lab('check', trace, '--json');
   if (stdout === '') return [`the saved trace: ${stderr.trim()}`];
@@ -83,7 +88,7 @@ async function complaintsOfTrace(trace: string, found: readonly string[]): Promi
     : [`the saved trace breaks ${violated.join(', ') || 'no rule'} and is ${linearizability.verdict}`];
 }
 
-/** Whether it held; one line each, and below it what did not. */
+/** Performs a run, prints one line followed by any problems, and returns true if it passed. */
 async function held({ name, engine, seed, protocol, sound }: Run): Promise<boolean> {
   const startedAt = performance.now();
   const title = `${name.replace('/', '-')}-${protocol}${sound ? '-sound' : ''}-${engine}-${seed}`;
@@ -105,7 +110,10 @@ async function held({ name, engine, seed, protocol, sound }: Run): Promise<boole
   return holds;
 }
 
-/** A scenario's runs with each of its protocols: rounds on processes with seeds of their own, and one in the simulation. */
+/**
+ * Lists a scenario's runs for each protocol: one per round on real processes, each with its own seed, and one
+ * in the simulation.
+ */
 function runsOf({ name, scenario }: ShippedScenario, sound = false): Run[] {
   const { engines, workload } = scenario;
   const places = workload.clients >= MANY_CLIENTS ? 2 : 1;
@@ -142,7 +150,7 @@ if (waiting.length === 0 || !(places >= 1)) {
 }
 mkdirSync(folder, { recursive: true });
 
-/** How often each has held, in all its runs. */
+/** The number of passed and total runs for each combination. */
 const tally = new Map<string, { held: number; runs: number }>();
 const underWay = new Set<Promise<void>>();
 let free = places;

@@ -1,9 +1,12 @@
 /**
- * `npm run campaign:servers -- [PROGRAM…] [--keep FOLDER]`: starts three members each of etcd, Consul, Nomad and Vault, or of those named, as far as they are
- * on the PATH. Their leaders are killed, cut off and frozen (those of Vault only killed), while each member is asked all the time whether it leads. Then the lab imports their logs, with
- * clocks and time zones that differ, whole and without each of them, and must name the same leaders and terms. At last it reads 300 MB of such logs.
+ * `npm run campaign:servers -- [PROGRAM…] [--keep FOLDER]`: starts a three-member cluster of each named
+ * program (default: whichever of etcd, Consul, Nomad and Vault are on the PATH). It kills, partitions and
+ * freezes their leaders (for Vault, it only kills them), while continuously asking each member whether it
+ * leads. The lab then imports the logs, with different clocks and time zones, both complete and with each log
+ * omitted in turn. It must report the same leaders and terms. Finally, it imports 300 MB of such logs.
  *
- * It listens on loopback addresses and needs Linux. With `--keep` the logs stay in FOLDER. Exit 1 at the first thing that is wrong.
+ * The script listens on loopback addresses and needs Linux. With `--keep`, the logs are kept in FOLDER. Exits
+ * with 1 at the first failure.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
@@ -22,7 +25,7 @@ import { vault } from './servers/vault.ts';
 
 const PROGRAMS: readonly Program[] = [etcd, consul, nomad, vault];
 
-/** undefined where it is not on the PATH */
+/** Returns the program's version, or undefined if it is not on the PATH. */
 function versionOf({ name, versionArgs }: Program): string | undefined {
   const { status, stdout } = spawnSync(name, versionArgs, { encoding: 'utf8' });
   return status === 0 ? /\d+\.\d+\.\d+/.exec(stdout)?.[0] : undefined;
@@ -68,7 +71,7 @@ async function main(): Promise<void> {
     const programs = chosen(positionals);
     const clusters: Cluster[] = [];
     for (const program of programs) clusters.push(await tryOut(program, path.join(folder, program.name)));
-    // Once: the logs of all of them are read by the same code.
+    // One cluster is enough, because the same code reads the logs of every program.
     const [first] = clusters;
     if (first !== undefined) await checkLongLogs(first, folder);
   } finally {

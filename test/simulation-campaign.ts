@@ -1,7 +1,12 @@
 /**
- * `npm run simulate:nightly [-- FIRST_SEED]`: what a test run has no time for. 10,000 schedules of five nodes, 10,000 of each kind of Paxos and
- * 100,000 of all sizes that break nothing; every planted bug found within 10,000 schedules from three different first seeds; one hash
- * whatever the number of workers. Exit 0 when all of it held. The default seeds are those of the acceptance; others go on from there.
+ * `npm run simulate:nightly [-- FIRST_SEED]`: simulations that take too long for the suites. It checks that:
+ *
+ * - no rule is violated in 10,000 five-node schedules, 10,000 schedules of each Paxos variant, and 100,000
+ *   schedules of all sizes;
+ * - every planted bug is found within 10,000 schedules, from three different first seeds;
+ * - the trace hash does not depend on the number of workers.
+ *
+ * FIRST_SEED defaults to 1. Exits with 0 if everything passed.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';

@@ -6,18 +6,24 @@ import { FILES_AT_ONCE, windowsAtOnce } from './runner/files-at-once.ts';
 import { LongestFirst } from './runner/longest-first.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
-/** They put something else in the place of a module, so each needs modules of its own. */
+/** These files mock modules, so each needs its own module instances. */
 const mocked = 'test/unit/**/*.mocked{,.slow}.test.ts';
-/** A cluster to which clients write without a pause takes all the processors there are: whatever runs beside it waits, and it waits for that. */
+/**
+ * A cluster under continuous client load uses every CPU, so it would slow down other tests and be slowed down
+ * by them.
+ */
 const live = 'test/e2e/gallery-live.campaign.test.ts';
-/** They measure times to the millisecond, or have many nodes that die and come back. */
+/** These files measure times to the millisecond, or kill and restart many nodes. */
 const alone = 'test/cluster/{faults-measured,heavy-scenarios,membership}.*.test.ts';
-/** Vitest would leave one processor to whoever watches, which is half of a small machine. */
+/** By default Vitest leaves one CPU free, which is half of a small machine. */
 const maxWorkers = '100%';
 
-/** They import what only Vite can: components and pages of the manual. */
+/** These files import components and pages of the manual, which only Vite can load. */
 const ofWindow = 'test/unit/window/**/*.test.ts';
-/** Node runs the sources as they are, from its cache of compiled code; through Vite every call of an import costs a look-up. */
+/**
+ * Node runs the sources directly, using its compile cache. Under Vite, every call of an imported function
+ * costs an extra lookup.
+ */
 const natively = { experimental: { viteModuleRunner: false, nodeLoader: false } } as const;
 
 const inProcess = { isolate: false, maxWorkers, testTimeout: 20_000, hookTimeout: 20_000 } as const;
@@ -29,7 +35,7 @@ const inWindows = {
   pool: 'forks',
   testTimeout: 120_000,
   hookTimeout: 120_000,
-  // A window shows what it was told a few frames later, and a busy machine takes its time for those.
+  // A window shows an update a few frames later, which can take a while on a busy machine.
   expect: { poll: { timeout: 10_000, interval: 100 } },
 } as const;
 
@@ -49,10 +55,11 @@ export default defineConfig({
   plugins: [vue()],
   test: {
     sequence: { sequencer: LongestFirst },
-    // Hundreds of processes and threads start from the same sources: compiled once, they take half of the processor time.
+    // Hundreds of processes and threads start from the same sources. Compiling them once halves their CPU
+    // time.
     env: { NODE_COMPILE_CACHE: compileCacheFolder },
-    // Where a processor has protection keys, V8 sometimes loses track of code that threads compile at once, and ends the process
-    // (nodejs/node#64500).
+    // On CPUs with memory protection keys, V8 sometimes loses track of code that threads compile
+    // concurrently, and crashes the process (nodejs/node#64500).
     execArgv: process.platform === 'linux' ? ['--no-memory-protection-keys'] : [],
     projects: [
       {
@@ -78,9 +85,9 @@ export default defineConfig({
           exclude: [alone],
           maxWorkers: FILES_AT_ONCE,
           sequence: { groupOrder: 2 },
-          // Loading the lab's sources anew costs each file half a second.
+          // Reloading the lab's sources would cost half a second per file.
           isolate: false,
-          // Counts the tests that are marked as concurrent.
+          // This limits only the tests that are marked as concurrent.
           maxConcurrency: 2,
           ...onProcesses,
         },
@@ -111,7 +118,7 @@ export default defineConfig({
           include: [slowInWindows],
           exclude: [live],
           maxWorkers: windowsAtOnce(),
-          // Loading the driver anew costs each file half a second.
+          // Reloading the driver would cost half a second per file.
           isolate: false,
           ...inWindows,
         },

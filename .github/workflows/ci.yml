@@ -22,9 +22,9 @@ jobs:
     runs-on: ${{ inputs.runner || 'ubuntu-24.04' }}
     timeout-minutes: 60
     container:
-      # Ubuntu has Chromium as a snap only, which no container runs.
+      # Ubuntu ships Chromium only as a snap, which cannot run in a container.
       image: node:24-bookworm
-      # Windows draw in shared memory, of which a container gets 64 MB.
+      # Chromium renders into shared memory, and a container gets only 64 MB by default.
       options: --init --shm-size=1g
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0

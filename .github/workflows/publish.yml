@@ -1,4 +1,5 @@
-# Whoever publishes the draft of a release publishes the npm package with it. npm knows this workflow as its trusted publisher, so there is no token.
+# Publishing a draft release also publishes the npm package. This workflow is a trusted publisher on npm, so
+# it needs no token.
 name: Publish
 
 on:

@@ -1,4 +1,5 @@
-# A tag makes a draft of a release: every system builds its own packages, installs them and opens them. Somebody reads the draft and publishes it.
+# A tag creates a draft release. Each platform builds, installs and opens its own packages. A maintainer then
+# reviews the draft and publishes it.
 name: Release
 
 on:
@@ -51,7 +52,7 @@ jobs:
           - { runner: ubuntu-24.04-arm, formats: deb tar }
           - { runner: windows-2025, formats: exe zip }
           - { runner: macos-15, formats: dmg zip }
-          # The last with a processor by Intel; it is there until August 2027.
+          # The last runner with an Intel CPU. It is available until August 2027.
           - { runner: macos-15-intel, formats: dmg zip }
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
