@@ -7,7 +7,7 @@ import { layering } from './test/lint/layering.ts';
 import { typedCommands } from './test/lint/typed-commands.ts';
 
 /** Globals that pure code must not use. It receives time, randomness and I/O results as arguments. */
-const worldly = [
+const impureGlobals = [
   'Date',
   'performance',
   'process',
@@ -77,10 +77,10 @@ export default tseslint.config(
   {
     files: pure.map((folder) => `${folder}/**`),
     rules: {
-      'no-restricted-globals': ['error', ...worldly],
+      'no-restricted-globals': ['error', ...impureGlobals],
       'no-restricted-properties': [
         'error',
-        { object: 'Math', property: 'random', message: 'Randomness comes in as an input.' },
+        { object: 'Math', property: 'random', message: 'Pure code must receive randomness as an input.' },
       ],
     },
   },
@@ -100,8 +100,7 @@ export default tseslint.config(
         {
           selector:
             'MemberExpression[object.name=/^(it|test|describe)$/][property.name=/^(only|skip|todo|fails)$/]',
-          message:
-            'Every test runs. One that a machine cannot run says so itself, with context.skip(reason).',
+          message: 'Every test must run. If a machine cannot run it, call context.skip(reason) in the test.',
         },
       ],
     },

@@ -74,12 +74,12 @@ const parts: Readonly<Record<string, () => boolean>> = {
 
 const unknown = asked.find((part) => !(part in parts));
 if (unknown !== undefined) {
-  console.error(`There is no part "${unknown}"; there are ${Object.keys(parts).join(', ')}.`);
+  console.error(`Unknown part "${unknown}". Available parts: ${Object.keys(parts).join(', ')}.`);
   process.exit(2);
 }
 const failed = Object.entries(parts)
   .filter(([part]) => asked.length === 0 || asked.includes(part))
   .filter(([, holds]) => !holds())
   .map(([part]) => part);
-console.log(failed.length === 0 ? 'campaign held' : `campaign FAILED: ${failed.join(', ')}`);
+console.log(failed.length === 0 ? 'campaign passed' : `campaign FAILED: ${failed.join(', ')}`);
 process.exitCode = failed.length === 0 ? 0 : 1;

@@ -97,11 +97,11 @@ for (const { args, ms } of commands) {
       const left = await leftBehind();
       if (left.length === 0) continue;
       failed++;
-      console.log(`FAILED: lab ${args.join(' ')}, ${signal} at moment ${moment}: ${left.join(', ')}`);
+      console.log(`FAILED: quorum-lab ${args.join(' ')}, ${signal} at point ${moment}: ${left.join(', ')}`);
     }
-    console.log(`lab ${args.slice(0, 2).join(' ')}, ${signal}: ended with ${codes.join(', ')}`);
+    console.log(`quorum-lab ${args.slice(0, 2).join(' ')}, ${signal}: exited with ${codes.join(', ')}`);
   }
 }
 rmSync(base, { recursive: true, force: true });
-console.log(`${commands.length * 2 * moments} commands ended, ${failed} left something behind`);
+console.log(`${commands.length * 2 * moments} commands interrupted, ${failed} left something behind`);
 process.exitCode = failed === 0 ? 0 : 1;

@@ -85,7 +85,7 @@ async function complaintsOfTrace(trace: string, found: readonly string[]): Promi
   const isSame = found.length === 0 ? code === 0 : found.some((rule) => violated.includes(rule));
   return isSame
     ? []
-    : [`the saved trace breaks ${violated.join(', ') || 'no rule'} and is ${linearizability.verdict}`];
+    : [`the saved trace violates ${violated.join(', ') || 'no rule'} and is ${linearizability.verdict}`];
 }
 
 /** Performs a run, prints one line followed by any problems, and returns true if it passed. */
@@ -143,8 +143,8 @@ const waiting = [
 if (waiting.length === 0 || !(places >= 1)) {
   console.error(
     waiting.length === 0
-      ? `There is no scenario ${asked.join(' or ')}, or no round of it: ${rounds}.`
-      : `--at-once is 1 or more, not ${values['at-once']}.`,
+      ? `Nothing to run: no scenario matches "${asked.join(' ')}", or the number of rounds (${rounds}) is not positive.`
+      : `--at-once must be at least 1, not ${values['at-once']}.`,
   );
   process.exit(2);
 }
@@ -152,11 +152,11 @@ mkdirSync(folder, { recursive: true });
 
 /** The number of passed and total runs for each combination. */
 const tally = new Map<string, { held: number; runs: number }>();
-const underWay = new Set<Promise<void>>();
+const running = new Set<Promise<void>>();
 let free = places;
 for (const run of waiting) {
   const taken = Math.min(run.places, places);
-  while (free < taken) await Promise.race(underWay);
+  while (free < taken) await Promise.race(running);
   free -= taken;
   const ended = held(run).then((holds) => {
     const { name, engine, protocol, sound } = run;
@@ -164,12 +164,12 @@ for (const run of waiting) {
     const { held: before, runs } = tally.get(key) ?? { held: 0, runs: 0 };
     tally.set(key, { held: before + Number(holds), runs: runs + 1 });
     free += taken;
-    underWay.delete(ended);
+    running.delete(ended);
   });
-  underWay.add(ended);
+  running.add(ended);
 }
-await Promise.all(underWay);
+await Promise.all(running);
 
 console.log('');
-for (const [key, { held: times, runs }] of tally) console.log(`${key}: ${times} of ${runs} held`);
+for (const [key, { held: times, runs }] of tally) console.log(`${key}: ${times} of ${runs} passed`);
 process.exitCode = [...tally.values()].every(({ held: times, runs }) => times === runs) ? 0 : 1;

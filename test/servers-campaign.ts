@@ -35,13 +35,13 @@ function chosen(names: readonly string[]): Program[] {
   const known = PROGRAMS.map(({ name }) => name);
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined)
-    throw new Error(`There is no program ${unknown}; there are ${known.join(', ')}.`);
+    throw new Error(`Unknown program ${unknown}. Available programs: ${known.join(', ')}.`);
   const asked = PROGRAMS.filter(({ name }) => names.length === 0 || names.includes(name));
   const found = asked.filter((program) => versionOf(program) !== undefined);
   if (found.length === 0 || (names.length > 0 && found.length < asked.length)) {
     const missing = asked.filter((program) => !found.includes(program)).map(({ name }) => name);
     throw new Error(
-      `Not on the PATH: ${missing.join(', ')}. Install what you want to try, and start this again.`,
+      `Not on the PATH: ${missing.join(', ')}. Install the programs that you want to test, and run this again.`,
     );
   }
   return found;
@@ -65,7 +65,8 @@ async function main(): Promise<void> {
     allowPositionals: true,
     options: { keep: { type: 'string' } },
   });
-  if (process.platform !== 'linux') throw new Error('This campaign needs Linux, which tells who dials whom.');
+  if (process.platform !== 'linux')
+    throw new Error('This campaign needs Linux, to identify the process behind each connection.');
   const folder = mkdtempSync(path.join(tmpdir(), 'servers-'));
   try {
     const programs = chosen(positionals);
@@ -82,7 +83,7 @@ async function main(): Promise<void> {
 
 try {
   await main();
-  console.log('campaign held');
+  console.log('campaign passed');
 } catch (error) {
   console.error(error instanceof Error ? error.message : String(error));
   process.exitCode = 1;

@@ -43,7 +43,7 @@ function say(holds: boolean, sentence: string): void {
 
 function soundRun(sentence: string, ...args: string[]): void {
   const { violations, schedules, messages, wallSeconds } = simulate(...args);
-  const figures = `${(messages / schedules).toFixed(0)} messages a schedule, ${wallSeconds.toFixed(0)} s`;
+  const figures = `${(messages / schedules).toFixed(0)} messages per schedule, ${wallSeconds.toFixed(0)} s`;
   say(violations.length === 0, `${sentence}: ${violations.length} violations, ${figures}`);
   for (const { seed, rule, text, trace } of violations)
     console.log(`         seed ${seed}: ${rule}: ${text} ${trace}`);
@@ -71,7 +71,7 @@ for (const protocol of ['paxos', 'basic-paxos'])
 const hashes = ['1', '2', '2'].map(
   (workers) => simulate('--schedules', '50', '--first-seed', '7', '--workers', workers).traceHash,
 );
-say(new Set(hashes).size === 1, `one hash with 1, 2 and 2 workers: ${[...new Set(hashes)].join(' ')}`);
+say(new Set(hashes).size === 1, `same hash with 1, 2 and 2 workers: ${[...new Set(hashes)].join(' ')}`);
 const planted = (Object.keys(PROTOCOLS) as ProtocolId[]).flatMap((protocol) =>
   simulatedBugsOf(protocol).map((bug) => ({ protocol, bug })),
 );
@@ -91,13 +91,13 @@ for (const { protocol, bug } of planted) {
     const shown =
       found === undefined
         ? 'not found'
-        : `seed ${found.seed} breaks ${found.rule}, ${found.shrunkEvents} events`;
+        : `seed ${found.seed} violates ${found.rule}, ${found.shrunkEvents} events`;
     say(
       found !== undefined && found.shrunkEvents <= 200,
-      `${bug} of ${protocol} from ${seed}: ${shown}, after ${schedules} schedules`,
+      `${bug} in ${protocol} from seed ${seed}: ${shown}, after ${schedules} schedules`,
     );
   }
 }
 soundRun('100,000 schedules of all sizes', '--schedules', '100000', '--first-seed', String(first));
-console.log(failed === 0 ? 'all held' : `${failed} did NOT hold; traces are in ${out}`);
+console.log(failed === 0 ? 'all passed' : `${failed} FAILED; traces are in ${out}`);
 process.exitCode = failed === 0 ? 0 : 1;

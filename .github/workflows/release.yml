@@ -25,11 +25,11 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
-      - name: Refuse a tag that is not the version of package.json
+      - name: Reject a tag that does not match the version in package.json
         run: |
           version=$(node -p 'require("./package.json").version')
           if [ "$GITHUB_REF_NAME" != "v$version" ]; then
-            echo "The tag is $GITHUB_REF_NAME, and package.json says $version."
+            echo "The tag is $GITHUB_REF_NAME, but the version in package.json is $version."
             exit 1
           fi
 
@@ -74,13 +74,13 @@ jobs:
           npx install-electron
           npm test
 
-      - name: Install what makes installers for Windows
+      - name: Install NSIS to build the Windows installer
         if: runner.os == 'Windows'
         run: |
           choco install nsis --yes --no-progress
           echo 'C:\Program Files (x86)\NSIS' >>"$GITHUB_PATH"
 
-      - name: Take the certificate for macOS into a keychain
+      - name: Import the macOS certificate into a keychain
         if: runner.os == 'macOS'
         env:
           CERTIFICATE: ${{ secrets.MACOS_CERTIFICATE }}
@@ -99,7 +99,7 @@ jobs:
           security list-keychains -d user -s "$keychain" login.keychain-db
           rm "$file"
 
-      - name: Make the packages
+      - name: Build the packages
         env:
           FORMATS: ${{ matrix.formats }}
           MACOS_SIGNING_IDENTITY: ${{ runner.os == 'macOS' && secrets.MACOS_SIGNING_IDENTITY || '' }}
@@ -121,12 +121,12 @@ jobs:
           npm run package -- "${formats[@]}"
           rm -f "$RUNNER_TEMP/key.p8" "$RUNNER_TEMP/certificate.pfx"
 
-      - name: Install each, run a scenario, open the window
+      - name: Install each package, run a scenario and open the window
         run: |
           for file in dist/quorum-lab*; do
             echo "$file"
             switches=()
-            # Ubuntu gives the sandbox only to what an installed profile names.
+            # Ubuntu allows the sandbox only for programs with an installed AppArmor profile.
             if [[ $file == *.tar.gz ]]; then switches=(--no-sandbox); fi
             node test/package/smoke.ts "$file" "${switches[@]}"
           done
