@@ -123,7 +123,7 @@ function describeNode(event: TraceEvent, words: ProtocolVocabulary): string | un
     case 'persist-begun':
       return `${source} starts writing ${event.rows} ${event.rows === 1 ? 'row' : 'rows'} to disk`;
     case 'persist-completed':
-      return describeSync(event);
+      return describeSync(event, words);
     case 'apply':
       return `${source} applies ${positions(event.from, event.to, words)}${describeSkipped(event.skipped, words)}`;
     case 'restore':
@@ -143,8 +143,11 @@ function describeNode(event: TraceEvent, words: ProtocolVocabulary): string | un
   }
 }
 
-function describeSync(event: Extract<TraceEvent, { kind: 'persist-completed' }>): string {
-  const held = `${event.source} has synced its log to disk up to index ${event.lastIndex}`;
+function describeSync(
+  event: Extract<TraceEvent, { kind: 'persist-completed' }>,
+  words: ProtocolVocabulary,
+): string {
+  const held = `${event.source} has synced its log to disk up to ${words.entry} ${event.lastIndex}`;
   return event.untold === undefined ? `${held}, in ${formatDuration(event.tookNs)}` : held;
 }
 

@@ -300,7 +300,7 @@ describe('a node in an etcd trace', () => {
     const node = nodeAtEnd(file, 'n1');
     expect(node && getAppliedIndex(node)).toBeNull();
     expect(node).toMatchObject({ status: 'running', pid: null, lastSyncNs: null, durableIndex: 2 });
-    expect(textsOf(file, 'persist-completed')).toContain('n1 has synced its log to disk up to index 2');
+    expect(textsOf(file, 'persist-completed')).toContain('n1 has synced its log to disk up to entry 2');
   });
 
   it('enters a joint configuration, although ApplyConfChange names only the incoming voters', async () => {
