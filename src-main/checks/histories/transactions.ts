@@ -48,7 +48,7 @@ export function parseTransaction(call: HistoryCall, usesLists: boolean): readonl
     const [what = null, object = null, value = null] = step;
     const does = parseStepCall(what);
     if (does === undefined || step.length > 3)
-      throw new UnsupportedCallError(call, `has a ${ednToPlainText(what)} step, which no model supports`);
+      throw new UnsupportedCallError(call, `has the step ${ednToPlainText(what)}, which no model supports`);
     const key = of === undefined ? ednToPlainText(object) : `${of}/${ednToPlainText(object)}`;
     if (does !== 'read' || !usesLists) return { call: does, key, value: toModelValue(value) };
     const list = elementsOf(value);

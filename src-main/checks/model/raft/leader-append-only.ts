@@ -22,13 +22,13 @@ export class LeaderAppendOnly implements Rule {
       this.#report(
         leader,
         at,
-        `overwrote entries ${first} to ${first + leader.overwritten - 1} in its own log`,
+        `overwrote ${formatEntries(first, first + leader.overwritten - 1)} in its own log`,
       );
     },
     truncate: (event, at) => {
       const leader = this.#leader(at);
       if (leader !== undefined)
-        this.#report(leader, at, `removed entries ${event.first} to ${event.last} from its own log`);
+        this.#report(leader, at, `removed ${formatEntries(event.first, event.last)} from its own log`);
     },
     snapshot: (event, at) => {
       if (event.stage !== 'installed') return;
@@ -47,4 +47,8 @@ export class LeaderAppendOnly implements Rule {
     const sentence = `${leader.id}, the leader of term ${leader.term}, ${did}`;
     this.#watch.findings.report(this.id, sentence, at, [leader.roleSince]);
   }
+}
+
+function formatEntries(first: number, last: number): string {
+  return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 }
