@@ -64,7 +64,7 @@ describe('Stale reads', () => {
     expect(log.staleness).toMatchObject({ answers: 200_001, worstMs: 199.999, worstEntries: 199_999 });
     expect(log.staleness?.medianEntries).toBeCloseTo(100_000, -2);
     expect(text()).toMatch(
-      /^Half of the 200001 stale reads were at most 100\.0 ms and \d+ entries behind .*; the worst/,
+      /^Half of the 200001 stale reads were at most 100 ms and \d+ entries behind .*; the worst/,
     );
   });
 });

@@ -43,7 +43,7 @@ describe('the replay of a simulated schedule', () => {
       // Round-trip through JSON, as when a saved schedule is loaded from a file.
       const schedule = readSchedule(JSON.stringify(generateSchedule(seed, { bug: 'vote-not-durable' })));
       const lines = replay(schedule);
-      if (lines.at(-1)?.startsWith('broken: vote-durability.') === true) return lines;
+      if (lines.at(-1)?.startsWith('violated: vote-durability.') === true) return lines;
     }
     throw new Error(`none of ${SEEDS} schedules triggered vote-not-durable`);
   }
@@ -58,6 +58,6 @@ describe('the replay of a simulated schedule', () => {
   });
 
   it('reports no violation if no bug is planted', () => {
-    expect(replay(generateSchedule(1, {})).at(-1)).toBe('nothing is broken');
+    expect(replay(generateSchedule(1, {})).at(-1)).toBe('no rule is violated');
   });
 });

@@ -48,8 +48,8 @@ describe('quorum-lab simulate', () => {
   });
 
   it.each([
-    [['--bug', 'bad-luck'], 'no planted bug "bad-luck" of raft; there are commit-old-term'],
-    [['--protocol', 'paxos', '--bug', 'commit-old-term'], 'of paxos; there are accept-below-promise'],
+    [['--bug', 'bad-luck'], 'Unknown planted bug "bad-luck" for raft. Available bugs: commit-old-term'],
+    [['--protocol', 'paxos', '--bug', 'commit-old-term'], 'for paxos. Available bugs: accept-below-promise'],
     [['--protocol', 'paxos', '--option', 'preVote=true'], 'preVote is not an option of Paxos'],
     [['--protocol', 'paxos', '--option', 'quorums.accept=1'], 'quorums is unsafe'],
     [

@@ -268,13 +268,13 @@ describe('a simulated cluster with injected faults', () => {
       'a conflicting link fault',
       [{ type: 'clog', links: ['n1>n2'] }],
       { type: 'hold', links: ['n1>n2'] },
-      'contradicts the fault f1',
+      'conflicts with fault f1',
     ],
     [
       'a conflicting clock fault',
       [{ type: 'clock-freeze', node: 'n1' }],
       { type: 'clock-drift', node: 'n1', rate: 2 },
-      'contradicts the fault f1',
+      'conflicts with fault f1',
     ],
     ['an unsupported fault', [], { type: 'bit-rot', node: 'n1' }, 'needs real disks'],
   ];

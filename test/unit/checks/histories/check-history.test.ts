@@ -106,7 +106,7 @@ describe('quorum-lab check-history', () => {
   it('rejects a call that the requested model does not support, with its line', async () => {
     const refusal = check(log(...SOUND, '4 :invoke :push 3'));
     await expect(refusal).rejects.toThrow(
-      /history, line 6: calls push, which the cas-register model does not support/,
+      /history, line 6: the operation calls push, which the cas-register model does not support/,
     );
   });
 

@@ -155,7 +155,7 @@ describe('operations from etcd’s robustness tests', () => {
     }
     const { calls, taken } = openHistory(report);
     expect(calls.map(({ id }) => id)).toEqual(['client-1, line 1', 'client-2, line 1']);
-    expect(taken).toMatch(/client-1.operations\.json and those of the other clients were taken\.$/);
+    expect(taken).toMatch(/^Using .*client-1.operations\.json and the files of the other clients\.$/);
     expect(openHistory(path.join(report, 'client-2', 'operations.json')).calls).toEqual(calls);
     expect(() => readHistory(folder.write('json', text([read])))).toThrow(
       /line 1: the operation reads 5 from a, but no operation in this file wrote that value.* specify the folder/,

@@ -155,12 +155,12 @@ describe('an external history', () => {
   });
 
   it.each([
-    ['edn', '; nothing'],
-    ['jepsen', 'INFO jepsen.util - :nemesis :info :start nil'],
-    ['jepsen', 'Everything looks good!'],
-    ['edn', '{:process :nemesis, :type :info, :f :kill, :value nil}'],
-  ] as const)('without client operations is rejected: %s %s', (format, text) => {
-    expect(() => read(text, format)).toThrow(/contains no client operations/);
+    ['edn', '; nothing', /contains no client operations/],
+    ['jepsen', 'INFO jepsen.util - :nemesis :info :start nil', /contains only nemesis operations/],
+    ['jepsen', 'Everything looks good!', /contains no client operations/],
+    ['edn', '{:process :nemesis, :type :info, :f :kill, :value nil}', /contains only nemesis operations/],
+  ] as const)('without client operations is rejected: %s %s', (format, text, error) => {
+    expect(() => read(text, format)).toThrow(error);
   });
 
   it.each([

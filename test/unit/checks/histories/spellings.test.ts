@@ -184,15 +184,15 @@ describe('a test tool’s results folder', () => {
 
   it('yields the history of its newest run and reports which file was used', async () => {
     for (const [named, said] of [
-      [store, /history\.edn was taken, of the newest of 2 runs\.$/],
-      [path.join(store, 'latest'), /20260402T083000\.000Z.history\.edn was taken\.$/],
-      [newest, /history\.edn was taken\.$/],
-      [old, /history\.txt was taken\.$/],
+      [store, /^Using .*history\.edn, from the newest of 2 runs\.$/],
+      [path.join(store, 'latest'), /^Using .*20260402T083000\.000Z.history\.edn\.$/],
+      [newest, /^Using .*history\.edn\.$/],
+      [old, /^Using .*history\.txt\.$/],
     ] as const)
       expect(openHistory(named).taken).toMatch(said);
     expect(readHistory(store)).toEqual(readHistory(path.join(newest, 'history.edn')));
     const { out, notes } = await folder.imported(store);
-    expect(notes).toEqual([expect.stringMatching(/history\.edn was taken/)]);
+    expect(notes).toEqual([expect.stringMatching(/^Using .*history\.edn/)]);
     expect(reading(out, (trace) => trace.query('info', {}).title)).toBe(
       'register/20260402T083000.000Z/history.edn (imported)',
     );

@@ -205,7 +205,7 @@ describe('an invalid message', () => {
       'Accept',
       102,
       { entries: [{ ...entry, kind: 'configuration' }], chosenTo: 0, round: 1 },
-      'contains a malformed value',
+      'the value of slot 1 is malformed',
     ],
     [
       'Accept',
