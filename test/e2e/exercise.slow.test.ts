@@ -48,7 +48,7 @@ inAnyWindow('an exercise', (open) => {
     await press(page, 'No longer stuck');
     await press(page, /^Kill/);
     await panel(page).getByText('Next: restart a node that is down').waitFor({ timeout: WAIT_MS });
-    await press(page, /^Restart/);
+    await press(page, /^Restart(?! exercise)/);
     await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
     const guess = page.getByTestId('exercise-guess');
     expect(await guess.textContent()).toContain(

@@ -101,7 +101,7 @@ const EXERCISES: readonly Solving[] = [
     guess: 'It is not allowed to join',
     presses: [
       /^n3/,
-      /^Restart/,
+      /^Restart(?! exercise)/,
       { says: 'Next: select n3 and click “Replace the disk”' },
       'Replace the disk',
       { says: 'Next: select n3 and click “Promote”' },

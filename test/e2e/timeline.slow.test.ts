@@ -111,7 +111,9 @@ describe('the Timeline of a saved run (desktop)', () => {
     expect(frame.fromNs).toBe(0);
     expect(frame.lanes).toBe(5);
     expect(frame.primitives).toBeGreaterThan(500);
-    await expect.poll(() => timelineOf(page).getAttribute('aria-description')).toMatch(/entries as density/);
+    await expect
+      .poll(() => timelineOf(page).getAttribute('aria-description'))
+      .toMatch(/entries drawn as density/);
     await page.getByText(/messages with entries drawn as density; zoom in to see arrows/).waitFor();
     await shoot(lab, 'timeline-whole');
   });
