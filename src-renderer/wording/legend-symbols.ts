@@ -102,7 +102,7 @@ export function laneSymbols(words: Pick<ProtocolVocabulary, 'commitRises'>): rea
       word: words.commitRises,
       looks: 'line under a lane: solid, pale or empty',
       means:
-        'the node learned of new commits; the node appended entries but learned of no commit, as when it is isolated; neither happened',
+        'the node learned of new decisions; the node wrote to its log but learned of no decision, as when it is isolated; neither happened',
       tone: 'stroke-t3',
       path: 'M0 6h12',
     },
