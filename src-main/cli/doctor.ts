@@ -81,7 +81,7 @@ function processors(): DiagnosticResult {
   const gib = (totalmem() / 1024 ** 3).toFixed(1);
   return {
     weight: 'optional',
-    what: 'CPUs',
+    what: 'Processors',
     ok: all.length >= 2,
     found: `${all.length} × ${all[0]?.model.trim() ?? 'unknown'}, ${gib} GiB of memory`,
     remedy:
