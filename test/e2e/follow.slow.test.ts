@@ -18,13 +18,13 @@ afterAll(() => rm(path.dirname(trace), { recursive: true, force: true }));
 const cursorOf = async (page: Page) => parseFloat((await page.getByTestId('cursor').textContent()) ?? '');
 const said = (page: Page) => page.getByTestId('announcement').textContent();
 /**
- * Returns the time of the last step, in seconds, once the cursor shows it. The displayed time lags by up to
- * 100 ms.
+ * Waits until the cursor, which lags by up to 100 ms, shows the announced time of the last step. Returns the
+ * cursor time in seconds, because the announcement is rounded to milliseconds.
  */
 async function arrived(page: Page): Promise<number> {
   const atS = parseFloat((await said(page)) ?? '');
-  await expect.poll(() => cursorOf(page)).toBeCloseTo(atS, 6);
-  return atS;
+  await expect.poll(() => cursorOf(page)).toBeCloseTo(atS, 3);
+  return cursorOf(page);
 }
 const steps = (page: Page) => page.getByRole('list', { name: 'Steps' }).getByRole('button');
 const filterField = (page: Page) => page.getByRole('combobox', { name: /^Filter by/ });
