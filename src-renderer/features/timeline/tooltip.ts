@@ -69,7 +69,7 @@ export function tooltipText(
       const { ballot, slot } = hit.ballot;
       return {
         title: `${words.named(ballot)}, slot ${slot}: ${describeBallotOutcome(hit.ballot, words)}`,
-        lines: [`started ${write(hit.ballot.begunNs, 4)}`, describeBallotHistory(hit.ballot, words)],
+        lines: [`started ${write(hit.ballot.begunNs, 3)}`, describeBallotHistory(hit.ballot, words)],
       };
     }
     case 'ballots': {
@@ -85,30 +85,30 @@ export function tooltipText(
         fault.toNs === null ? 'still active' : `lasted ${formatDuration(fault.toNs - fault.fromNs)}`;
       return {
         title: faultTitle(fault),
-        lines: [`from ${write(fault.fromNs, 4)}`, length, ...faultParameterLines(fault.parameters)],
+        lines: [`from ${write(fault.fromNs, 3)}`, length, ...faultParameterLines(fault.parameters)],
       };
     }
     case 'refused': {
       const { event, text } = hit.detail;
-      return { title: 'Rejected', lines: [`at ${write(event.atNs, 4)}`, text] };
+      return { title: 'Rejected', lines: [`at ${write(event.atNs, 3)}`, text] };
     }
     case 'mark': {
       const { mark } = hit.placed;
       const more = mark.count > 1 ? [`and ${mark.count - 1} more: zoom in to see them`] : [];
       return {
         title: `${mark.node}: ${LANE_MARK_LABELS[mark.kind]}`,
-        lines: [`at ${write(mark.atNs, 4)}`, mark.text, ...more],
+        lines: [`at ${write(mark.atNs, 3)}`, mark.text, ...more],
       };
     }
     case 'segment': {
       const { fromNs, toNs } = hit.segment;
       const length = toNs === null ? 'to the end of the recording' : `for ${formatDuration(toNs - fromNs)}`;
-      return { title: describeSegment(hit.segment, words), lines: [`from ${write(fromNs, 4)}`, length] };
+      return { title: describeSegment(hit.segment, words), lines: [`from ${write(fromNs, 3)}`, length] };
     }
     case 'finding':
       return {
         title: ruleName(hit.finding.rule),
-        lines: [`at ${write(hit.finding.atNs, 4)}`, hit.finding.text],
+        lines: [`at ${write(hit.finding.atNs, 3)}`, hit.finding.text],
       };
     case 'operation': {
       const { operation } = hit;
