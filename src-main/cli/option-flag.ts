@@ -36,7 +36,9 @@ export function readOptionFlags(flags: readonly string[] = []): OptionOverrides 
     if (!checked.success) {
       const issue = checked.error.issues[0];
       if (issue?.code === 'unrecognized_keys') throw unknownOption(flag, name);
-      throw new UsageError(`--option ${flag}: ${name} must be ${issue?.message ?? 'a valid value'}.`);
+      // Some schema messages start with "expected", which "must be" replaces here.
+      const expected = issue?.message.replace(/^expected /, '') ?? 'a valid value';
+      throw new UsageError(`--option ${flag}: ${name} must be ${expected}.`);
     }
     for (const [key, field] of Object.entries(one)) {
       const known = fields[key];

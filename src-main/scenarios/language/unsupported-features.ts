@@ -128,7 +128,10 @@ function flawOfStep(protocol: ProtocolId, step: ScenarioStep): UnsupportedFeatur
   for (const [kind, weight] of Object.entries(step.nemesis?.weights ?? {}) as [NemesisKind, number][]) {
     const why = weight > 0 ? unsupportedNemesisReason(protocol, kind) : undefined;
     if (why !== undefined)
-      return { path: ['nemesis', 'weights', kind], message: `${name} does not support ${kind}: ${why}` };
+      return {
+        path: ['nemesis', 'weights', kind],
+        message: `${name} does not support the nemesis action "${kind}": ${why}`,
+      };
   }
   const foreign = Object.keys(step.options ?? {}).find((option) => !Object.hasOwn(options.forms, option));
   if (foreign !== undefined)

@@ -25,7 +25,7 @@ export function errorWithLimits(what: string): { error: (issue: z.core.$ZodRawIs
   return {
     error: (issue) => {
       const limit = describeLimit(issue);
-      return limit === undefined ? what : `${what} (${limit})`;
+      return limit === undefined ? `expected ${what}` : `expected ${what} (${limit})`;
     },
   };
 }

@@ -180,7 +180,7 @@ const clockFaults = [
   z.strictObject({
     type: z.literal('clock-step'),
     ...node,
-    byMs: z.number(errorWithLimits('the step must be a number of milliseconds')).min(-HOUR_MS).max(HOUR_MS),
+    byMs: z.number(errorWithLimits('a clock step in milliseconds')).min(-HOUR_MS).max(HOUR_MS),
   }),
   /** The clock runs at `rate` times real time. */
   z.strictObject({
