@@ -44,6 +44,12 @@ export function explainClaimVerdict({
 
 const NOT_WHOLE_MIN = 1e-6;
 
+/** Formats a count, percentage or ratio. Values from 1 to 10 keep two decimals, so that 1.24× is not shown as 1.2×. */
+function formatQuantity(value: number): string {
+  if (Math.abs(value - Math.round(value)) < NOT_WHOLE_MIN) return formatInteger(value);
+  return value >= 1 && value < 10 ? value.toFixed(2) : formatMillisecondsValue(value);
+}
+
 /** Returns a warning if the verdict depends on an unreliable measurement, or null otherwise. */
 export function getVerdictWarning({ measured }: ClaimReport): string | null {
   return measured.some(({ met, warning }) => met === false && warning !== null)
@@ -56,8 +62,7 @@ export function getVerdictWarning({ measured }: ClaimReport): string | null {
  */
 export function formatClaimValue({ value, unit }: Pick<ClaimMetric, 'value' | 'unit'>): string {
   if (value === null) return '–';
-  const isWhole = unit !== 'ms' && Math.abs(value - Math.round(value)) < NOT_WHOLE_MIN;
-  const number = isWhole ? formatInteger(value) : formatMillisecondsValue(value);
+  const number = unit === 'ms' ? formatMillisecondsValue(value) : formatQuantity(value);
   if (unit === '') return number;
   return unit === 'times' ? `${number}×` : `${number} ${unit}`;
 }
