@@ -30,7 +30,7 @@ describe('a bonus', () => {
       {
         id: 'back',
         verdict: 'not-yet',
-        reason: expect.stringMatching(/^Next: start a dead node again/) as string,
+        reason: expect.stringMatching(/^Next: restart a node that is down/) as string,
       },
     ]);
     const early = await played(exercise, ...solution, { restart: 'killed' }, { after: '1s', say: '.' });
@@ -61,7 +61,7 @@ describe('a bonus', () => {
     expect(await verifyExercise(withBonus(undefined, further, DECOY), [1])).toMatchObject({
       solution: { runs: 1, solved: 1 },
       bonus: { runs: 1, met: 1 },
-      needless: ['step 1 of what follows it ({"transfer":"follower"})'],
+      needless: ['step 1 of the bonus steps ({"transfer":"follower"})'],
     });
   }, 60_000);
 
@@ -69,7 +69,7 @@ describe('a bonus', () => {
     const idle = withBonus(undefined, 'further: [{ after: 1s, say: Nothing }]', DECOY);
     const { bonus, problems } = await verifyExercise(idle, [1]);
     expect(bonus).toEqual({ runs: 1, met: 0 });
-    expect(problems[0]).toMatch(/^The bonus is not met with seed 1\. back: Next: start/);
+    expect(problems[0]).toMatch(/^The bonus is not met with seed 1\. back: Next: restart/);
   }, 60_000);
 
   it.each([

@@ -19,7 +19,9 @@ describe('an objective', () => {
   it('is not met by a different action, and says what to do next', async () => {
     const graded = await played(killed, { kill: 'follower' }, { after: '2s', say: 'Nothing' });
     expect(verdictsOf(graded)).toEqual(['not-yet']);
-    expect(reasonOf(graded)).toMatch(/^Next: kill the leader\. Now n\d leads term 1; n\d is down\.$/);
+    expect(reasonOf(graded)).toMatch(
+      /^Next: kill the leader\. Currently n\d is the leader in term 1; n\d is down\.$/,
+    );
   });
 
   it('restarts if a condition that must hold stops holding, and says so', async () => {
@@ -36,7 +38,9 @@ describe('an objective', () => {
       { after: '1s', restart: 'n2' },
       { after: '5s', say: 'Well' },
     );
-    expect(reasonOf(graded)).toMatch(/^It is no longer so that “1 node is down”\. Next: kill a node\./);
+    expect(reasonOf(graded)).toMatch(
+      /^It is no longer true that exactly 1 node is down\. Next: kill a node\./,
+    );
   });
 
   it('can require a period in which an event does not happen', async () => {
@@ -56,7 +60,7 @@ describe('an objective', () => {
     expect(verdictsOf(await played(byTimeout, { kill: 'leader' }, elected))).toEqual(['met']);
     const handedOver = await played(byTimeout, { kill: 'follower' }, { transfer: 'follower' }, elected);
     expect(reasonOf(handedOver)).toMatch(
-      /^Still to come: “leader elected by timeout”\. Now n\d leads term 2;/,
+      /^Waiting until a node times out and wins the election\. Currently n\d is the leader in term 2;/,
     );
   });
 
@@ -69,7 +73,7 @@ describe('an objective', () => {
       { after: '3s', say: 'n3 is dead' },
     );
     expect(reasonOf(graded)).toMatch(
-      /^That was refused: n3 is down.* Next: select a node and press “Time out”, /,
+      /^That action was rejected: n3 is down.* Next: select a node and click “Time out” to start an election\./,
     );
   });
 
@@ -85,7 +89,9 @@ describe('an objective', () => {
       { after: '3s', say: '.' },
     );
     expect(verdictsOf(graded)).toEqual(['failed']);
-    expect(reasonOf(graded)).toBe('“2 nodes are down” must not come about. Begin again.');
+    expect(reasonOf(graded)).toBe(
+      'This exercise fails if exactly 2 nodes are down. Click “Restart exercise” to try again.',
+    );
   });
 
   it('remembers the node that an earlier moment referred to', async () => {
@@ -105,7 +111,7 @@ describe('an objective', () => {
     ];
     expect(verdictsOf(await played(named, ...steps))).toEqual(['met']);
     const waiting = await played(named, ...steps.slice(0, 2), { after: '1s', say: '.' });
-    expect(reasonOf(waiting)).toMatch(/^Next: start a dead node again \(“Restart”\)\. /);
+    expect(reasonOf(waiting)).toMatch(/^Next: restart a node that is down\. /);
   });
 });
 
@@ -117,7 +123,7 @@ describe('a button', () => {
     for (const step of [{ offer: 'red' }, { put: { key: 'colour', value: 'red' } }])
       expect(verdictsOf(await played(pressed, step, { after: '1s', say: '.' }))).toEqual(['met']);
     const other = await played(pressed, { put: { key: 'colour', value: 'blue' } }, { after: '1s', say: '.' });
-    expect(reasonOf(other)).toMatch(/^Next: press “Write red”\./);
+    expect(reasonOf(other)).toMatch(/^Next: click “Write red”\./);
   });
 
   it('with several operations is acknowledged when all of them are', async () => {

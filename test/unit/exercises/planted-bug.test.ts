@@ -57,7 +57,7 @@ it('accepts any event from the same step of the node as the culprit, and no othe
   expect(wrong.objectives[0]).toMatchObject({
     verdict: 'not-yet',
     reason:
-      'Not this event: n2 followed the rules, given what it knew. Try the finding’s other events and their causes. Next: select the event, and click “Submit”.',
+      'Not this event: n2 followed the rules, given what it knew. Try the finding’s other events and their causes. Next: select the event, then click Submit.',
   });
   // Selecting the node's reply counts the same as selecting the vote.
   for (const event of ['n2/1/3', 'n2/1/12'])

@@ -26,7 +26,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const text = `format: quorum-lab/claim
 version: 1
 title: Crashes
-says: Somebody takes over soon.
+says: A new leader is elected soon.
 where: here
 how: The leader is killed.
 experiments:
@@ -144,7 +144,7 @@ describe('a claim', () => {
     const given = (atLeast: number) => trialsOf([{ atLeast }, 220, { atLeast }], [190]);
     expect(evaluateClaim(claim(), given(10_000))).toMatchObject({
       verdict: 'does not hold',
-      when: 'Without a leader (servers few): trials were given up before it came, not at most 300 ms',
+      when: 'Without a leader (servers few): the trials timed out, expected at most 300 ms',
     });
     expect(evaluateClaim(claim(), given(250)).verdict).toBe('unknown');
     const lasting = claim(text.replace('atMost: <servers.soon>', 'atLeast: 100'));
@@ -176,7 +176,7 @@ describe('a claim', () => {
     [
       'measures: [election, mess',
       'measures: [staleness, mess',
-      /cannot yield the measure staleness: nobody reads stale/,
+      /cannot produce the measure staleness: there are no stale reads/,
     ],
     ['trials: 4', 'trials: 0', /at least 1/],
   ])('is rejected if "%s" is replaced with "%s"', (right, wrong, message) => {

@@ -46,7 +46,7 @@ it('an interrupted scenario lists the expectations that were not evaluated', asy
     ['there is a leader', true, true],
     ['get: { key: a, value: 1 }', false, false],
     ['leaderWithin: 2000 ms', false, false],
-    ['stop: n1 is refused', false, false],
+    ['stop: n1 is rejected', false, false],
     ['logsIdentical: true', false, false],
   ]);
   expect(performed.met.map(({ step }) => step)).toEqual([1, 2, 2, 3, undefined]);

@@ -38,7 +38,7 @@ it('never reuses the name of a shipped experiment, and never writes outside its 
   expect(queryHandlers.keep(root, { file: '../../Ünder.yaml', text })).toMatchObject({ name: 'under' });
   expect(existsSync(path.join(root, 'under.yaml'))).toBe(true);
   expect(() => queryHandlers.remove(root, { name: 'election-latency' })).toThrow(
-    /no experiment .* of your own/,
+    /Your experiment "election-latency" was not found/,
   );
 });
 

@@ -21,7 +21,7 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   [
     'a duration without a unit',
     shipped.replace('after: 2s', 'after: 2'),
-    /bad\.yaml:\d+:\d+: "2" is no duration/,
+    /bad\.yaml:\d+:\d+: "2" is not a valid duration/,
   ],
   [
     'a duration above the limit',
@@ -37,12 +37,12 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   [
     'a profile that is not shipped',
     shipped.replace('profile: raft-paper', 'profile: lightning'),
-    /bad\.yaml:\d+:\d+: there is no profile "lightning"/,
+    /bad\.yaml:\d+:\d+: unknown profile "lightning"/,
   ],
   [
     'heartbeats slower than the timeout',
     shipped.replace('profile: raft-paper', 'profile: raft-paper\n  options: { heartbeatMs: 400 }'),
-    /bad\.yaml:\d+:\d+: .*cannot keep a leader.*cluster\.options/,
+    /bad\.yaml:\d+:\d+: .*is too slow for followers.*cluster\.options/,
   ],
   [
     'lease reads without CheckQuorum',
@@ -52,22 +52,22 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   [
     '"only" without a node',
     shipped.replace('kill: leader', 'put: { key: a, value: 1, only: true }'),
-    /bad\.yaml:\d+:\d+: "only" needs the node that is meant: add node: n2 in steps\.0\.put\.only/,
+    /bad\.yaml:\d+:\d+: "only" requires a node; add one, such as node: n2 \(in steps\.0\.put\.only/,
   ],
   [
     'the removal of every voter',
     shipped.replace('kill: leader', 'remove: [n1, n2, n3, n4, n5]'),
-    /bad\.yaml:\d+:\d+: the last voter would be gone.* in steps\.0\.remove/,
+    /bad\.yaml:\d+:\d+: the change would leave the cluster without any voters \(in steps\.0\.remove/,
   ],
   [
     'a node added as both a voter and a learner',
     shipped.replace('kill: leader', 'add: [{ node: n6, as: voter }, { node: n6, as: learner }]'),
-    /bad\.yaml:\d+:\d+: two changes concern n6 in steps\.0\.add/,
+    /bad\.yaml:\d+:\d+: n6 appears in more than one change \(in steps\.0\.add/,
   ],
   [
     'a rate without clients',
     shipped.replace('clients: 8', 'perSecond: 800'),
-    /bad\.yaml:\d+:14: a rate needs clients that keep to it, .* in workload\.perSecond/,
+    /bad\.yaml:\d+:14: perSecond requires at least one client, .* \(in workload\.perSecond/,
   ],
   ['invalid YAML', 'a: [1\n', /bad\.yaml:2:1: invalid YAML/],
   ['an empty file', '', /bad\.yaml:1:1: the file is empty/],
@@ -87,12 +87,12 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   [
     'too many repetitions',
     shipped.replace('kill: leader', 'repeat: { times: 10001, steps: [{ say: x }] }'),
-    /a number of times \(at most 10,000\) in steps\.0\.repeat\.times/,
+    /expected a number of times \(at most 10,000\) \(in steps\.0\.repeat\.times/,
   ],
   [
     'more repetitions than a safe integer',
     shipped.replace('kill: leader', 'repeat: { times: 1e20, steps: [{ say: x }] }'),
-    /a number of times \(at most 10,000\)/,
+    /expected a number of times \(at most 10,000\)/,
   ],
   [
     'too many clients',

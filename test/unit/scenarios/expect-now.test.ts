@@ -129,7 +129,7 @@ describe.each([0, 1_500])('an expectation over a time range, with the recording 
     expect(await withElections(950, 1_600).meet(expectation, 1_000)).toMatchObject({ met: true });
     expect(await withElections(1_450).meet(expectation, 1_000)).toMatchObject({
       met: false,
-      measured: 'n2 led',
+      measured: 'n2 was leader',
     });
   });
 

@@ -13,9 +13,9 @@ it('memoryUnder applies to the peak memory of every process', () => {
   expect(met(120, 749)).toEqual({
     text: 'every process uses less than 750 MB of memory',
     met: true,
-    measured: 'n2 held 749 MB',
+    measured: 'n2 used 749 MB',
   });
-  expect(met(751, 120)).toMatchObject({ met: false, measured: 'n1 held 751 MB' });
+  expect(met(751, 120)).toMatchObject({ met: false, measured: 'n1 used 751 MB' });
   // A simulated run has no processes to measure.
   expect(met()).toMatchObject({ met: true });
   const { error } = expectationSchema.safeParse({ memoryUnder: '750' });
@@ -28,7 +28,7 @@ it('ballotsOutbid counts the preempted ballots of all proposers', () => {
     outbid.map((one, at) => ({ node: `n${at + 1}`, chosen: 1, outbid: one }));
   const met = (...outbid: number[]) =>
     evaluateExpectation(expectation, { ballots: ballots(...outbid) } as unknown as RunOutcome);
-  expect(met(3, 2)).toEqual({ text: 'at least 5 ballots outbid', met: true, measured: '5' });
+  expect(met(3, 2)).toEqual({ text: 'at least 5 preempted ballots', met: true, measured: '5' });
   expect(met(3, 1)).toMatchObject({ met: false, measured: '4' });
   expect(met()).toMatchObject({ met: false, measured: '0' });
 });

@@ -60,7 +60,9 @@ describe('quorum-lab fork', () => {
   it('replaces an existing trace only when the new one is complete', async () => {
     const older = readFileSync(second);
     const refused = await fork('--trace', second, '--option', 'clientSessions=false');
-    expect(refused.stderr).toContain('The option clientSessions cannot change in flight');
+    expect(refused.stderr).toContain(
+      'The option clientSessions cannot be changed while the cluster is running',
+    );
     expect(refused.code).toBe(2);
     expect(readFileSync(second).equals(older)).toBe(true);
     const { code, stdout, stderr } = await fork('--trace', second, '--seed', '6', '--json');

@@ -80,7 +80,9 @@ describe('a simulated scenario', () => {
   it('cannot be forked after its end, or with an option that cannot change while running', async () => {
     await expect(run(fork(60 * SECOND))).rejects.toThrow(/^The scenario finished at \d\.\d+ s\. Fork/);
     const flawed = fork(SECOND, { options: { clientSessions: false } });
-    await expect(run(flawed)).rejects.toThrow('The option clientSessions cannot change in flight');
+    await expect(run(flawed)).rejects.toThrow(
+      'The option clientSessions cannot be changed while the cluster is running',
+    );
   });
 });
 
@@ -133,6 +135,6 @@ it('does not replay a run on real processes', () => {
   expect(readReplaySource(info)).toBeUndefined();
   expect(readReplaySource({ ...info, simulated: {} })).toMatchObject({ kind: 'scenario' });
   expect(() => readReplaySource({ ...info, simulated: {}, scenario: '#1f' })).toThrow(
-    /^The run "A run" was simulated/,
+    /^The simulated run "A run" cannot be replayed/,
   );
 });

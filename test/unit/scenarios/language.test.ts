@@ -83,7 +83,7 @@ describe('a fault in a step', () => {
   });
 
   it.each([
-    ['partition: { groups: [[n1], [n9]] }', 'there is no node n9 in a cluster of 5 in steps.0.partition'],
+    ['partition: { groups: [[n1], [n9]] }', 'there is no node n9 in a cluster of 5 (in steps.0.partition)'],
     ['delay: { on: all, by: -5ms }', '"-5ms" is negative; a duration must be zero or more'],
     ['reset: { on: all, every: 0ms }', 'resets must be at least 1ms apart'],
     ['cpuStall: { node: n1, busy: 0ms, every: 1s }', 'must be greater than 0'],

@@ -105,9 +105,9 @@ describe('--option', () => {
     ['electionTimeoutMs.min=5', /electionTimeoutMs\.min must be at least 10 ms\./],
     ['electionTimeoutMs=150', /electionTimeoutMs must be a mapping such as/],
     ['snapshotEveryEntries=1.5', /must be a number of entries from 0 to 10000000\./],
-    ['heartbeatMs=[1, 2]', /"\[1, 2\]" is no value/],
-    ['heartbeatMs=', /"" is no value/],
-    ['heartbeatMs={', /"\{" is no value/],
+    ['heartbeatMs=[1, 2]', /"\[1, 2\]" is not a valid value/],
+    ['heartbeatMs=', /"" is not a valid value/],
+    ['heartbeatMs={', /"\{" is not a valid value/],
   ])('%s is rejected with an explanation', (flag, sentence) => {
     expect(() => readOptionFlags([flag])).toThrow(sentence);
   });

@@ -46,7 +46,9 @@ describe('Every planted bug', () => {
   it('is found by name, but is not listed among the regular scenarios', () => {
     expect(shippedScenario('bugs/stale-read').scenario.bug).toBe('stale-read');
     expect(shippedScenarios().filter(({ scenario }) => scenario.bug !== undefined)).toEqual([]);
-    expect(() => shippedScenario('bugs/gremlin')).toThrow(/there are bugs\/accept-below-promise, /);
+    expect(() => shippedScenario('bugs/gremlin')).toThrow(
+      /Available scenarios: bugs\/accept-below-promise, /,
+    );
   });
 });
 

@@ -36,18 +36,21 @@ describe('the protocol of a scenario', () => {
       '{ repeat: { times: 2, steps: [{ add: { node: n4 } }] } }, ',
       'Paxos membership is fixed when the cluster starts',
     ],
-    ['{ nemesis: { for: 1s, weights: { membership: 1 } } }, ', 'no membership with Paxos'],
+    [
+      '{ nemesis: { for: 1s, weights: { membership: 1 } } }, ',
+      'Paxos does not support the nemesis action "membership"',
+    ],
     ['{ options: { preVote: true } }, ', 'preVote is not an option of Paxos'],
     [
       '{ kill: { node: n1, at: truncate-before-write } }, ',
       'never reaches the crash point truncate-before-write',
     ],
     ['{ loss: { on: all, share: 10%, messages: RequestVote } }, ', 'Paxos has no RequestVote messages'],
-    ['{ wait: n2 truncates }, ', '"n2 truncates" can never be true with Paxos in steps.0.wait'],
+    ['{ wait: n2 truncates }, ', '"n2 truncates" can never be true with Paxos (in steps.0.wait)'],
     ['{ when: configuration committed, kill: n1 }, ', '"configuration committed" can never be true'],
     [
       '{ expect: [{ that: n1 is pre-candidate }] }, ',
-      'can never be true with Paxos in steps.0.expect.0.that',
+      'can never be true with Paxos (in steps.0.expect.0.that)',
     ],
     ['{ wait: n2 truncates or configuration is joint }, ', 'can never be true'],
     ['{ expect: [{ ballotsOutbid: { atLeast: 1 } }] }, ', 'ballotsOutbid applies to the whole run'],
@@ -56,10 +59,10 @@ describe('the protocol of a scenario', () => {
   });
 
   it.each([
-    ['{ preVote: true }', 'preVote is not an option of Paxos in cluster.options.preVote'],
+    ['{ preVote: true }', 'preVote is not an option of Paxos (in cluster.options.preVote)'],
     [
       '{ quorums: { prepare: 1 } }',
-      'two values could be chosen; the two sizes must add up to more than 3 in cluster.options',
+      'two values could be chosen; the two sizes must add up to more than 3 (in cluster.options.quorums)',
     ],
     ['{ quorums: { accept: 4 } }', 'quorums requires 4 voters, but the cluster has only 3'],
     ['{ reads: lease }', 'reads is set to lease, but checkQuorum is off'],
@@ -79,7 +82,9 @@ describe('the protocol of a scenario', () => {
 
   it('rejects a bug that only another protocol can have', () => {
     const scenario = withBug(shippedScenario('leader-crash').scenario, 'accept-below-promise');
-    expect(() => resolveClusterSetup(scenario)).toThrow('Raft cannot have the bug accept-below-promise');
+    expect(() => resolveClusterSetup(scenario)).toThrow(
+      'Raft does not support the planted bug accept-below-promise',
+    );
     expect(resolveClusterSetup(scenario, { protocol: 'paxos' }).protocol).toBe('paxos');
   });
 
@@ -96,13 +101,15 @@ describe('the protocol of a scenario', () => {
     const nodes = ['n1', 'n2', 'n3'];
     const run = new VirtualRun({ scenario, nodes, protocol: 'paxos', options, seed: 1 }, () => undefined);
     const { performed } = await run.perform();
-    expect(performed.failure).toMatch(/^Step 10 .*"slot 1 accepted on n3" did not come about/);
+    expect(performed.failure).toMatch(
+      /^Step 10 .*Timed out after 2 s waiting until slot 1 is accepted on n3/,
+    );
   });
 
   it('does not run a Raft scenario with membership changes under Paxos', () => {
     const { scenario } = shippedScenario('membership');
     expect(() => resolveClusterSetup(scenario, { protocol: 'paxos' })).toThrow(
-      /^"[^"]+" cannot be run with Paxos: Paxos has no step "add"/,
+      /^"[^"]+" cannot be run with Paxos: Paxos does not support the step "add"/,
     );
   });
 });

@@ -42,7 +42,7 @@ describe('a step', () => {
     ['wait: {}', 'must wait for exactly one of'],
     ['add: n4', 'expected a mapping such as { node: n6, as: learner }'],
     ['add: { node: n10 }', 'a node name from n1 to n9'],
-    ['add: { node: n4, as: king }', 'a node joins as learner or as voter'],
+    ['add: { node: n4, as: king }', 'a node must join as learner or voter'],
     ['transfer: leader', 'the new leader must be follower or a node'],
     ['promote: []', 'at least one'],
     ['within: 5, snapshot: all', 'is not a valid duration'],
@@ -113,7 +113,7 @@ describe('an invalid membership change', () => {
     ],
     ['the promotion of a voter', ['promote: n2'], 'promote', /n2 is already a voter/],
     ['the demotion of a learner', ['demote: n2', 'demote: n2'], 'demote', /n2 is already a learner/],
-    ['the addition of an existing node', ['add: { node: n2 }'], 'add', /there is a node n2 already/],
+    ['the addition of an existing node', ['add: { node: n2 }'], 'add', /node n2 already exists/],
     ['an unknown node', ['promote: n7'], 'promote', /there is no node n7 in a cluster of 3/],
     [
       'a node that was removed',
@@ -131,7 +131,7 @@ describe('an invalid membership change', () => {
       'a transfer to a learner',
       ['add: { node: n4 }', 'transfer: n4'],
       'transfer',
-      /n4 has no vote.*promote it/,
+      /n4 is not a voter.*promote it/,
     ],
     [
       'two voters in one simple change',
@@ -173,7 +173,7 @@ describe('an invalid membership change', () => {
   it('is rejected in an expectation too', () => {
     const both = `${withSteps('heal: all')}expect:\n  - configuration: { voters: [n1, n2], learners: [n2] }\n`;
     expect(() => parse(both)).toThrow(
-      /a\.yaml:\d+:\d+: n2 is listed as both a voter and a learner in expect/,
+      /a\.yaml:\d+:\d+: n2 is listed as both a voter and a learner \(in expect/,
     );
     const nobody = `${withSteps('heal: all')}expect:\n  - configuration: { voters: [] }\n`;
     expect(() => parse(nobody)).toThrow('at least one voter is required');
@@ -192,7 +192,7 @@ describe('options of a scenario', () => {
   });
 
   it.each([
-    ['preVote: 1', 'true or false in cluster.options.preVote'],
+    ['preVote: 1', 'true or false (in cluster.options.preVote)'],
     ['maxInflightMessages: 0', 'a number of messages from 1 to 100000'],
     ['clockDriftBound: 0.5', 'at most 0.4'],
     ['priorities: { leader: 1 }', 'priorities'],

@@ -121,7 +121,7 @@ it.each([
   ['title: Typed\n', '', /typed\.yaml:1:1: the field title is missing\./],
   ['title: Typed', 'title:', /typed\.yaml:3:\d: the field title has no value\./],
   ['title: Typed', 'title: 2024', /typed\.yaml:3:8: title must be a string; put it in quotes\./],
-  ['version: 1', 'version:\u00a01', /not valid YAML.* The space at typed\.yaml:2:9 is none to YAML/],
+  ['version: 1', 'version:\u00a01', /invalid YAML.* The space at typed\.yaml:2:9 is a special Unicode space/],
 ])('reports the error when %j is replaced with %j', (right, wrong, sentence) => {
   const text = scenario('  - kill: leader').replace(right, wrong);
   expect(() => parseScenario('typed.yaml', text)).toThrow(sentence);

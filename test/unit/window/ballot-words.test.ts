@@ -10,9 +10,9 @@ it('reports whether a ballot phase has a quorum, and the state of each node’s 
     { node: 'n5', stage: 'awaited' },
   ] as const;
   expect(describeBallotPhase({ needed: 3, answers: [...answers] })).toBe(
-    '2 more needed. Counted: n3. Answered, not heard yet: n1. Refused: n2. Awaited: n4, n5.',
+    '2 more needed. Counted: n3. Replied, not yet received: n1. Rejected: n2. No reply yet: n4, n5.',
   );
   expect(describeBallotPhase({ needed: 1, answers: [...answers.slice(0, 1)] })).toBe(
-    'A quorum has answered. Counted: n3.',
+    'Quorum reached. Counted: n3.',
   );
 });

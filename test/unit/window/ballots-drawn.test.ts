@@ -52,7 +52,7 @@ const lost = ballot({
 });
 const won = ballot({
   ...{ ballot: 201, begunNs: 2.9e8, endedNs: 6e8 },
-  value: value('n2', 'the value that n2 accepted in ballot 1.n2'),
+  value: value('n2', 'the value that n2 accepted in ballot 102'),
 });
 
 function drawn(ballots: readonly BallotRow[]) {
@@ -121,17 +121,17 @@ describe('thousands of ballots', () => {
 describe('the description of a ballot', () => {
   it('says which ballot preempted it, or which value was chosen and why', () => {
     expect(describeBallotHistory(lost, WORDS)).toBe(
-      'n2 asked for promises for slot 1; it was outbid by 2.n1 after 300 ms (n1 asks for promises) and waited 400 ms.',
+      'n2 requested promises for slot 1; it was preempted by 2.n1 after 300 ms (n1 sent a Prepare with a higher ballot) and backed off for 400 ms.',
     );
     expect(describeBallotHistory(won, WORDS)).toBe(
-      'n1 proposed put lamp on for slot 1 (that of ballot 1.n2, which n2 accepted); it was chosen after 310 ms: accepted by n1, n2.',
+      'n1 proposed put lamp on for slot 1 (the value that n2 accepted in ballot 1.n2); it was chosen after 310 ms: accepted by n1, n2.',
     );
   });
 
   it('says which node first proposed the value of a slot and which node had to adopt it', () => {
     const [contest] = groupBallotsBySlot([lost, won]);
     expect(contest && slotContestTitles(contest, WORDS)[0]).toBe(
-      'slot 1: put lamp on; n2 had begun it, so n1 had to finish it, after 1 outbid ballot',
+      'slot 1: put lamp on; n2 proposed it first, so n1 had to adopt it, after 1 preempted ballot',
     );
   });
 

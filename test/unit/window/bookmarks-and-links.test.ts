@@ -124,7 +124,7 @@ describe('bookmarks', () => {
     bookmarks.step('previous');
     expect(useCursorStore().atNs).toBe(1e9);
     bookmarks.step('previous');
-    expect(useAnnouncer().text).toBe('There is no bookmark before 1.000000 s.');
+    expect(useAnnouncer().text).toBe('There is no bookmark before 1.000 s.');
   });
 });
 
@@ -193,7 +193,7 @@ describe('links', () => {
   it('to an unknown run are applied once its file is opened', async () => {
     const place = useLocationStore();
     await place.goToLink(formatLink({ ...full, runId: OTHER_RUN }));
-    expect(useRunStore().error).toBe('There is no run of this id.');
+    expect(useRunStore().error).toBe('No run has this id.');
     expect(place.awaited).not.toBeNull();
     lab.setRuns(summary(), summary({ runId: OTHER_RUN }));
     lab.onQuery('entryStory', () => null);
@@ -218,7 +218,7 @@ describe('the Timeline filter', () => {
       await useSteppingStore().step(kind, 'next');
     expect(asked.map((params) => 'filter' in params)).toEqual([true, true, false, false]);
     expect(asked[0]).toMatchObject({ filter: { types: ['commit'] } });
-    expect(useAnnouncer().text).toBe('There is no change of term after 0.000000 s.');
+    expect(useAnnouncer().text).toBe('There is no term change after 0.000 s.');
   });
 
   it('keeps the last valid filter while the input is invalid, and resets when another run opens', async () => {

@@ -41,7 +41,7 @@ describe('the list of rules', () => {
     const check = { ...traceCheck(null, [rule('monotonic'), rule('stale-reads')]), staleness };
     expect(buildRuleRows(check, null).map(({ measured }) => measured)).toEqual([
       undefined,
-      'Half of 3 answers were at most 0.0 ms and 0 entries behind the newest commit, the worst one 1204.5 ms and 17 entries.',
+      'Half of the 3 stale reads were at most 0 ms and 0 entries behind the latest commit; the worst lag was 1,205 ms and 17 entries.',
       undefined,
     ]);
   });
@@ -124,7 +124,7 @@ describe('the diagram of a linearizability violation', () => {
     const many = Array.from({ length: 9 }, (_, at) => ({
       id: `c${at}/1`,
       process: `c${at}`,
-      text: 'write a rather long value that cannot stand in a small bar',
+      text: 'write a rather long value that does not fit in a small bar',
       invoked: at * 1e6,
       completed: at * 1e6 + 5e5,
     }));

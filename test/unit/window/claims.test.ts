@@ -66,7 +66,7 @@ describe('the description of a claim', () => {
     const warning = 'timers fired 30 % late';
     expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning }] })).toBeNull();
     expect(getVerdictWarning({ ...holding, measured: [{ ...figure, warning, met: false }] })).toMatch(
-      /spoilt/,
+      /unreliable/,
     );
   });
 
@@ -74,7 +74,7 @@ describe('the description of a claim', () => {
     expect(describeClaimVerdict(unmeasured)).toBe('not measured yet');
     expect(countClaimVerdicts([holding, unmeasured, waiting, holding]).map(({ text }) => text)).toEqual([
       '2 hold',
-      '1 waits',
+      '1 pending',
       '1 not measured yet',
     ]);
   });

@@ -271,7 +271,7 @@ describe('the list of active problems', () => {
         text: 'gremlin n1 → n2',
         untilNs: null,
         fault: 'f2',
-        remedy: { title: 'End f2', command: { kind: 'end-fault', fault: 'f2' } },
+        remedy: { title: 'Heal f2', command: { kind: 'end-fault', fault: 'f2' } },
       },
     ]);
   });
@@ -292,15 +292,15 @@ describe('formatting', () => {
       '12.3 MB',
       '2.50 GB',
     ]);
-    expect([0.4e9, 200e9, 7_500e9].map(formatDuration)).toEqual(['0.4 s', '3 min 20 s', '2 h 5 min']);
+    expect([0.4e9, 200e9, 7_500e9].map(formatDuration)).toEqual(['400 ms', '3 min 20 s', '2 h 5 min']);
     expect(formatTimestamp(2.460112e9, 6)).toBe('2.460112 s');
   });
   it('summarizes the state of a node', () => {
     expect(nodeDetail(node('n1', { votedFor: 'n3', lastIndex: 10 }), 10, 0)).toBe('vote n3');
     expect(nodeDetail(node('n1', { lastIndex: 1_152 }), 1_366, 0)).toBe('behind by 214');
-    expect(nodeDetail(node('n1', { status: 'killed', statusSinceNs: 1e9 }), 0, 1.9e9)).toBe('0.9 s ago');
+    expect(nodeDetail(node('n1', { status: 'killed', statusSinceNs: 1e9 }), 0, 1.9e9)).toBe('900 ms ago');
     expect(describeNodeStatus(node('n1', { role: 'leader', term: 5, roleSinceNs: 1e9 }), 1.4e9)).toBe(
-      'leader of term 5 for 0.4 s',
+      'leader of term 5 for 400 ms',
     );
   });
 });

@@ -80,7 +80,7 @@ describe('the alignment of two runs', () => {
     const a = alignmentChoices(killed);
     const b = alignmentChoices({ ...killed, faults: [fault('f1', 'kill', 'n1', 2e9)] });
     expect(defaultAlignment(a, b)).toEqual({ a: 'fault:f2', b: 'fault:f1' });
-    expect(a.map(formatAlignmentChoice)).toContain('kill n1, the leader – 2.0000 s');
+    expect(a.map(formatAlignmentChoice)).toContain('kill n1, the leader – 2.000 s');
   });
 
   it('uses the same kind of event in both runs: a fault, otherwise the first leader, otherwise the start', () => {
@@ -153,12 +153,8 @@ describe('the table of metrics', () => {
   });
 
   it('shows the leaderless time of each run, with and without an election', () => {
-    const stretch = { leader: 'n1', fromNs: 1e9, toNs: 1.8e9, endedBy: 'commit', election: null } as const;
-    const found = rows(
-      run([], {}, [stretch, { ...stretch, fromNs: 3e9, toNs: null }]),
-      run([]),
-      /^Elections$/,
-    );
+    const period = { leader: 'n1', fromNs: 1e9, toNs: 1.8e9, endedBy: 'commit', election: null } as const;
+    const found = rows(run([], {}, [period, { ...period, fromNs: 3e9, toNs: null }]), run([]), /^Elections$/);
     expect(found['median leaderless time']).toMatchObject({ a: 800, b: null });
     const one = run([election(1, { detectionMs: 150, campaignMs: 10, firstCommitMs: 5 })]);
     expect(rows(one, one, /^Election 1/)['leaderless time']).toMatchObject({ a: 165 });

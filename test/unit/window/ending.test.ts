@@ -37,8 +37,8 @@ describe('the descriptions of key moments', () => {
   it('are at most five, in time order, with the client downtime after the leader loss that caused it', () => {
     expect(texts(CRASH, UNMET)).toEqual([
       'leader n3 lost',
-      'clients waited 506 ms',
-      'next commit, n2 leads',
+      'client downtime 506 ms',
+      'next commit, n2 is leader',
       'first finding: “Lease and ReadIndex” violated',
       'not met: no finding',
     ]);
@@ -56,7 +56,13 @@ describe('the descriptions of key moments', () => {
     const lost = { ...CRASH, unanswered: null, firstFinding: null };
     const told = describeKeyMoments(lost, undefined, getVocabulary('raft'), later);
     expect(told.map(({ text }) => text)).toEqual([
-      ...['leader n3 lost', 'next commit, n2 leads', 'leader n1 lost', 'leader n2 lost', 'leader n3 lost'],
+      ...[
+        'leader n3 lost',
+        'next commit, n2 is leader',
+        'leader n1 lost',
+        'leader n2 lost',
+        'leader n3 lost',
+      ],
       ...['leader n1 lost', 'leader n2 lost', 'leader n3 lost', 'leader n1 lost'],
       'leader n2 lost, and 2 more',
     ]);
@@ -71,7 +77,7 @@ describe('the descriptions of key moments', () => {
   });
 
   it('use no Raft terms for a Paxos run', () => {
-    expect(texts(CRASH, undefined, 'paxos')).toContain('next value chosen, n2 leads');
+    expect(texts(CRASH, undefined, 'paxos')).toContain('next value chosen, n2 is leader');
     expect(texts(CRASH, undefined, 'paxos').flatMap(wordsOfRaft)).toEqual([]);
   });
 
@@ -80,7 +86,7 @@ describe('the descriptions of key moments', () => {
       ...NONE,
       recovered: { atNs: 3e9, by: how, elected: 'n2' },
     });
-    expect([...texts(by('election')), ...texts(by('quorum'))]).toEqual(['n2 leads', 'quorum restored']);
+    expect([...texts(by('election')), ...texts(by('quorum'))]).toEqual(['n2 is leader', 'quorum restored']);
   });
 });
 

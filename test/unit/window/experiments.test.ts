@@ -274,7 +274,7 @@ describe('a file dropped on the window', () => {
     const sent = () => lab.calls.find(({ method }) => method === 'startOwnScenario')?.params;
     await library.openFile(new File([Uint8Array.from(text, (letter) => letter.charCodeAt(0))], 'mine.yaml'));
     expect(sent()).toBeUndefined();
-    expect(library.error?.text).toMatch(/^mine\.yaml, line 2: is not UTF-8 \(.*"title: Zwölf"\)/);
+    expect(library.error?.text).toMatch(/^mine\.yaml, line 2: is not valid UTF-8 \(.*"title: Zwölf"\)/);
     await library.openFile(
       new File([Uint16Array.from(`\ufeff${text}`, (letter) => letter.charCodeAt(0))], 'mine.yaml'),
     );
@@ -338,7 +338,7 @@ describe('the comparison of two configurations', () => {
 
   it('exports one row per trial, or reports why it cannot', async () => {
     const table = await buildTrialsTable(useBridge(), outcome);
-    expect(table.columns.map(({ name }) => name)).toEqual(['range', 'trial', 'timed out', 'election ms']);
+    expect(table.columns.map(({ name }) => name)).toEqual(['range', 'trial', 'given up', 'election ms']);
     expect(table.rows.map(({ cells }) => cells)).toEqual([
       ['150-300', 1, 'no', 120],
       ['150-300', 2, 'no', 400],

@@ -87,7 +87,7 @@ describe('the outcome of a client’s write', () => {
     expect(fate('unknown', [story([moment('n1', 'created', 1_000)])])).toBe(
       'It may still take effect, because at least one node has it.',
     );
-    expect(fate('ok', [removed])).toBe('The client was told that it succeeded, but it is not committed.');
+    expect(fate('ok', [removed])).toBe('The client got a success reply, but the write is not committed.');
     expect(fate('ok', [committed, { ...committed, index: 9 }])).toMatch(
       /more than once, as entries 7 and 9\.$/,
     );

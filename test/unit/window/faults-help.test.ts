@@ -58,7 +58,7 @@ describe('the fault catalogue', () => {
     if (!delay) throw new Error('no delay');
     const parameters = { delay: { kind: 'fixed', ms: -5 } };
     expect(draftFault(delay, ['n1>n2'], parameters)).toEqual({
-      flaw: 'A delay is not negative.',
+      flaw: 'The delay must not be negative.',
       asked: { type: 'delay', links: ['n1>n2'], ...parameters },
     });
     expect(draftFault(delay, [], defaultFaultParameters(delay))).toEqual({

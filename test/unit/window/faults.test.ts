@@ -63,17 +63,17 @@ describe('a partition', () => {
   it('previews which nodes will keep a quorum', () => {
     const say = (links: string[]): string => describePartition({ links, shape: '' }, FIVE, FIVE);
     expect(say(partitionFromPreset('halves', FIVE, 'n4').links)).toBe(
-      'Cuts 12 links; n2, n3, n5 keep the quorum.',
+      'Blocks 12 links; n2, n3, n5 keep a quorum.',
     );
     expect(say(partitionFromPreset('isolate-leader', FIVE, 'n4').links)).toBe(
-      'Cuts 8 links; n1, n2, n3, n5 keep the quorum.',
+      'Blocks 8 links; n1, n2, n3, n5 keep a quorum.',
     );
     expect(say(partitionFromPreset('bridge', FIVE, 'n4').links)).toBe(
-      'Cuts 8 links; every node can still be reached through others.',
+      'Blocks 8 links; all nodes are still connected indirectly.',
     );
-    expect(say(allLinks(FIVE))).toBe('Cuts 20 links; no side has a quorum.');
+    expect(say(allLinks(FIVE))).toBe('Blocks 20 links; no side has a quorum.');
     expect(say(partitionFromPreset('one-way', FIVE, 'n4').links)).toBe(
-      'Cuts 4 links; every node can still be reached through others.',
+      'Blocks 4 links; all nodes are still connected indirectly.',
     );
   });
   it('has presets for halves with the leader in the minority, and for a ring in which each node reaches a majority', () => {
@@ -95,7 +95,7 @@ describe('a fault', () => {
       title('delay', ['n3>n4', 'n4>n3'], { delay: { kind: 'normal', meanMs: 200, deviationMs: 40 } }),
     ).toBe('delay 200 ± 40 ms n3 ⇄ n4');
     expect(title('loss', ['n1>n2'], { share: 0.1, messages: ['RequestVoteReply'] })).toBe(
-      'loss 10 % of RequestVoteReply n1 → n2',
+      'loss 10% of RequestVoteReply n1 → n2',
     );
     expect(title('kill', ['n1'], { point: 'vote-before-write', nth: 3 })).toBe(
       'kill at vote-before-write #3 n1',
@@ -130,7 +130,7 @@ describe('a link in the topology view', () => {
       [node('n2', { held: [held], heldBehind: { n1: 40 } })],
     );
     expect(found.get('n1>n2')).toEqual({ stopped: true, words: [], held: 41 });
-    expect(found.get('n2>n1')).toEqual({ stopped: false, words: ['loss 50 %', 'clog of PreVote'], held: 0 });
+    expect(found.get('n2>n1')).toEqual({ stopped: false, words: ['loss 50%', 'clog of PreVote'], held: 0 });
   });
 });
 
@@ -180,6 +180,6 @@ describe('a fault with a duration', () => {
       parameters: { share: 1, forMs: 250 },
       startedNs: 5e9,
     };
-    expect(listActiveProblems([], [loss])).toMatchObject([{ text: 'loss 100 % n1 → n2', untilNs: 5.25e9 }]);
+    expect(listActiveProblems([], [loss])).toMatchObject([{ text: 'loss 100% n1 → n2', untilNs: 5.25e9 }]);
   });
 });

@@ -35,8 +35,8 @@ describe('a filter line', () => {
     ['colour:red', 'Unknown filter “colour:”. Use node:, type:, term:, fate: or plain text.'],
     ['node:n9', 'Unknown node n9. This run has n1, n2, n3.'],
     ['node:', '“node:” needs a value, such as node:n3 or node:n1,n3.'],
-    ['term:five', '“five” is no term; write term:5, term:2,5 or term:2-5.'],
-    ['term:9-2', '“9-2” is no term; write term:5, term:2,5 or term:2-5.'],
+    ['term:five', '“five” is not a valid term. Use term:5, term:2,5 or term:2-5.'],
+    ['term:9-2', '“9-2” is not a valid term. Use term:5, term:2,5 or term:2-5.'],
     ['fate:eaten', 'Unknown fate “eaten”. Use one of delivered, arrived, dropped, lost, under-way.'],
     ['"open', 'Missing closing quotation mark.'],
   ])('rejects %s with an explanation', (line, error) => {

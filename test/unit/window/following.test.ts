@@ -242,7 +242,7 @@ describe('causes and effects', () => {
     expect(following.followed?.moments.map(({ label }) => label)).toEqual([
       'timer fired',
       'sends AppendEntries to n2',
-      'takes in AppendEntries',
+      'receives AppendEntries',
     ]);
     useSelectionStore().select('node', 'n2');
     await command('follow.pin').run();

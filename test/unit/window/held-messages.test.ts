@@ -69,7 +69,7 @@ describe('the predicted effect of a held message', () => {
     ['RequestVoteReply', { granted: true }, {}, 'n2 gets n1’s vote'],
     ['AppendEntries', carrying(7, 9, 3), {}, 'n2 appends entries 7 to 9'],
     ['AppendEntries', carrying(5, 5, 3), {}, 'n2 replaces its conflicting entries with entry 5'],
-    ['AppendEntries', carrying(5, 6, 2), {}, 'n2 has entries 5 to 6 already'],
+    ['AppendEntries', carrying(5, 6, 2), {}, 'n2 already has entries 5 to 6'],
     ['AppendEntries', carrying(9, 9, 3), {}, 'n2 rejects it: it is missing entry 7'],
     ['AppendEntries', heartbeat, {}, 'n2 learns that n1 is the leader'],
     ['AppendEntries', { ...heartbeat, leaderCommit: 9 }, {}, 'n2 learns that entries up to 6 are committed'],

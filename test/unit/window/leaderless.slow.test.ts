@@ -93,18 +93,18 @@ type Run = Awaited<ReturnType<typeof run>>;
  * returns that length in ms.
  */
 function agreed({ result, measured, info, elections, leaderless, figures }: Run): number {
-  const [stretch] = leaderless;
-  if (stretch === undefined) throw new Error('no leader was lost');
+  const [period] = leaderless;
+  if (period === undefined) throw new Error('no leader was lost');
   const ms = result.leaderless[0]?.ms ?? NaN;
   expect(measured['leaderless']).toBeCloseTo(ms, 6);
-  expect(summarizeElections(elections, [stretch]).medianLeaderlessMs).toBeCloseTo(ms, 6);
-  const side = { info, elections, leaderless: [stretch], figures, costs: null };
+  expect(summarizeElections(elections, [period]).medianLeaderlessMs).toBeCloseTo(ms, 6);
+  const side = { info, elections, leaderless: [period], figures, costs: null };
   const compared = buildMetricsTable(side, side).flatMap(({ rows }) => rows);
   expect(compared.find(({ name }) => name === 'median leaderless time')?.a).toBeCloseTo(ms, 6);
-  const election = elections.find(({ number }) => number === stretch.election);
-  const badge = election ? describeElection(election) : describeLeaderlessPeriod(stretch, info.durationNs);
+  const election = elections.find(({ number }) => number === period.election);
+  const badge = election ? describeElection(election) : describeLeaderlessPeriod(period, info.durationNs);
   expect(badge).toContain(formatMilliseconds(ms));
-  const timeline = election ? formatElectionBreakdown(election) : formatInterruption(stretch);
+  const timeline = election ? formatElectionBreakdown(election) : formatInterruption(period);
   expect(timeline.split(/ =|, /)[0]).toBe(formatMilliseconds(ms));
   if (election) {
     const told = result.elections.find(({ term }) => term === election.term);

@@ -107,7 +107,7 @@ describe('Paxos slots', () => {
     const outbid = buildMatrixRows({ ...SLOTS, nodes: older }, [1, 2, 3, 4], words);
     expect(outbid.map(({ cells }) => cells.filter((cell) => cell.outbid).length)).toEqual([2, 0, 1]);
     expect(outbid[0]?.cells[3]?.title).toBe(
-      'n1, slot 4 of ballot 2.n1: put door shut (accepted, not known as chosen, 3.n2 promised since)',
+      'n1, slot 4 of ballot 2.n1: put door shut (accepted, not known to be chosen, has since promised 3.n2)',
     );
   });
 
@@ -116,19 +116,19 @@ describe('Paxos slots', () => {
       [
         'n1, slot 1 of ballot 1.n3: put lamp on (chosen, applied)',
         'n1, slot 2 of ballot 1.n3: delete lamp (chosen, applied)',
-        'n1, slot 3 of ballot 2.n1, first proposed in 1.n3: no-op (accepted, not known as chosen though it is)',
-        'n1, slot 4 of ballot 2.n1: put door shut (accepted, not known as chosen)',
+        'n1, slot 3 of ballot 2.n1, first proposed in 1.n3: no-op (accepted, not known to be chosen, although a value has been chosen)',
+        'n1, slot 4 of ballot 2.n1: put door shut (accepted, not known to be chosen)',
       ],
       [
         'n2, slot 1 of ballot 1.n3: put lamp on (chosen, applied)',
-        'n2, slot 2: a hole, nothing is there yet, though a value is chosen',
+        'n2, slot 2: a hole, still empty, although a value is already chosen',
         'n2, slot 3 of ballot 1.n3: no-op (chosen)',
         '',
       ],
       [
-        'n3, slot 1 of ballot 1.n3: put lamp on (accepted, not known as chosen though it is)',
-        'n3, slot 2: nothing is there yet, though a value is chosen',
-        'n3, slot 3: nothing is there yet, though a value is chosen',
+        'n3, slot 1 of ballot 1.n3: put lamp on (accepted, not known to be chosen, although a value has been chosen)',
+        'n3, slot 2: still empty, although a value is already chosen',
+        'n3, slot 3: still empty, although a value is already chosen',
         '',
       ],
     ]);
@@ -154,9 +154,9 @@ describe('Paxos slots', () => {
       [1, 'put lamp on', 103],
     ]);
     expect(told[1]?.nodes).toEqual([
-      { node: 'n1', text: 'accepted in 2.n1; does not know that one is chosen' },
+      { node: 'n1', text: 'accepted in 2.n1; does not know that a value is chosen' },
       { node: 'n2', text: 'chosen in 1.n3' },
-      { node: 'n3', text: 'nothing; does not know that one is chosen' },
+      { node: 'n3', text: 'nothing; does not know that a value is chosen' },
     ]);
   });
 });

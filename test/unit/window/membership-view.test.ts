@@ -39,7 +39,7 @@ import { clusterState, node, openWindow, RUN, settle, snapshotAt, summary } from
 import type { FakeLab } from './fake-lab.ts';
 import { laneMark, message, segment } from './timeline-rows.ts';
 
-const NOBODY: Configuration = {
+const EMPTY: Configuration = {
   voters: [],
   outgoing: [],
   learners: [],
@@ -48,7 +48,7 @@ const NOBODY: Configuration = {
   storage: {},
 };
 const JOINT: Configuration = {
-  ...NOBODY,
+  ...EMPTY,
   voters: ['n2', 'n3', 'n4'],
   outgoing: ['n1', 'n2', 'n3'],
   learners: ['n5'],
@@ -87,9 +87,9 @@ function textOf(html: string): string {
 
 describe('the cluster configuration', () => {
   it('is that of the leader with the highest term, or else the newest one known to be committed', () => {
-    const old = node('n1', { role: 'leader', term: 3, configuration: inForce(NOBODY) });
-    const first = inForce({ ...NOBODY, voters: ['n1', 'n2'] }, 0);
-    const next = inForce({ ...NOBODY, voters: ['n1', 'n2', 'n3'] }, 7, false);
+    const old = node('n1', { role: 'leader', term: 3, configuration: inForce(EMPTY) });
+    const first = inForce({ ...EMPTY, voters: ['n1', 'n2'] }, 0);
+    const next = inForce({ ...EMPTY, voters: ['n1', 'n2', 'n3'] }, 7, false);
     const leader = node('n2', { role: 'leader', term: 4, configuration: next });
     expect(getClusterConfiguration([old, leader, node('n3', { configuration: first })])).toBe(next);
     const [a, b] = [node('n1', { configuration: first }), node('n2', { configuration: next })];
@@ -116,7 +116,7 @@ describe('the cluster configuration', () => {
     expect(shown).toContain('old voters n1 n2 n3 new voters n2 n3 n4 learners n5');
     expect(shown).toContain('entry 14, not committed yet');
     expect(shown).toContain('a majority of both the old and the new voters');
-    expect(describeConfigurationOrigin(inForce(JOINT, 0))).toBe('as the cluster began');
+    expect(describeConfigurationOrigin(inForce(JOINT, 0))).toBe('the start of the cluster');
   });
 });
 
@@ -150,9 +150,9 @@ describe('a node', () => {
     const transfer = { to: 'n2', sinceNs: 0, asked: false };
     expect(await box({ role: 'leader', lastIndex: 10, transfer })).toContain('transfer to n2');
     const incoming = { from: 'n2', index: 9, bytes: 64, total: 100 };
-    expect(await box({ role: 'learner', incoming })).toContain('snapshot 64 %');
-    expect(nodeDetail(node('n5', { role: 'learner', leader: 'n2' }), 0, 0)).toBe('hears n2');
-    expect(nodeDetail(node('n5', { role: 'pre-candidate', votes: ['n5'] }), 0, 0)).toBe('1 promise');
+    expect(await box({ role: 'learner', incoming })).toContain('snapshot 64%');
+    expect(nodeDetail(node('n5', { role: 'learner', leader: 'n2' }), 0, 0)).toBe('follows n2');
+    expect(nodeDetail(node('n5', { role: 'pre-candidate', votes: ['n5'] }), 0, 0)).toBe('1 pre-vote');
   });
 
   it('shows the ends of both logs if it denied a vote', () => {
@@ -178,15 +178,15 @@ describe('a node', () => {
       ),
     );
     expect(facts.get('log')).toBe('841 – 1,366, after a snapshot');
-    expect(facts.get('snapshot')).toBe('of entry 860 @ term 4');
-    expect(facts.get('lease')).toBe('held for 2.0 s, 812 ms each');
+    expect(facts.get('snapshot')).toBe('at entry 860 @ term 4');
+    expect(facts.get('lease')).toBe('held for 2,000 ms, 812 ms per renewal');
   });
 
   it('shows the replication progress of each follower if it is the leader', async () => {
     const leader = node('n1', {
       role: 'leader',
       lastIndex: 900,
-      configuration: inForce({ ...NOBODY, voters: ['n1', 'n2'], learners: ['n4'] }),
+      configuration: inForce({ ...EMPTY, voters: ['n1', 'n2'], learners: ['n4'] }),
       progress: {
         n2: { match: 900, next: 901, state: 'replicate', inFlight: 2, sending: null },
         n3: { match: 0, next: 899, state: 'probe', inFlight: 0, sending: null },
@@ -196,7 +196,7 @@ describe('a node', () => {
     const shown = textOf(await render(FollowerTable, { leader }));
     expect(shown).toContain('n2 replicate 900 901 2 0');
     expect(shown).toContain('n3 probe 0 899 – 900');
-    expect(shown).toContain('n4 L snapshot 0 – of 840 900');
+    expect(shown).toContain('n4 L snapshot 0 – up to 840 900');
   });
 });
 
@@ -223,7 +223,7 @@ describe('the timeline', () => {
     expect(tooltipText({ kind: 'mark', placed: hit }, [])).toEqual({
       title: 'n2: configuration adopted',
       lines: [
-        'at 0.5000 s',
+        'at 0.500 s',
         'n1 adopts the configuration of entry 13: n1 n2 n3',
         'and 2 more: zoom in to see them',
       ],
@@ -262,7 +262,7 @@ describe('messages beyond Figure 2 of the Raft paper', () => {
 
   it('are labelled by their meaning while in flight', () => {
     const label = (type: string, granted: boolean | null): string => flightLabel(message({ type, granted }));
-    expect(label('PreVoteReply', true)).toBe('promise');
+    expect(label('PreVoteReply', true)).toBe('pre-vote');
     expect(label('PreVoteReply', false)).toBe('no pre-vote');
     expect(label('InstallSnapshotReply', null)).toBe('chunk');
     expect(label('InstallSnapshotReply', true)).toBe('installed');
@@ -274,7 +274,7 @@ describe('messages beyond Figure 2 of the Raft paper', () => {
       lastIndex: 840,
       lastTerm: 4,
       hash: 1,
-      configuration: { ...NOBODY, voters: ['n1', 'n2'] },
+      configuration: { ...EMPTY, voters: ['n1', 'n2'] },
       offset: 262_144,
       data: 100_000,
       total: 400_000,
@@ -291,10 +291,10 @@ describe('messages beyond Figure 2 of the Raft paper', () => {
     const promise = explainMessage(detail('PreVoteReply', { granted: true }), []);
     expect(promise.text).toContain('A pre-vote is not binding');
     const refused = explainMessage(
-      detail('ReadIndexReply', { context: 3, index: null, reason: 'n1 does not lead' }),
+      detail('ReadIndexReply', { context: 3, index: null, reason: 'n1 is not the leader' }),
       [],
     );
-    expect(refused).toMatchObject({ title: 'Why it was refused', dissertation: ['6.4'] });
+    expect(refused).toMatchObject({ title: 'Why it was rejected', dissertation: ['6.4'] });
     expect(
       messageBodyFacts(detail('RequestVote', { lastLogIndex: 9, lastLogTerm: 2, transfer: true })),
     ).toContainEqual({ name: 'transfer', value: 'the leader asked for this election' });
@@ -312,7 +312,7 @@ describe('commands', () => {
     useCursorStore();
     useClusterState();
     await useRunStore().open(RUN);
-    const voters = inForce({ ...NOBODY, voters: ['n1', 'n2'], learners: ['n3'] });
+    const voters = inForce({ ...EMPTY, voters: ['n1', 'n2'], learners: ['n3'] });
     lab.push(
       snapshotAt(1e9, {
         state: clusterState(1e9, [

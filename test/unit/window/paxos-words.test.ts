@@ -11,7 +11,7 @@ import { electionTitle } from '../../../src-renderer/drawing/spans.ts';
 import { useControlStore } from '../../../src-renderer/stores/control.ts';
 import { completionsAt, parseFilter } from '../../../src-renderer/stores/filter-line.ts';
 import { useRunStore } from '../../../src-renderer/stores/run.ts';
-import { eventFacts } from '../../../src-renderer/wording/events.ts';
+import { eventFacts, technicalEventFacts } from '../../../src-renderer/wording/events.ts';
 import { messageBodyFacts, explainMessage } from '../../../src-renderer/wording/messages.ts';
 import { nodeFacts } from '../../../src-renderer/wording/node-facts.ts';
 import { nodeDetail, describeNodeStatus } from '../../../src-renderer/wording/nodes.ts';
@@ -99,18 +99,15 @@ describe('an event of a Paxos run', () => {
     ],
     [
       { kind: 'accept', first: 4, last: 6, term: 201, ballot: 303 },
-      'n1 accepts slots 4–6 in ballot 3.n3, first proposed in ballot 2.n1',
+      'n1 accepts slots 4–6 in ballot 3.n3 (first proposed in ballot 2.n1)',
     ],
-    [{ kind: 'commit', from: 3, to: 4, hash: 1 }, 'n1 knows that slot 4 is chosen, and all before'],
+    [{ kind: 'commit', from: 3, to: 4, hash: 1 }, 'n1 knows that slot 4 is chosen, as are all earlier slots'],
     [
       { kind: 'refuse', what: 'Accept', peer: 'n2', reason: 'ballot 202 is below 303' },
-      'n1 refuses Accept of n2: ballot 2.n2 is below 3.n3',
+      'n1 rejects Accept from n2: ballot 2.n2 is below 3.n3',
     ],
     [{ kind: 'apply', from: 3, to: 4, hash: 1 }, 'n1 applies slots 3–4'],
-    [
-      { kind: 'compact', to: 4, term: 201 },
-      'n1 removes the slots up to 4 from its log: a snapshot holds what they led to',
-    ],
+    [{ kind: 'compact', to: 4, term: 201 }, 'n1 compacts its log: a snapshot replaces the slots up to 4'],
   ])('%o is described as "%s"', (payload, sentence) => {
     expect(describeEvent(event(payload), 'paxos')).toBe(sentence);
   });
@@ -119,10 +116,14 @@ describe('an event of a Paxos run', () => {
     const started = { term: 202, votedFor: 'n2', lastIndex: 9, applied: 4, log: [], pid: 1 };
     const snapshot = { index: 4, term: 101, hash: 7 };
     const configuration = { voters: ['n1', 'n2'], outgoing: [], learners: [], learnersNext: [] };
-    const facts = eventFacts(event({ kind: 'node-started', ...started, snapshot, configuration }), PAXOS);
+    const start = event({ kind: 'node-started', ...started, snapshot, configuration });
+    const facts = eventFacts(start, PAXOS);
     expect(facts).toContainEqual({ name: 'promised to', value: 'n2' });
     expect(facts).toContainEqual({ name: 'last slot', value: '9' });
-    expect(facts).toContainEqual({ name: 'snapshot', value: 'slot 4, ballot 1.n1, hash 7' });
+    expect(technicalEventFacts(start, PAXOS)).toContainEqual({
+      name: 'snapshot',
+      value: 'slot 4, ballot 1.n1, hash 7',
+    });
     expect(facts).toContainEqual({ name: 'configuration', value: 'n1 n2' });
     const role = event({ kind: 'role', from: 'follower', to: 'candidate', term: 202, reason: '' });
     expect(eventFacts(role, PAXOS)).toContainEqual({ name: 'to', value: 'preparing' });
@@ -147,7 +148,7 @@ describe('a Paxos node', () => {
   });
 
   it('prepares ballots and counts promises', () => {
-    expect(describeNodeStatus(preparing, 1e9, PAXOS)).toBe('preparing ballot 5.n2 for 1.0 s');
+    expect(describeNodeStatus(preparing, 1e9, PAXOS)).toBe('preparing ballot 5.n2 for 1,000 ms');
     expect(nodeDetail(preparing, 0, 0, PAXOS)).toBe('2 promises');
     const facts = new Map(nodeFacts(preparing, 0, false, PAXOS));
     expect(facts.get('promised to')).toBe('n2 in ballot 5.n2');
@@ -221,7 +222,7 @@ describe('a Paxos message', () => {
       text: '',
     };
     expect(explainMessage({ ...promise, type: 'Accept', term: 403 }, [refused], 'paxos').text).toBe(
-      'n2 refused: ballot 4.n3 is below 5.n2.',
+      'n2 rejected it: ballot 4.n3 is below 5.n2.',
     );
   });
 });

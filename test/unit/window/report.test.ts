@@ -156,15 +156,17 @@ describe('the report page', () => {
       operationBuckets: { buckets: [] },
     });
     const text = markup.replaceAll(/<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');
-    expect(text).toContain('1.9000 s unknown 900 ms unknown at least 900 ms unknown unknown at least n1');
+    expect(text).toContain('1.900 s unknown 900 ms unknown at least 900 ms unknown unknown at least n1');
     expect(text).toContain('Unknown: the trace does not record client operations.');
     expect(text).toContain('n2 has crashed');
-    expect(text).not.toMatch(/never completed|0\.00 ms|\d B\b|No faults were injected|No client operation/);
+    expect(text).not.toMatch(/never completed|\b0 ms|\d B\b|No faults were injected|No client operation/);
   });
 
   it('shows a rule that checked nothing as not exercised', async () => {
     const check = traceCheck(null, [rule('configuration', { checked: 0 })]);
-    expect(await page({}, {}, { check })).toMatch(/Configuration<\/th>\s*<td class="muted">not exercised/);
+    expect(await page({}, {}, { check })).toMatch(
+      /Membership change safety<\/th>\s*<td class="muted">not exercised/,
+    );
   });
 
   it('escapes markup in titles, notes, reasons and findings', async () => {
@@ -197,7 +199,7 @@ describe('the report page', () => {
     expect(text).toContain('<span>two\n  lines</span>');
     expect(text.split(PIXEL).length - 1).toBe(2);
     expect(text).toContain(`href="quorum-lab://run/${RUN}/timeline?at=1250000000`);
-    expect(text).toMatch(/All nodes at\s+1\.250000 s/);
+    expect(text).toMatch(/All nodes at\s+1\.250 s/);
     expect(text).toMatch(/<td class="leader">\s*leader\s*<\/td>/);
     expect(text).toMatch(/<td class="down">\s*killed\s*<\/td>/);
   });

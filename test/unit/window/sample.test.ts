@@ -7,9 +7,9 @@ import { useViewStore } from '../../../src-renderer/stores/view.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
 
-const caption = (atNs: number, title: string, stretch: { fromNs: number; toNs: number } | null) => ({
+const caption = (atNs: number, title: string, range: { fromNs: number; toNs: number } | null) => ({
   ...{ id: title, atNs, event: null, title, note: '', createdAt: '2025-11-23T09:00:00.000Z' },
-  ...(stretch ?? { fromNs: null, toNs: null }),
+  ...(range ?? { fromNs: null, toNs: null }),
 });
 const CRASH = { fromNs: 2e9, toNs: 8e9 };
 const CAPTIONS = [caption(0, 'start', null), caption(3e9, 'leads', CRASH), caption(5e9, 'killed', CRASH)];

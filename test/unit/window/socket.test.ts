@@ -144,6 +144,6 @@ describe('the WebSocket bridge', () => {
     uploaded = { error: 'a.qlab is not a trace.' };
     await expect(bridge.openFile(file)).rejects.toThrow('a.qlab is not a trace.');
     uploaded = 'nonsense';
-    await expect(bridge.openFile(file)).rejects.toThrow('did not say');
+    await expect(bridge.openFile(file)).rejects.toThrow('unexpected response');
   });
 });

@@ -170,8 +170,8 @@ describe('control of the cluster', () => {
   it('is disabled while viewing the past, with the reason and how to return', async () => {
     await openLive();
     useCursorStore().seek(0.5e9);
-    expect(useControlStore().ready).toBe('you are viewing 1.5 s ago. Press End to follow live.');
-    await expect(useControlStore().execute({ kind: 'heal' })).rejects.toThrow('viewing 1.5 s ago');
+    expect(useControlStore().ready).toBe('you are viewing 1,500 ms ago. Press End to follow live.');
+    await expect(useControlStore().execute({ kind: 'heal' })).rejects.toThrow('viewing 1,500 ms ago');
   });
 
   it('is disabled for saved traces and while the lab is unreachable', async () => {
@@ -198,7 +198,7 @@ describe('stepping', () => {
     await useSteppingStore().step('event', 'next');
     expect(useCursorStore().atNs).toBe(2.460112e9);
     expect(useSelectionStore().item).toEqual({ kind: 'event', id: 'n3/1/12' });
-    expect(useAnnouncer().text).toBe('2.460112 s: n3 leader of term 5');
+    expect(useAnnouncer().text).toBe('2.460 s: n3 leader of term 5');
   });
 
   it('continues from the current event if several share a timestamp', async () => {
@@ -262,7 +262,7 @@ describe('stepping', () => {
     await openSaved();
     lab.onQuery('step', () => null);
     await useSteppingStore().step('election', 'previous');
-    expect(useAnnouncer().text).toBe('There is no election before 0.000000 s.');
+    expect(useAnnouncer().text).toBe('There is no election before 0.000 s.');
   });
 });
 

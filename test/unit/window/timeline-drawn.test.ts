@@ -155,12 +155,12 @@ describe('a fault', () => {
 describe('a label above the lanes', () => {
   it('selects its item when clicked, and moves the cursor to the start of that item', () => {
     const vote = election({ number: 3, startedNs: 1e8, electedNs: 1.01e8, firstCommitNs: 1.02e8 });
-    const stretch: LeaderlessRow = {
+    const period: LeaderlessRow = {
       ...{ leader: 'n4', fromNs: 6e8, toNs: 6.01e8 },
       ...{ endedBy: 'commit', election: null },
     };
     const step = fault({ id: 'f7', type: 'clock-step', fromNs: 5e8, toNs: 5e8 });
-    const data = { elections: [vote], interruptions: [stretch] };
+    const data = { elections: [vote], interruptions: [period] };
     const names: PlacedLabel[] = [];
     const { context } = recordedCanvas();
     drawElections(context, data, layout, axis, palette, names);
@@ -180,7 +180,7 @@ describe('a label above the lanes', () => {
       ['fault', 'f7'],
     ]);
     expect(seek.mock.calls).toEqual([[1e8], [5e8]]);
-    expect(hitTest(picture, 650, layout.electionsPx + 5)).toEqual({ kind: 'interruption', stretch });
+    expect(hitTest(picture, 650, layout.electionsPx + 5)).toEqual({ kind: 'interruption', stretch: period });
     expect(hitTest(picture, 590, layout.electionsPx + 5)).toBeUndefined();
     expect(clear).not.toHaveBeenCalled();
   });

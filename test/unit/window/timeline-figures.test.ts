@@ -17,12 +17,12 @@ import { buckets, election, fault } from './timeline-rows.ts';
 
 describe('the election metrics of a run', () => {
   it('use the median of the leaderless periods that have ended', () => {
-    const stretch = (ms: number | null): LeaderlessRow => ({
+    const period = (ms: number | null): LeaderlessRow => ({
       ...{ leader: 'n1', fromNs: 1e9, toNs: ms === null ? null : 1e9 + ms * 1e6 },
       ...{ endedBy: ms === null ? null : 'commit', election: null },
     });
     const elections = [election({ splitVotes: 1 }), election({ downtimeMs: 700 })];
-    const figures = summarizeElections(elections, [115, 215, 910, null].map(stretch));
+    const figures = summarizeElections(elections, [115, 215, 910, null].map(period));
     expect(figures).toEqual({ elections: 2, medianLeaderlessMs: 215, downtimeMaxMs: 700, splitVotes: 1 });
   });
 

@@ -236,13 +236,13 @@ describe('spans', () => {
 describe("the clients' row", () => {
   it('labels a period without replies with the client downtime of its election', () => {
     const row = election({ startedNs: 200e6, electedNs: 500e6, firstCommitNs: 510e6 });
-    const [stretch] = findDowntimePeriods(buckets([5, 6, 5, 0, 0, 0, 0, 0, 0, 0, 0, 6, 5]), [row]);
-    expect(stretch).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'client downtime 506 ms' });
+    const [period] = findDowntimePeriods(buckets([5, 6, 5, 0, 0, 0, 0, 0, 0, 0, 0, 6, 5]), [row]);
+    expect(period).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'client downtime 506 ms' });
   });
 
   it('says "about" if the length is only known from the buckets', () => {
-    const [stretch] = findDowntimePeriods(buckets([5, 0, 0, 0, 0, 5]), []);
-    expect(stretch?.text).toBe('nothing acknowledged for about 200 ms');
+    const [period] = findDowntimePeriods(buckets([5, 0, 0, 0, 0, 5]), []);
+    expect(period?.text).toBe('nothing acknowledged for about 200 ms');
   });
 
   it('ignores periods without requests, and the time before the first reply', () => {

@@ -292,7 +292,7 @@ describe('time formatting', () => {
   });
 
   it('formats durations with a unit and a suitable precision', () => {
-    expect(formatDuration(94_000)).toBe('0.094 ms');
+    expect(formatDuration(94_000)).toBe('94 µs');
     expect(formatDuration(14_200_000)).toBe('14.2 ms');
     expect(formatDuration(506_000_000)).toBe('506 ms');
     expect(formatDuration(1_240_000_000)).toBe('1,240 ms');

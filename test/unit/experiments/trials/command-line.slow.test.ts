@@ -44,7 +44,7 @@ describe('quorum-lab experiment', () => {
       '--trials: 50 trials are too few for the quantile p99, which needs at least 100',
     ],
     [['election-latency', '--engine', 'steam'], 'Unknown engine "steam". Use process or simulation'],
-    [['election-latency', '--quantiles', '0'], '--quantiles "0" is none'],
+    [['election-latency', '--quantiles', '0'], '--quantiles "0" is not a valid percentile'],
     [['election-latency', '--workers', '0'], '--workers must be an integer from 1'],
   ])('%s exits with code 2 and an explanation', async (args, reason) => {
     const { code, stdout, stderr } = await experiment(...args);

@@ -152,19 +152,19 @@ describe('an experiment', () => {
         'measures: [election]',
       ],
       '10:12',
-      'cannot yield the measure election: no step takes a leader away',
+      'cannot produce the measure election: no step removes the leader',
     ],
     [
       'faults that do not remove the leader',
       lines('grid: { nodes: [3] }').map((line) => line.replace('kill: leader', 'kill: follower')),
       '10:12',
-      'cannot yield the measure election: its faults leave the leader in office',
+      'cannot produce the measure election: its faults do not remove the leader',
     ],
     [
       'a slow follower that cannot disrupt the leader',
       ['scenario: slow-follower', 'measures: [election]'],
       '5:12',
-      'cannot yield the measure election: its faults leave the leader in office',
+      'cannot produce the measure election: its faults do not remove the leader',
     ],
     [
       'leaderless time under a protocol without a leader',
@@ -173,13 +173,13 @@ describe('an experiment', () => {
         'measures: [leaderless]',
       ],
       '5:12',
-      'cannot yield the measure leaderless: nobody leads in Basic Paxos',
+      'cannot produce the measure leaderless: Basic Paxos has no leader',
     ],
     [
       'downtime without clients',
       [crash.replace('clients: 2', 'clients: 0'), 'grid: { nodes: [3] }', 'measures: [downtime]'],
       '10:12',
-      'cannot yield the measure downtime: no client does anything',
+      'cannot produce the measure downtime: there are no client operations',
     ],
     [
       'too few trials for a quantile',

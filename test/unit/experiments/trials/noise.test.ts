@@ -36,7 +36,7 @@ describe('the noise of a run', () => {
       'an fsync took 30 % of an election timeout',
     );
     expect(noiseWarning([{ ...quiet, stolen: 0.2, busy: 0.97 }])).toContain(
-      "other guests of the host had 20 % of the processors' time, the processors were busy for 97 % of the time",
+      'the hypervisor stole 20 % of the CPU time, the CPUs were 97 % busy',
     );
   });
 });
