@@ -81,7 +81,7 @@ function captionsOf(story: Story): [atNs: number, title: string, note: string][]
     ],
     [
       first.electedNs,
-      `${first.leader} is elected leader`,
+      `${first.leader} leads five nodes`,
       'Each node is a separate process. The leader is about to be killed.',
     ],
     [

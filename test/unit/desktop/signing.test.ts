@@ -14,7 +14,7 @@ describe('signing packages', () => {
 
   it('on macOS hardens the runtime, allows V8’s JIT, and notarizes only with a complete API key', () => {
     const said: string[] = [];
-    const identity = { MACOS_SIGNING_IDENTITY: 'Developer ID Application: Nobody' };
+    const identity = { MACOS_SIGNING_IDENTITY: 'Developer ID Application: Example' };
     const key = { APPLE_API_KEY: 'key.p8', APPLE_API_KEY_ID: 'ID' };
     const { osxSign, osxNotarize } = macSigning({ ...identity, ...key }, (line) => said.push(line));
     if (typeof osxSign !== 'object') throw new Error('nothing would be signed');
