@@ -33,7 +33,8 @@ export function resolveClusterSetup(scenario: Scenario, overrides: SetupOverride
   const profile = readProfile(name, overrides.protocol ?? cluster.protocol);
   const { protocol } = profile;
   const isAsWritten = protocol === (cluster.protocol ?? readProfile(cluster.profile).protocol);
-  // The bug may have been requested separately from the scenario file, so the schema has not validated it.
+  // The bug may come from an override instead of the scenario file, in which case the schema has not checked
+  // that the protocol supports it.
   const bugProblem =
     bug === undefined || plantedBugsOf(protocol).includes(bug)
       ? undefined
@@ -70,13 +71,14 @@ export function assertRunsHere(
 }
 
 /**
- * Returns the protocols that a scenario applies to. For a planted bug, these are all protocols that support
- * the bug and the steps. Otherwise they are the protocols named in `under` clauses or, if there are none, the
- * scenario's own protocol.
+ * Returns the protocols that a scenario applies to. If the scenario has a planted bug, these are all
+ * protocols that support both the bug and the steps. Otherwise they are the protocols to which its
+ * expectations are restricted (by their `under` field) or, if there are none, the scenario's own protocol.
  */
 export function applicableProtocols({ cluster, steps, expect, bug }: Scenario): ProtocolId[] {
   const { protocol: own } = cluster;
-  // Steps written for leaderless Paxos would wait for a leader under any other protocol.
+  // The steps of a basic Paxos scenario assume that there is no leader, so the scenario cannot be used with a
+  // protocol that elects one.
   if (bug !== undefined && own !== undefined && isLeaderlessProtocol(own)) return [own];
   if (bug !== undefined)
     return (Object.keys(PROTOCOLS) as ProtocolId[]).filter(

@@ -1,4 +1,7 @@
-/** Computes the result of a scenario from its closed trace and the nodes' disks. Used by both engines. */
+/**
+ * Computes the result of a scenario from its finished trace and the nodes' disks. Used both for real
+ * processes and for the simulation.
+ */
 import type { CheckProgress } from '../checks/model/verdict.ts';
 import type { AuditReport } from '../cluster/audit.ts';
 import { checkTraceFile, toRunVerdict } from '../cluster/check-trace-file.ts';
@@ -37,7 +40,10 @@ export interface ScenarioResult {
     detectionMs: number;
     campaignMs: number;
     firstCommitMs: number | null;
-    /** The sum of the detection, campaign and first-commit times. */
+    /**
+     * How long there was no working leader: the time to detect the failure, plus the election, plus the time
+     * to the first commit.
+     */
     leaderlessMs: number;
     downtimeMs: number | null;
   }[];
@@ -83,9 +89,12 @@ export interface PerformedRun {
   readonly engine: Engine;
   readonly failure: string | null;
   readonly interrupted: boolean;
-  /** Results of the expectations that were evaluated while the cluster was still running. */
+  /** The results of the expectations that were evaluated while the cluster was still running. */
   readonly met: readonly ExpectationResult[];
-  /** The time at which the steps finished. Failed whole-run expectations are reported at this time. */
+  /**
+   * The time at which the steps finished. Failed expectations about the run as a whole are reported with this
+   * timestamp.
+   */
   readonly overMs?: number;
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   /**
@@ -173,8 +182,9 @@ function hasFailedPermanently(
 }
 
 /**
- * Counts lost writes from the disks. If the audit is incomplete, falls back to the `acknowledged-never-lost`
- * rule, which saw every write.
+ * Returns the number of acknowledged writes that are missing from the nodes' disks. If the disk audit is
+ * incomplete, falls back to the verdict of the `acknowledged-never-lost` rule, which checked every write in
+ * the trace.
  */
 function lostWrites({ isWhole, lost }: AuditReport, { rules }: RunVerdict): number | null {
   if (isWhole) return lost.length;

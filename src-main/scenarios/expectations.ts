@@ -24,7 +24,7 @@ export interface RunOutcome {
   /** The number of acknowledged writes that were lost, or null if it cannot be determined. */
   readonly lost: number | null;
   readonly findings: readonly { readonly rule: string; readonly text: string }[];
-  /** One clause for each rule whose verdict is unknown, giving the reason. */
+  /** For each rule that could not be checked (verdict `unknown`), a short explanation of why. */
   readonly doubts: readonly string[];
   readonly gaps: number;
   /** Peak memory of each process. Empty in the simulation and on systems that do not report it. */
@@ -109,7 +109,10 @@ function checkMemory(bytesMax: number, memory: readonly ProcessMemory[]): Expect
   return { text, met: most.maxBytes < bytesMax, measured };
 }
 
-/** Every election after the first counts as a leader change. */
+/**
+ * Checks that the number of leader changes is within `bounds`. Every election after the first counts as a
+ * leader change.
+ */
 function checkLeaderChanges(bounds: CountBounds, outcome: RunOutcome): ExpectationResult {
   const ranges = bounds.during === undefined ? undefined : faultTimeRanges(bounds.during, outcome);
   const changes = outcome.elections

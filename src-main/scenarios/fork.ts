@@ -1,7 +1,8 @@
 /**
- * Forks a recorded run at a point in time. A simulated run is replayed up to that time and continues in
- * virtual time. A run on real processes gets a new cluster whose disks are restored from the trace, and so
- * does a simulated run whose replay does not match its trace.
+ * Forks a recorded run, that is, starts a new run from its state at a given time. A simulated run is replayed
+ * up to that time and then continues in virtual time. A run on real processes is forked by starting a new
+ * cluster whose disks are restored from the trace. That method is also the fallback when the replay of a
+ * simulated run does not match its trace.
  */
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -33,7 +34,7 @@ import type { OptionOverrides } from './options-schema.ts';
 import { readStoredScenario, type Scenario } from './scenario.ts';
 import type { VirtualFork } from './virtual-run.ts';
 
-/** The point in a recorded run at which a fork starts. */
+/** Identifies where a fork starts: a recorded run and a time within it. */
 export interface ForkPoint {
   readonly traceFile: string;
   readonly info: TraceInfo;
@@ -52,7 +53,7 @@ export type ReplaySource =
 
 /**
  * Returns the input needed to replay a simulated run, or undefined for a run on real processes. Throws {@link
- * ForkRefused} if this version cannot replay the run.
+ * ForkRejectedError} if this version of Quorum Lab cannot replay the run.
  */
 export function readReplaySource({
   title,
@@ -98,9 +99,9 @@ export function forkTitle({ info, atNs }: ForkPoint): string {
 }
 
 /**
- * Forks a simulated schedule. The new run matches the recording up to the fork point and diverges from there.
- * Rejects with a user-facing message on failure or when `signal` aborts. Only a complete trace is written to
- * the path that `place` returns.
+ * Forks a run that was simulated from a schedule. The new run matches the recording up to the fork time and
+ * diverges from there. Rejects with a user-facing message on failure or when `signal` aborts. The `place`
+ * callback returns the path of the new trace, and nothing is written there unless the trace is complete.
  */
 export async function forkSimulation(
   forkPoint: ForkPoint,
@@ -281,15 +282,15 @@ export function idleScenario(title: string, workload: WorkloadRequest, forMs: nu
 }
 
 /**
- * Returns the planted bug of a simulated schedule, which is stored in the schedule instead of the run's
- * options.
+ * Returns the planted bug of a run that was simulated from a schedule. Such a run stores the bug in its
+ * schedule, not in its options.
  */
 function scheduledBug(info: TraceInfo): string | undefined {
   try {
     const replay = readReplaySource(info);
     return replay?.kind === 'schedule' ? (replay.schedule.bug ?? undefined) : undefined;
   } catch (error) {
-    // A run that cannot be replayed can still be restored.
+    // Not an error here: a run that cannot be replayed can still be forked by restoring its disks.
     if (error instanceof ForkRejectedError) return undefined;
     throw error;
   }

@@ -61,7 +61,10 @@ export function generateScenarioFromRun(run: RecordedRunInput): string {
   return toYaml(scenario);
 }
 
-/** Commands that may be issued before there is a leader. Their steps are timed from the first election. */
+/**
+ * Commands that a user may have issued before there was a leader. In the generated scenario, their start
+ * times are relative to the first election.
+ */
 const AWAITS_LEADER: ReadonlySet<string> = new Set(['workload', 'wait', 'stop-at-finding']);
 /** Commands that target specific nodes, so their effect depends on which node is the leader. */
 const NODE_TARGETING_COMMANDS: ReadonlySet<string> = new Set(['kill', 'stop', 'pause', 'inject', 'campaign']);
@@ -92,7 +95,7 @@ class StepGenerator {
   readonly #supportsTransfer: boolean;
   /** The cluster's state at the time of the step being generated. */
   readonly #state = new RunStateTracker();
-  /** The latest term whose leader the generated steps have already established. */
+  /** The latest term for which the generated steps already ensure the same leader as in the recorded run. */
   #establishedTerm = 0;
   /** The term and leader that result if the last requested leadership transfer succeeds. */
   #expectedTransfer: { readonly node: NodeId; readonly term: number } | undefined;
@@ -141,8 +144,8 @@ class StepGenerator {
   }
 
   /**
-   * Returns the steps that make the recorded leader the leader again. Elections are random, and it matters
-   * whether a command hit the leader or a follower.
+   * Returns the steps that give leadership to the node that was the leader at this time in the recorded run.
+   * A new run may elect a different node, and it matters whether a command hits the leader or a follower.
    */
   #sameLeader(): Step[] {
     const { leader, canTransfer } = this.#state;
@@ -154,8 +157,8 @@ class StepGenerator {
   }
 
   /**
-   * Returns a step that makes `node` the leader. Without leadership transfer, the node starts an election
-   * instead, which it rejects if it is already the leader.
+   * Returns a step that makes `node` the leader. If the protocol has no leadership transfer, the step starts
+   * an election instead. A node that is already the leader rejects that request, so rejection is allowed.
    */
   #takeOver(node: NodeId): Step {
     return this.#supportsTransfer ? { transfer: node } : { campaign: node, refused: 'allowed' };
@@ -220,15 +223,18 @@ class StepGenerator {
     return groups === undefined ? { fault } : { partition: { groups } };
   }
 
-  /** Returns the step that heals a fault. Faults that no command started have no name and produce no step. */
+  /**
+   * Returns the step that heals a fault. A fault that was not started by a command has no name in the
+   * scenario, so it produces no step.
+   */
   #ends(fault: string): Step[] {
     const isAsked = [...this.#begun.values()].some((faults) => faults.includes(fault));
     return isAsked ? [{ heal: nameOf(fault) }] : [];
   }
 
   /**
-   * Converts a release command into steps. Message ids differ between runs, so messages are identified by
-   * sender, type and position in the queue.
+   * Converts a command that releases held messages into steps. Message ids differ between runs, so each
+   * message is identified by its sender, type and position in the queue.
    */
   #releases({ node: on, which, how }: CommandOfKind<'release'>): Step[] {
     const fields = how === 'deliver' ? {} : { how };
@@ -255,7 +261,8 @@ class StepGenerator {
 
 /**
  * Sorts role changes first among events with the same timestamp. In virtual time, a command that waited for a
- * leader has the same timestamp as the election, and the trace breaks ties by source name.
+ * leader has the same timestamp as the election, and the trace, which breaks ties by source name, could list
+ * the command first.
  */
 function sortRoleChangesFirst(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const rank = ({ kind }: TraceEvent): number => (kind === 'role' ? 0 : 1);
@@ -281,7 +288,7 @@ function servingNs(
   return Math.max(...since);
 }
 
-/** Returns the operator commands that the lab did not reject. */
+/** Returns the user's commands, except those that were rejected. */
 function acceptedCommands(events: readonly TraceEvent[]): Operator[] {
   const asked: Operator[] = [];
   for (const event of events) {
@@ -369,7 +376,10 @@ function plainAction(command: CommandOfKind): Step[] {
   }
 }
 
-/** Converts a stable phase into a step. A phase without a time bound asserts nothing, so it is skipped. */
+/**
+ * Converts a `stable-phase` command (the start of a period in which a healthy majority must make progress)
+ * into a step. Without a time limit the command asserts nothing, so it is skipped.
+ */
 function stablePhase({ healthy, boundMs, calmMs }: CommandOfKind<'stable-phase'>): Step[] {
   if (typeof boundMs !== 'number') return [];
   const calm = typeof calmMs === 'number' ? { noLeaderChange: formatSeconds(calmMs * 1e6) } : {};

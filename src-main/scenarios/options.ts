@@ -57,8 +57,8 @@ export function partitionOptions<Options extends object>(
 }
 
 /**
- * Converts overrides into option changes for running replicas. Nested options come last, because a replay
- * must record exactly the same text as the original run.
+ * Converts overrides into option changes for running replicas. Nested options come last. Keep this order: the
+ * changes are recorded as JSON, and a replay must produce exactly the same text as the original run.
  */
 export function toOptionChanges(overrides: OptionOverrides): OptionChanges {
   const fields = Object.entries(withoutUndefined(overrides));
@@ -87,7 +87,9 @@ function withoutUndefined(fields: object): object {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
-/** Explains why a set of options is invalid or unsafe, and names the option to report the error at. */
+/**
+ * Explains why a set of options is invalid or unsafe. `option` is the option that the error should point to.
+ */
 export interface OptionsProblem {
   readonly option: string;
   readonly text: string;
@@ -108,7 +110,7 @@ export function findOptionsProblem(
   if (foreign !== undefined)
     return { option: foreign, text: `${foreign} is not an option of ${protocolName(protocol)}` };
   const text = flaw(options, voters);
-  // Report the error at the first option that the message mentions.
+  // Attribute the error to the first option that the message mentions.
   if (text !== undefined)
     return { option: text.match(/\w+/g)?.find((word) => Object.hasOwn(forms, word)) ?? '', text };
   const { heartbeatMs, electionTimeoutMs } = options;

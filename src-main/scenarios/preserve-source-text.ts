@@ -25,7 +25,8 @@ export class ScalarWithSource {
  */
 export function preserveSourceText(document: Document, text: string): string {
   const quoted: { readonly from: number; readonly to: number; readonly text: string }[] = [];
-  // If a call and another field share a number through an alias, only the call treats it as text.
+  // A YAML alias can share one number between a client call and another field. Only the call should treat it
+  // as a string.
   visit(document, {
     Alias(_, alias, path) {
       const shared = alias.resolve(document);

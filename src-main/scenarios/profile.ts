@@ -21,8 +21,8 @@ const profileSchema = z
     /** The options of a profile that does not model a real system. */
     options: optionsSchema.optional(),
     /**
-     * For a real system: its actual defaults (`shipped`), and the values that the introductory article gives
-     * for it (`documented`).
+     * For a profile that models a real system: the system's actual defaults (`shipped`), and the values
+     * quoted in the introductory article on Paxos and Raft that Quorum Lab tests (`documented`).
      */
     shipped: sourced.optional(),
     documented: sourced.optional(),
@@ -35,7 +35,7 @@ export interface Profile {
   name: string;
   title: string;
   description: string;
-  /** The source of the timers and options. Null for profiles that do not model a real system. */
+  /** A citation for the timer and option values. Null for profiles that do not model a real system. */
   source: string | null;
   protocol: ProtocolId;
   options: ProtocolOptions;
@@ -57,7 +57,7 @@ function folder(): string {
 }
 
 /**
- * The name suffix of the profile variant that uses the article's values instead of the system's actual
+ * The name suffix of the profile variant that uses the `documented` values instead of the system's actual
  * defaults.
  */
 const DOCUMENTED = '-documented';

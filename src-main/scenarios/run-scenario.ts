@@ -26,7 +26,7 @@ export interface ScenarioRun {
   bug?: PlantedBug;
   /** Set if the run is forked from a recorded run. The restored disks must already be in `folder`. */
   fork?: ForkedStart;
-  /** The folder for the nodes' disks and the spools. */
+  /** The folder for the nodes' disks and their spools (temporary event files). */
   folder: string;
   traceFile: string;
   /** The duration of a soak test. If absent, the soak steps run once. */
@@ -37,7 +37,7 @@ export interface ScenarioRun {
   signal?: AbortSignal;
   /** Limits on the size of the trace. Reaching a limit stops the run and marks it as failed. */
   limits?: TraceLimits;
-  /** If set, the trace keeps only the time windows around findings. */
+  /** If set, the trace keeps only the events shortly before and after each finding (rule violation). */
   windows?: RetentionPolicy;
   /** If true, the first finding freezes the cluster, stops the run and marks it as failed. */
   stopAtFinding?: boolean;
@@ -163,13 +163,15 @@ async function record(
   } catch (error) {
     stepError = error;
   }
-  // A partial recording can still be checked. It is useless for measurement, so an unchecked run throws
-  // below.
+  // If recording failed, the safety checks can still use the partial trace, so report the failure as the
+  // reason for stopping. A run without checks exists only for timing measurements, which a partial trace
+  // would distort, so it throws below.
   if (checked && recordingError !== undefined) limit ??= `The run was stopped: ${recordingError}.`;
   const reason = stopReason(limit, run.signal?.aborted === true, performed, stepError);
   await frozen;
   const { verdict } = await cluster.stop(reason).catch((error: unknown): ClusterRunResult => {
-    // The error that stopped the recorder also prevents it from closing the trace, and is more informative.
+    // If recording failed, that failure is also why the trace cannot be closed. Report the recording error,
+    // which is more informative.
     throw recordingError === undefined ? error : new ScenarioFailedError(recordingError);
   });
   if (!checked && recordingError !== undefined) throw new ScenarioFailedError(recordingError);

@@ -1,4 +1,7 @@
-/** Tracks the leader and the held messages while the events of a recorded run are replayed. */
+/**
+ * Tracks the current leader and the messages held back by faults while the events of a recorded run are
+ * replayed.
+ */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventKind, FaultId, TraceEvent } from '../trace/model/events.ts';
 import { linksBetweenGroups, parseLinkName, linkName } from '../trace/model/faults/links.ts';
@@ -17,7 +20,10 @@ export const TRACKED_EVENT_KINDS = [
 
 type Hold = Extract<TraceEvent, { kind: 'hold' }>;
 
-/** Whether the fault can block a leadership transfer. A partition into groups leaves a majority's leader connected to its group; a bridge or a ring may not. */
+/**
+ * True if the fault can block a leadership transfer. A partition into disjoint groups cannot, because the
+ * leader of the majority still reaches its whole group. A partial partition (bridge or ring) can.
+ */
 function blocksTransfer(fault: Extract<TraceEvent, { kind: 'fault-started' }>): boolean {
   const { type, targets } = fault;
   if (type !== 'partition') return type === 'clock-freeze' || blocksMessages(fault);

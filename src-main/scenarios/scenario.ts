@@ -50,7 +50,8 @@ export const scenarioSchema = z
       awaitLeader: z.boolean('expected true or false').default(true),
     }),
     /**
-     * The engines that can run the scenario. The simulation does not support disk corruption or crash points.
+     * The engines that can run the scenario. The simulation cannot corrupt disks or kill a node at a specific
+     * place in its code (a crash point).
      */
     engines: z
       .array(z.enum(['process', 'simulation'], 'the engine must be process or simulation'))
@@ -126,8 +127,8 @@ export function unsupportedBugMessage(protocol: ProtocolId, bug: string): string
 }
 
 /**
- * Validates top-level `options` steps. Steps inside blocks are validated by the replicas at run time, because
- * their order is not known here.
+ * Validates top-level `options` steps. Steps nested in blocks are validated by the replicas at run time
+ * instead, because the order in which they will run is not known yet.
  */
 function checkOptionSteps(
   { protocol, options: base }: Profile,
@@ -208,7 +209,7 @@ export interface ScenarioMetadata extends z.infer<typeof headSchema> {
 
 /**
  * Lists built-in scenarios without parsing their steps. The steps come last in each file and account for most
- * of the parsing time, during which the lab cannot serve requests.
+ * of the parsing time, and parsing blocks other requests.
  */
 export function listScenarioMetadata(within: 'bugs/' | ''): ScenarioMetadata[] {
   return namesIn(within).map((name) => {

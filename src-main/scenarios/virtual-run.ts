@@ -71,7 +71,10 @@ export class VirtualRun {
   readonly #onEvent: (event: TraceEvent) => void;
   readonly #live: LiveState;
   readonly #seen: ObservedSnapshot & { notable: ObservedSnapshot['notable'] };
-  /** True if a waiting step may be affected by events since the last snapshot was published. */
+  /**
+   * True if events have occurred since the cluster state was last published that could unblock a waiting
+   * step.
+   */
   #hasChanges = false;
   #isWoken = true;
   #failure: string | undefined;
@@ -115,7 +118,8 @@ export class VirtualRun {
   async perform(): Promise<{ scenario: Scenario; performed: StepsOutcome; reason: string }> {
     const { scenario, forMs, forks = [] } = this.#plan;
     this.cluster.start(forMs === undefined ? {} : { forMs });
-    // Fork 1 ns later, so that events exactly at the fork time belong to the original run.
+    // Apply each fork 1 ns after its nominal time, so that events at exactly that time still belong to the
+    // original run.
     for (const fork of forks) this.cluster.at(fork.from.atNs + 1, () => this.#applyFork(fork));
     this.#begin(scenario, forMs);
     this.#publish();
@@ -153,7 +157,7 @@ export class VirtualRun {
     const performing =
       before === undefined
         ? runSteps(play, this.cluster, this.#live)
-        : // Start after the events so far have been published.
+        : // Start the steps asynchronously, so that the events so far are published first.
           Promise.resolve().then(() => runSteps(play, this.cluster, this.#live));
     const part: ActiveScenario = { scenario, ended, signal, performing, isOver: false };
     this.#part = part;
@@ -190,8 +194,8 @@ export class VirtualRun {
   }
 
   /**
-   * Advances virtual time until a waiting step can continue, or until it is time to yield. The loop blocks
-   * the event loop, including Ctrl-C.
+   * Advances virtual time until a waiting step can continue. Also returns periodically, because this loop
+   * blocks the event loop and would keep Ctrl-C from being handled.
    */
   #advance(): void {
     this.#isWoken = false;

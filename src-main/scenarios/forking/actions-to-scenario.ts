@@ -9,11 +9,11 @@ import { parseScenario, type Scenario } from '../scenario.ts';
 
 /**
  * Builds a scenario from the actions. Relative node references such as `@0` are resolved once, at the fork
- * point.
+ * time.
  *
- * @param actions The actions after the fork point, timed from the start of the original run.
+ * @param actions The actions after the fork time, timed from the start of the original run.
  * @param forNs The minimum duration of the fork.
- * @throws ForkRefused if an action is only available in the simulation.
+ * @throws ForkRejectedError if an action is only available in the simulation.
  */
 export function actionsToScenario(
   actions: readonly ScheduleAction[],
@@ -27,7 +27,8 @@ export function actionsToScenario(
     ref.startsWith('@') ? (nodes[(first + Number(ref.slice(1))) % nodes.length] ?? ref) : ref;
   const sorted = actions.toSorted((a, b) => a.atNs - b.atNs);
   const startNs = fork.from.atNs;
-  // The simulation also skips an action that the state of the cluster does not allow.
+  // Allow each step to be rejected. This matches the simulation, which skips an action that is impossible in
+  // the current cluster state.
   const steps = sorted.map((action) => ({
     at: durationText(action.atNs - startNs),
     ...stepOf(action, resolve),

@@ -1,5 +1,5 @@
 /**
- * Messages between the lab and the child process that forks simulated runs (sent with
+ * Messages between the supervisor process and the child process that forks simulated runs (sent with
  * `serialization: 'advanced'`).
  */
 import type { SimulationForkResult, SimulationForkRequest } from '../../simulation/fork/fork-request.ts';

@@ -43,7 +43,8 @@ export async function forkScenario(request: ForkScenarioRequest): Promise<Forked
 }
 
 /**
- * Reports an early end as a replay mismatch, since the recorded run reached every fork that its trace lists.
+ * Reports a replay that ended before a fork as a mismatch. The recorded run did reach every fork listed in
+ * its trace, so the replay must have diverged.
  */
 function asMismatch(error: unknown): never {
   if (!(error instanceof EndedBeforeForkError)) throw error;

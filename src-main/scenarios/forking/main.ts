@@ -1,4 +1,4 @@
-/** Entry point of the child process that runs and forks simulations for the lab. */
+/** Entry point of the child process that runs and forks simulations. */
 import { handleSingleRequest } from '../../runtime/forked.ts';
 import { forkTrace } from '../../simulation/fork/fork-trace.ts';
 import { ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';

@@ -18,8 +18,8 @@ const STAGES = {
 } as const;
 
 /**
- * A parsed condition. `where` names a node, or is `everywhere` for all running nodes. If it is absent, any
- * node matches.
+ * A parsed condition. `where` is a node, or `everywhere` if the condition must hold on all running nodes. If
+ * `where` is absent, one node is enough.
  */
 export type Condition =
   /** Event conditions, which look at what has happened since the previous step finished. */
@@ -66,7 +66,7 @@ type PhraseRule = readonly [
   form: string,
   example: string,
   read: (parts: readonly (string | undefined)[]) => Condition,
-  /** A note for the manual on what the example does not show. */
+  /** An optional note for the manual, covering anything that the example does not make clear. */
   says?: string,
 ];
 

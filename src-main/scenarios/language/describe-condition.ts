@@ -2,7 +2,9 @@
 import { getVocabulary } from '../../trace/model/protocols.ts';
 import type { ParsedCondition, Condition } from './condition.ts';
 
-/** Maps a node alias such as `$old` to its node id, or returns undefined if it is not bound. */
+/**
+ * Maps a node alias such as `$old` to its node id, or returns undefined if the alias has not been assigned.
+ */
 export type AliasLookup = (alias: string) => string | undefined;
 
 /** A ballot is encoded as `round * 100 + node number`. */
@@ -28,14 +30,18 @@ export function describeTarget(target: string, lookup?: AliasLookup): string {
   return target.startsWith('$') ? (lookup?.(target) ?? `the “${target.slice(1)}” node`) : target;
 }
 
-/** Parsing maps ballots to terms and slots to entries, so only the source phrase shows which was meant. */
+/**
+ * True if the condition was written with the Paxos words "ballot" or "slot". The parser converts them to
+ * "term" and "entry", so this has to check the original phrase.
+ */
 function usesPaxosTerms({ sentence }: ParsedCondition): boolean {
   return /\b(ballot|slot)\s+\d/.test(sentence);
 }
 
 function describeTerm(term: number, isPaxos: boolean): string {
   if (!isPaxos) return `term ${term}`;
-  // The ballot of n1 is the lowest in its round, so reaching it means reaching the round.
+  // Node n1 has the lowest ballot number in each round, so waiting for that ballot is the same as waiting for
+  // the round.
   const startsRound = term % BALLOTS_PER_ROUND <= 1;
   return startsRound ? `round ${Math.floor(term / BALLOTS_PER_ROUND)}` : getVocabulary('paxos').named(term);
 }
@@ -103,7 +109,7 @@ function toClause(condition: Condition, isPaxos: boolean, lookup: AliasLookup | 
   }
 }
 
-/** `1 node is`, `3 nodes are`. */
+/** Formats a count as the subject and verb of a sentence: `1 node is`, `3 nodes are`. */
 function countSubject(count: number, noun: string): string {
   return count === 1 ? `1 ${noun} is` : `${count} ${noun}s are`;
 }

@@ -84,7 +84,10 @@ const shape = {
     )
     .transform((form) => (typeof form === 'number' ? { for: form, among: undefined } : form))
     .optional(),
-  /** No write is acknowledged. Writes that are in flight get `after` to finish. */
+  /**
+   * No write is acknowledged during the interval. The `after` field sets a grace period for writes that are
+   * already in flight.
+   */
   writesStop: intervalSchema({ after: durationSchema.optional() }).optional(),
   writesGoOn: intervalSchema({ atLeast: count.optional() }).optional(),
   logsIdentical: only(true).optional(),
@@ -114,7 +117,7 @@ const shape = {
   gaps: z.literal(0, 'the only valid value is 0').optional(),
   /** No process of the run ever used this much memory. */
   memoryUnder: sizeSchema.optional(),
-  /** The node is down, and its last error message contains `saying`. */
+  /** The node is down, and its last error message contains the text given in the `saying` field. */
   nodeDown: z.strictObject({ node: singleTargetSchema, saying: z.string().min(1).optional() }).optional(),
   that: conditionSchema.optional(),
 };
@@ -124,8 +127,8 @@ export const expectationSchema = z
   .strictObject({
     ...shape,
     /**
-     * Restricts the expectation to one protocol, since the same steps can have a different outcome under
-     * another.
+     * Restricts the expectation to one protocol, since the same steps can have different outcomes in
+     * different protocols.
      */
     under: z.enum(PROTOCOL_IDS, `the protocol must be ${PROTOCOL_IDS.join(' or ')}`).optional(),
   })
@@ -138,7 +141,8 @@ export const expectationSchema = z
 export type Expectation = z.infer<typeof expectationSchema>;
 
 /**
- * True if the expectation applies to a run with this protocol. An unknown protocol matches no `under` clause.
+ * True if the expectation applies to a run with this protocol: either it is not restricted to a protocol, or
+ * its `under` field names this one.
  */
 export function appliesToProtocol({ under }: Expectation, protocol: string): boolean {
   return under === undefined || under === protocol;

@@ -40,7 +40,7 @@ export const transferTargetSchema = z.union([z.literal('follower'), oneNode], {
   error: 'the new leader must be follower or a node such as n2',
 });
 
-/** A node reference in any of the forms above. */
+/** A node reference: a node id such as `n2`, an alias such as `$old`, or a keyword such as `leader`. */
 export type NodeTarget = string;
 
 const WORDS = ['leader', 'follower', 'followers', 'random', 'all', 'killed', 'paused', 'any', 'rest'];
@@ -60,7 +60,10 @@ export function oneOrMore<T extends z.ZodType>(item: T) {
     .transform((given) => (Array.isArray(given) ? given : [given]) as z.infer<T>[]);
 }
 
-/** The name of a fault or operation, set with `as: cut` and used as in `heal: cut`. */
+/**
+ * A name that a step gives to a fault or operation (`as: split`) so that a later step can refer to it
+ * (`heal: split`).
+ */
 export const faultNameSchema = z
   .string()
   .regex(

@@ -1,6 +1,6 @@
 /**
- * The schema for a random nemesis: which faults it injects, how often, and what state it leaves the cluster
- * in.
+ * The schema for the nemesis (the random fault injector): which faults it injects, how often, and what state
+ * it leaves the cluster in.
  */
 import { z } from 'zod';
 import { errorWithLimits } from '../../trace/model/limit-errors.ts';
@@ -74,8 +74,8 @@ export const nemesisSchema = z
     /** If set, only the listed kinds are used. */
     weights: weights.optional(),
     /**
-     * What happens to the nodes outside the healthy majority after the last fault. With `healed`, all nodes
-     * are healthy.
+     * After the last fault, a majority of the nodes is made healthy. This field says what happens to the
+     * remaining nodes. With `healed`, they are made healthy too.
      */
     stable: z
       .enum(['random', 'crash', 'cut', 'bridge', 'healed'], 'expected random, crash, cut, bridge or healed')

@@ -48,8 +48,8 @@ const CALL =
   'performs one operation. `node: n2` is contacted first, or exclusively with `only: true`; `outcome` expects `ok`, `fail` or `unknown`; `awaited: false` continues without waiting for the reply';
 
 /**
- * The documentation of each action, keyed by field. Null means that the field is documented with the
- * preceding one.
+ * The documentation of each action, keyed by field name. Null means that the previous entry also covers this
+ * field.
  */
 export const STEP_DOCS: Readonly<
   Record<Exclude<keyof ScenarioStep, FaultField | Qualifier>, FieldDoc | null>
