@@ -46,7 +46,7 @@ describe('membership commands on a live run', () => {
       'n1 was removed from this cluster. The remaining nodes are n2, n3, n4.',
     );
     await expect(execute({ kind: 'add-node', node: 'n1', as: 'voter' })).rejects.toThrow(
-      /n1 was removed and would rejoin with a new disk/,
+      /n1 was removed and would return with a new disk/,
     );
     expect(await execute({ kind: 'heal' })).toBe('There was nothing to heal.');
     expect(await execute({ kind: 'add-node', node: 'n1', as: 'learner' })).toBe(

@@ -203,7 +203,7 @@ describe('A node with a compacted log', () => {
     bytes[60] = (bytes[60] ?? 0) ^ 1;
     writeFileSync(file, bytes);
     expect(await nodes.launch(id).failure).toMatch(
-      /snapshot-\d+\.bin is damaged at byte 40 to \d+: its checksum .* new storage id/s,
+      /snapshot-\d+\.bin is damaged at bytes 40 to \d+: its checksum .* new storage id/s,
     );
     rmSync(file);
     expect(await nodes.launch(id).failure).toMatch(

@@ -125,7 +125,7 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
         await forked.leader();
       } else {
         expect(restoration.leader).toBeNull();
-        expect(restoration.notRestored.join('\n')).not.toMatch(/led|leader|election/);
+        expect(restoration.notRestored.join('\n')).not.toMatch(/\bled\b|leader|election/);
       }
       expect(up).toEqual(expect.arrayContaining([...cluster.sameCommitted]));
       expect(cluster.sameCommitted).not.toEqual([]);

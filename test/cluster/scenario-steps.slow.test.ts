@@ -115,7 +115,7 @@ steps:
       const ran = await lab('run', file, '--engine', engine, '--trace', folder.trace('never'));
       expect(ran).toMatchObject({ code: 2, stdout: '' });
       expect(ran.stderr).toMatch(
-        /negative\.yaml:14:29: "-5ms" is negative; a duration must be zero or more in steps\.5\.delay\.by/,
+        /negative\.yaml:14:29: "-5ms" is negative; a duration must be zero or more \(in steps\.5\.delay\.by\)/,
       );
       expect(existsSync(folder.trace('never'))).toBe(false);
     },

@@ -53,8 +53,8 @@ it.each([
     2,
     {
       ok: false,
-      text: 'Not as expected: get a gives "2" (ok, "1" by n1).',
-      firstUnmet: { text: 'get a gives "2"', atNs: expect.any(Number) as number },
+      text: 'Not as expected: get a returns "2" (ok, "1" from n1).',
+      firstUnmet: { text: 'get a returns "2"', atNs: expect.any(Number) as number },
     },
   ],
 ])('a finished scenario is reported %s', async (_, value, verdict) => {

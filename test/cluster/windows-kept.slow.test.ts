@@ -70,8 +70,8 @@ it('A run keeps the events around a finding and discards the rest while it is li
   expect(
     known.query('events', { ...around, limit: 1, filter: { kinds: ['deliver'] } }).total,
   ).toBeGreaterThan(20);
-  for (const stretch of known.query('info', {}).forgotten)
-    expect(known.query('events', { ...stretch, limit: 1, filter: { kinds: ['deliver'] } }).total).toBe(0);
+  for (const range of known.query('info', {}).forgotten)
+    expect(known.query('events', { ...range, limit: 1, filter: { kinds: ['deliver'] } }).total).toBe(0);
 
   // The trace cannot be checked again, so only the results of the live check are available.
   const { code, stdout } = await lab('check', traceFile, '--json');

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 
-const ANYBODY = 1_000;
+const ORDINARY_USER = 1_000;
 const ROOT = 0;
 
 let folder: string;
@@ -32,7 +32,7 @@ beforeEach((context) => {
   if (process.platform === 'win32') context.skip('Windows has no sh');
 });
 
-function say(args: readonly string[], { user = ANYBODY, display = ':0' } = {}) {
+function say(args: readonly string[], { user = ORDINARY_USER, display = ':0' } = {}) {
   const { status, stdout, stderr } = spawnSync('sh', [path.join(folder, 'quorum-lab'), ...args], {
     cwd: folder,
     encoding: 'utf8',
