@@ -1,4 +1,4 @@
-/** Reads and writes the `coverage` table of a trace. */
+/** Reads and writes the `coverage` table, which lists the aspects of a run that the trace records. */
 import { COVERAGE_ASPECTS, readCoverage, type Coverage } from './model/coverage.ts';
 import type { SqliteDatabase } from './sqlite.ts';
 
@@ -8,7 +8,7 @@ export function insertCoverage(database: SqliteDatabase, coverage: Coverage): vo
 }
 
 export function readCoverageTable(database: SqliteDatabase): Coverage {
-  // The table of an untrusted trace may be of any size, so only the known rows are read.
+  // An untrusted trace may have any number of rows in this table, so look up only the known aspects.
   const extent = database.prepare('SELECT substr(extent, 1, 20) FROM coverage WHERE aspect = ?').pluck();
   return readCoverage(
     Object.fromEntries([...COVERAGE_ASPECTS, 'times'].map((aspect) => [aspect, extent.get(aspect)])),

@@ -1,7 +1,7 @@
 /**
- * Reconstructs all log entries of a run from its trace, including compacted ones. Entries that a leader
- * created or a fork inherited are linked into a tree by their chain hashes. A node's log is the branch that
- * ends in its last entry.
+ * Reconstructs all log entries of a run from its trace, including compacted ones. The entries that leaders
+ * created, or that a forked run inherited, are linked into a tree by their chain hashes (the hash of the log
+ * up to an entry). A node's log is the branch that ends in its last entry.
  */
 import { chainHash, EMPTY_LOG_HASH } from '../consensus/chain-hash.ts';
 import type { ChainHash, Entry, LogIndex, Term } from '../consensus/replica.ts';
@@ -77,7 +77,11 @@ function extendBranch(
   return grown;
 }
 
-/** Yields the entries with their chain hashes, continuing a log whose hash is `before`. */
+/**
+ * Yields the entries with their chain hashes.
+ *
+ * @param before The chain hash of the log up to the entry that precedes the batch.
+ */
 export function* hashEntries(
   before: ChainHash,
   first: LogIndex,

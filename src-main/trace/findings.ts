@@ -1,6 +1,6 @@
 /**
- * Writes findings to an open trace. The caller must own the file: it is either the recorder or, once
- * recording has ended, a writer process.
+ * Writes findings (violations that the checks found) to an open trace. Only the process that has write access
+ * to the file may do this: the recorder or, once recording has ended, a writer process.
  */
 import type { NewFinding } from './model/rows.ts';
 import type { SqliteDatabase } from './sqlite.ts';

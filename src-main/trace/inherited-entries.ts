@@ -16,11 +16,13 @@ export class InheritedEntries {
   readonly #tree = new EntryTree();
   /** Entries that do not match their recorded chain hash, for example because they were redacted. */
   readonly #unchained: Entry[] = [];
-  /** Values that a Paxos node had accepted. They may follow a gap, so they are not part of any chain. */
+  /**
+   * Values that a Paxos node had accepted. Earlier slots may be empty, so these values have no chain hash.
+   */
   readonly #accepted: Entry[] = [];
   /**
-   * The committed index and hash at the fork point. Undefined if nothing was committed or the run is not a
-   * fork.
+   * The commit index and log hash at the time the run was forked. Undefined if nothing was committed or the
+   * run is not a fork.
    */
   committed: CommittedPrefix | undefined;
 

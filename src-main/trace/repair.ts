@@ -1,4 +1,7 @@
-/** Recovers a trace that its recorder never closed, using the run's spools. */
+/**
+ * Recovers a trace that its recorder never closed, using the run's spools (the files to which each process
+ * writes its events).
+ */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { RECORDER_EXITED_REASON } from './reader/status.ts';
 import { TraceRecording } from './recorder/recording.ts';

@@ -238,20 +238,20 @@ export const SCHEMA_STATEMENTS: readonly string[] = [
 ];
 
 /**
- * The time slot widths of the density tables, finest first, each a multiple of the previous one. A bucket
- * with a round width (1, 2 or 5 times a power of ten) covers at most two slots, so a zoomed-out view reads
- * only a few hundred rows.
+ * The time slot widths of the density tables, which hold precomputed counts for zoomed-out views. The finest
+ * comes first, and each is a multiple of the previous one. A chart bucket with a round width (1, 2 or 5 times
+ * a power of ten) covers at most two slots, so a view reads only a few hundred rows.
  */
 export const DENSITY_SLOTS_NS: readonly number[] = [
   1e6, 5e6, 1e7, 5e7, 1e8, 5e8, 1e9, 5e9, 1e10, 5e10, 1e11, 5e11,
 ];
 /**
- * The slot widths for link, operation and mark counts. Narrower views contain few enough of them to read
- * directly.
+ * The time slot widths for counts of messages per link, operations and timeline markers. These need no slots
+ * below 10 ms, because a view that is zoomed in that far can read the individual rows.
  */
 export const COARSE_SLOTS_NS: readonly number[] = DENSITY_SLOTS_NS.filter((widthNs) => widthNs >= 1e7);
 
-/** The number of slots that is enough to draw a whole run. */
+/** The number of time slots needed to draw a whole run at screen resolution. */
 const SLOTS_SEEN = 8_000;
 
 /**
@@ -280,8 +280,8 @@ export function createTables(database: SqliteDatabase): void {
 }
 
 /**
- * The indexes that are created after all rows are inserted when a trace is built from finished spools.
- * Sorting once is cheaper than maintaining them.
+ * The indexes whose creation is postponed when a trace is built from a finished run. Building them once,
+ * after all rows are inserted, is cheaper than updating them for every row.
  */
 const DEFERRED: readonly string[] = ['event_by_id', 'event_by_cause', 'event_by_kind', 'message_by_rank'];
 

@@ -1,5 +1,5 @@
 /**
- * The IPC messages between the lab and the recorder, reader and writer processes
+ * The IPC messages between the supervisor and the recorder, reader and writer processes
  * (`serialization: 'advanced'`).
  */
 import type { NodeId } from '../consensus/replica.ts';
@@ -27,8 +27,8 @@ export interface RunHeader {
 }
 
 /**
- * The limits at which the recorder sends `limit`. The run then shuts down gracefully, and its trace is closed
- * as truncated.
+ * The size limits of a recording. When one is reached, the recorder sends a `limit` message, the run shuts
+ * down gracefully, and its trace is closed as truncated.
  */
 export interface TraceLimits {
   /** The maximum size of the trace file. Defaults to the largest supported size. */
@@ -38,15 +38,25 @@ export interface TraceLimits {
 }
 
 /**
- * The retention policy for long runs: keep only the time windows around findings, plus a summary of the rest.
+ * The retention policy for long runs: keep all events in the time ranges around findings, and only a summary
+ * of the rest.
  */
 export interface RetentionPolicy {
-  /** How much to keep before the first event of a finding. `afterMs` applies after its last event. */
+  /**
+   * How many milliseconds to keep before the first event of a finding. `afterMs` is the time to keep after
+   * its last event.
+   */
   beforeMs: number;
   afterMs: number;
-  /** How much of the most recently checked time to keep, because a finding may be reported this late. */
+  /**
+   * The most recent events are kept for this long after they have been checked, because a check may report a
+   * finding with a delay.
+   */
   newestMs: number;
-  /** The limit on the total length of all windows. Later findings keep only their text. */
+  /**
+   * The limit on the total length of the retained time ranges. Once it is reached, further findings are
+   * stored without the events around them.
+   */
   windowsMsMax: number;
   /** Spools are written in parts of this size, and each part is deleted once it has been read. */
   spoolPartBytes: number;
@@ -61,7 +71,10 @@ export interface RecorderStart {
   traceFile: string;
   spoolFolder: string;
   header: RunHeader;
-  /** True if the recorder runs at low priority. It then resigns if it gets too little CPU time to keep up. */
+  /**
+   * True if the recorder runs at low priority. If it then gets too little CPU time to keep up, it exits so
+   * that a recorder with normal priority can take over.
+   */
   givesWay?: boolean;
   limits?: TraceLimits;
   /** The retention policy. By default, everything is kept. */
@@ -82,8 +95,8 @@ export type ToRecorder =
   | RecorderStart
   | RecorderRecover
   /**
-   * Requests live snapshots at up to `hz` per second, each only after `snapshotTaken`. A rate of 0 stops
-   * them.
+   * Requests live snapshots, at most `hz` per second. The next snapshot is sent only after `snapshotTaken`
+   * has acknowledged the previous one. A rate of 0 stops them.
    */
   | { kind: 'watch'; hz: number }
   | { kind: 'snapshotTaken' }
@@ -97,8 +110,8 @@ export type ToRecorder =
    */
   | { kind: 'checked'; untilNs: Nanoseconds }
   /**
-   * Every source has exited. Read the rest of the spools, close the trace as complete (or truncated, after
-   * `limit`), send `closed` and exit.
+   * All processes that produce events have exited. Asks the recorder to read the rest of the spools, close
+   * the trace as complete (or as truncated, if a limit was reached), send `closed` and exit.
    */
   | { kind: 'close'; reason: string };
 export type FromRecorder =
@@ -106,14 +119,20 @@ export type FromRecorder =
   | { kind: 'snapshot'; snapshot: RecordedSnapshot }
   /** The reply to `bookmark`. `error` is set if the edit failed. */
   | { kind: 'bookmarked'; id: number; error?: string }
-  /** Sent once, when a limit is reached and the run must end. Recording continues until then. */
+  /**
+   * Sent once, when a size limit is reached and the run must end. Recording continues until the run has
+   * ended.
+   */
   | { kind: 'limit'; reason: string }
   /**
    * Sent about once per second while the trace is closing, because the backlog can take minutes to record.
    */
   | { kind: 'closing'; backlogBytes: number }
   | { kind: 'closed'; events: number; gaps: number }
-  /** The recorder is exiting, and one with normal priority should take over. */
+  /**
+   * This low-priority recorder cannot keep up and is exiting. A recorder with normal priority should take
+   * over.
+   */
   | { kind: 'resigned' }
   | { kind: 'failed'; error: string };
 
@@ -143,8 +162,8 @@ export type FromReader =
    */
   | { kind: 'refused'; error: string }
   /**
-   * A query result. JSON text transfers and parses in half the time of a structured clone of thousands of
-   * rows.
+   * A query result. It is sent as JSON text, because for thousands of rows that is twice as fast as a
+   * structured clone.
    */
   | { kind: 'answer'; id: number; json: string }
   | { kind: 'error'; id: number; error: string }

@@ -16,7 +16,7 @@ export function formatCarriedEntries(body: object): string | undefined {
   const ranges: [LogIndex, LogIndex][] = [];
   for (const [first, last] of recorded.map(rangeOf)) {
     const before = ranges[ranges.length - 1];
-    // Merge adjacent runs, which can have different terms.
+    // Merge adjacent index ranges. They are recorded separately if their entries have different terms.
     if (before?.[1] === first - 1) before[1] = last;
     else ranges.push([first, last]);
   }
@@ -24,7 +24,10 @@ export function formatCarriedEntries(body: object): string | undefined {
   return ranges.map(([first, last]) => (first === last ? String(first) : `${first}–${last}`)).join(', ');
 }
 
-/** Reads a range from a Paxos `[first, last]` pair or from a term run. */
+/**
+ * Reads an index range from a `[first, last]` pair (Paxos) or from a `{ first, last }` range of entries with
+ * the same term (Raft).
+ */
 function rangeOf(recorded: unknown): Range {
   if (Array.isArray(recorded)) return [Number(recorded[0]), Number(recorded[1])];
   const { first, last } = (recorded ?? {}) as { readonly first?: unknown; readonly last?: unknown };

@@ -1,6 +1,6 @@
 /**
- * Imports the consensus trace of CCF. Its lines are translated to the trace format of etcd-io/raft, which
- * records the same information: a node's state at each event.
+ * Imports the consensus trace of CCF (the Confidential Consortium Framework). Its lines are translated to the
+ * trace format of etcd-io/raft, which records the same information: a node's state at each event.
  */
 import { readCcfLine } from './ccf-line.ts';
 import { CcfNode } from './ccf-node.ts';
@@ -35,7 +35,11 @@ const LINE_BYTES_MAX = 4 * 1024 * 1024;
 const NAME_LENGTH_MIN = 8;
 const NAME_LENGTH_MAX = 31;
 
-/** @throws ExchangeRefused with the file, line and field at fault. */
+/**
+ * Imports a CCF consensus trace.
+ *
+ * @throws ExchangeError with the file, line and field at fault.
+ */
 export function importCcf(job: ImportJob): ImportedRun {
   const { file, progress } = job;
   const reading = new EtcdImport(job, CCF);
@@ -61,7 +65,10 @@ export function importCcf(job: ImportJob): ImportedRun {
   return reading.finish();
 }
 
-/** Returns the line's timestamp. CCF's tests put a line counter in the same field. */
+/**
+ * Returns the line's timestamp, or undefined if the field holds a line counter instead, as it does in CCF's
+ * tests.
+ */
 function timeOf({ h_ts: logged }: { readonly h_ts?: unknown }): unknown {
   return typeof logged === 'string' && logged.includes('-') ? logged : undefined;
 }

@@ -15,7 +15,7 @@ const index = natural.max(1_000_000_000);
 
 const nodes = z.record(z.string().regex(/^[\w-]{1,128}$/), z.unknown());
 
-/** The voters from a given log index on. */
+/** A cluster configuration: the voters, and the log index at which they take effect. */
 const configurationSchema = z
   .object({ idx: index, nodes })
   .transform(({ idx, nodes }) => ({ idx, nodes: Object.keys(nodes) }));
@@ -74,7 +74,8 @@ export interface CcfLine extends Omit<Written, 'idx' | 'nodes' | 'new_configurat
 export function readCcfLine(file: string, number: number, fields: JsonFields): CcfLine | undefined {
   const { msg } = fields;
   const inner = typeof msg === 'object' && msg !== null ? (msg as JsonFields) : fields;
-  // Other lines are commands to the nodes, or come from other parts of CCF.
+  // Skip lines without a function and a state. They are commands to the nodes, or come from other parts of
+  // CCF.
   if (typeof inner['function'] !== 'string' || inner['state'] === undefined) return undefined;
   const read = lineSchema.safeParse(inner);
   if (read.success) return normalizeLine(read.data);

@@ -44,8 +44,8 @@ export class CcfNode {
   readonly #nid: string;
   readonly #nameOf: (id: string) => string;
   /**
-   * The active configurations. Each needs a majority for every vote and commit until its successor is
-   * committed.
+   * The active configurations. A configuration stays active until its successor is committed, and elections
+   * and commits need a majority in each active one.
    */
   #configurations: readonly CcfConfiguration[] = [];
   #vote: { readonly term: number; readonly nid: string } | undefined;
@@ -123,7 +123,7 @@ export class CcfNode {
       : undefined;
   }
 
-  /** The newest configuration, and the previous one while it is still active. */
+  /** The members of the newest configuration, and of the previous configuration while it is still active. */
   get #members(): Members {
     const [newest, previous] = this.#configurations.toReversed();
     return [this.#namesIn(newest), this.#namesIn(previous)];

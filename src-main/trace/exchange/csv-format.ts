@@ -57,7 +57,10 @@ function eventCells(event: TraceEvent): CsvCell[] {
   return [id, source, incarnation, seq, atNs, step, cause ?? null, event.kind, JSON.stringify(payload)];
 }
 
-/** The columns that hold a measure, by table. Leaderless time is the difference of two columns. */
+/**
+ * For each table, maps the columns that hold a measurement to the name of that metric. Leaderless time has no
+ * column of its own, because it is the difference between two columns.
+ */
 const MEASURED_COLUMNS: Readonly<Record<string, Readonly<Record<string, RunMeasure>>>> = {
   election: {
     detection_ms: 'detection',
@@ -71,7 +74,10 @@ const MEASURED_COLUMNS: Readonly<Record<string, Readonly<Record<string, RunMeasu
   run: { seed: 'seed', messages: 'messages', operations: 'operations' },
 };
 
-/** An unknown value becomes an empty cell. If the table has lower bounds, a last column `lower_bounds` names the cells that hold one. */
+/**
+ * Writes a table as CSV. An unknown value becomes an empty cell. If some values are only lower bounds, an
+ * extra column, `lower_bounds`, lists the affected columns of each row.
+ */
 function writeTable({ trace, redaction }: TraceSource, table: string, output: ExportOutput): void {
   const rows = trace.statement(`SELECT * FROM ${table}`);
   const columns = rows.columns().map(({ name }) => name);
@@ -128,7 +134,7 @@ const NODE_COLUMNS: ReadonlySet<string> = new Set([
   'sender',
   'source',
 ]);
-/** The id columns that do not identify operations or clients. */
+/** The `id` columns that hold fault or bookmark ids. Other `id` columns identify operations or clients. */
 const OWN_IDS: ReadonlySet<string> = new Set(['fault.id', 'bookmark.id']);
 const LISTS: Readonly<Record<string, string>> = {
   'run.nodes': 'nodes',

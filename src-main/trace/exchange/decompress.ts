@@ -61,7 +61,7 @@ function isPacked(file: string): boolean {
       closeSync(fd);
     }
   } catch {
-    // The code that reads the file reports the error.
+    // Ignore the error here. It is reported later, when the importer reads the file.
     return false;
   }
   return head.equals(GZIP);

@@ -53,8 +53,8 @@ const TRACES =
   'the lab’s own ndjson, an etcd-io/raft trace, a CCF consensus trace, server logs of etcd, Consul, Nomad or Vault';
 
 /**
- * Chooses between the detected and the specified format. The user's choice wins among text formats, which can
- * look alike. If either is JSON, the detected format wins.
+ * Chooses between the detected format and the one that the user specified. The user's choice wins among
+ * plain-text formats, which can look alike. If either format is JSON-based, the detected format wins.
  */
 function chooseFormat<Format extends ImportFormat>(
   shown: Format | undefined,
@@ -80,7 +80,8 @@ export function detectImportFormat(file: string, named: ImportFormat | undefined
 /**
  * Like {@link detectImportFormat}, but accepts only client histories.
  *
- * @throws ExchangeRefused also if the file is a trace of nodes.
+ * @throws ExchangeError if the format is unknown, or if the file records node events instead of client
+ *   operations.
  */
 export function detectHistoryFormat(file: string, named: HistoryFormat | undefined): HistoryFormat {
   const shown = detectFromContents(file);

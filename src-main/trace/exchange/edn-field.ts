@@ -4,7 +4,7 @@ import type { Edn } from './edn.ts';
 import type { FieldSchema } from './field-schema.ts';
 import type { Redaction } from './redaction.ts';
 
-/** The length limit. It is large because a value can be an entire set. */
+/** The maximum length of the EDN text. It is large because one value can be an entire set. */
 const TEXT_LENGTH_MAX = 4 * 1024 * 1024;
 /** The names of transaction steps in Elle. */
 const STEPS: ReadonlySet<string> = new Set(['r', 'w', 'read', 'write', 'append']);

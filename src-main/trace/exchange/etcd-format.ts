@@ -9,7 +9,7 @@ export function writeEtcdFormat(from: TraceSource, output: ExportOutput): void {
   let lastNs = startedNs - 1n;
   for (const event of from.events()) {
     for (const line of lines.of(event)) {
-      // etcd's validator sorts lines by this timestamp, so every line needs a distinct one.
+      // etcd's validator sorts lines by their timestamp, so every line needs a distinct one.
       const ns = startedNs + BigInt(event.atNs);
       lastNs = ns > lastNs ? ns : lastNs + 1n;
       // Format from a bigint, because a double cannot hold a Unix time with nanosecond precision.

@@ -40,18 +40,22 @@ const ETCD: TraceProducer = {
   ],
 };
 
-/** Describes the tool that wrote the lines. */
+/** Describes the system that wrote the trace, for error messages and import notes. */
 export interface TraceProducer {
   readonly format: ExternalFormat;
   readonly what: string;
   readonly remedy: string;
-  /** What the lines do not record. */
+  /** The kinds of information that this system's trace does not record. */
   readonly unknown: readonly string[];
-  /** What is inferred from the lines rather than recorded in them. */
+  /** The kinds of information that the importer infers because the trace does not state them. */
   readonly workedOut?: readonly string[];
 }
 
-/** @throws ExchangeRefused with the file, line and field at fault. */
+/**
+ * Imports an etcd-io/raft trace.
+ *
+ * @throws ExchangeError with the file, line and field at fault.
+ */
 export function importEtcd(job: ImportJob): ImportedRun {
   const reading = new EtcdImport(job, ETCD);
   for (const line of readLines(job.file, { lineBytesMax: LINE_BYTES_MAX, progress: job.progress })) {
@@ -64,7 +68,7 @@ export function importEtcd(job: ImportJob): ImportedRun {
 /** A message that was sent but not yet received. */
 interface InFlightMessage {
   readonly id: MessageId | undefined;
-  /** The terms of its entries in the sender's log. */
+  /** The terms of the message's entries, according to the sender's log. */
   readonly runs: readonly LogRun[];
   /** What the sender must have synced before it sent this reply. */
   readonly synced: SyncedState | undefined;
@@ -112,7 +116,8 @@ export class EtcdImport {
     else this.#recordAll(id, node.changes(line));
     if (line.msg !== undefined && line.name.startsWith('Send')) this.#send(node, line.msg);
     if (line.name === 'ChangeConf') this.#changeConf(id, line);
-    // In etcd a candidate sends its vote to itself. Other tools do not, so the vote is counted here.
+    // In etcd, a candidate votes for itself by sending itself a message. Other systems send no such message,
+    // so their candidates' own votes are counted here.
     const own = line.name === 'BecomeCandidate' && line.other !== undefined;
     const tally = own ? node.tally(id, line.state.term, true) : undefined;
     if (tally !== undefined) this.#record(id, tally);
@@ -196,7 +201,7 @@ export class EtcdImport {
     const runs = runsIn(message, node);
     const { type, body } = fromEtcdMessage(message, runs);
     const to = fromEtcdId(message.to);
-    // A message from a node to itself does not cross a link.
+    // A message from a node to itself does not cross the network, so no `send` event is recorded.
     const id =
       to === node.id
         ? undefined
@@ -217,8 +222,8 @@ export class EtcdImport {
   }
 
   /**
-   * Matches a received message with the oldest identical send. If the send is not in the file, the message
-   * gets an id that no event has.
+   * Matches a received message with the oldest identical message in flight. If the file has no matching send,
+   * the message gets a placeholder id that refers to no event.
    */
   #receive(node: EtcdNode, line: EtcdLine, message: EtcdMessage): void {
     // The line is logged before the message is processed.

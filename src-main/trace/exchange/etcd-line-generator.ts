@@ -20,7 +20,7 @@ const IN_FLIGHT_MAX = 200_000;
 interface InFlightMessage {
   readonly from: Writer;
   readonly message: EtcdMessage;
-  /** The number of `Ready` lines that the sender had logged before sending. */
+  /** The number of `Ready` lines that the sender had logged when it sent this message. */
   readonly readies: number;
 }
 
@@ -29,7 +29,8 @@ interface Writer {
   readonly nid: string;
   readonly node: NodeState;
   /**
-   * The applied configuration. etcd nodes use this one, whereas the lab's nodes use the newest in their log.
+   * The configuration that the node has applied. etcd nodes use the applied configuration, whereas the lab's
+   * nodes use the newest configuration in their log.
    */
   applied: Configuration | undefined;
   /** True if the node has entered a new term but the line for it has not been generated yet. */
@@ -122,8 +123,8 @@ export class EtcdLineGenerator {
   }
 
   /**
-   * Generates the lines for a node start. Messages are sent with the next `Ready`, so any from the previous
-   * incarnation need one first.
+   * Generates the lines for a node start. etcd sends messages only as part of a `Ready`, so if the previous
+   * incarnation has messages in flight that no `Ready` line covers, one is generated first.
    */
   #start(writer: Writer, { configuration }: EventOfKind<'node-started'>): EtcdLine[] {
     const left = [...this.#inFlight.values()].some(
@@ -133,7 +134,8 @@ export class EtcdLineGenerator {
     writer.own.length = 0;
     writer.awaitsOwnVote = false;
     writer.applied ??= configuration;
-    // etcd has no disk id. Without one, a replaced disk would look like data loss.
+    // etcd has no disk id, so add it as an extra property. Without it, a replaced disk would look like data
+    // loss.
     const { storageId } = writer.node;
     return [...lines, lineOf(writer, 'InitState', storageId === null ? {} : { prop: { disk: storageId } })];
   }
@@ -202,7 +204,10 @@ export class EtcdLineGenerator {
   }
 }
 
-/** Generates the lines for a received message. It cannot arrive before the `Ready` that sends it. */
+/**
+ * Generates the lines for a received message. If the sender has not yet logged the `Ready` that sends the
+ * message, that line is generated first.
+ */
 function take(writer: Writer, { from, message, readies }: InFlightMessage): EtcdLine[] {
   const lines = readies === from.readies ? [ready(from)] : [];
   return [...lines, lineOf(writer, `Receive${eventName(message.type)}`, { msg: message })];
@@ -230,8 +235,8 @@ function lineOf({ nid, node, applied }: Writer, name: string, more: Partial<Etcd
   const { term, votedFor, commit, role, lastIndex, configuration } = node;
   const conf = confOf(applied);
   const adopted = confOf(configuration?.configuration);
-  // The lab's nodes may use a configuration before applying it. It goes in an extra field, which etcd
-  // ignores.
+  // The lab's nodes may use a configuration before applying it. That configuration is written to an extra
+  // field, `adopted`, which etcd ignores.
   const prop = JSON.stringify(adopted) === JSON.stringify(conf) ? more.prop : { ...more.prop, adopted };
   return {
     name,

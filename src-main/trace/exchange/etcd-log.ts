@@ -1,4 +1,7 @@
-/** A node's log in an etcd trace, as runs of equal terms reconstructed from messages and term changes. */
+/**
+ * A node's log in an etcd trace, stored as ranges of entries with the same term. It is reconstructed from
+ * messages and term changes.
+ */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
 import type { LogRun } from '../model/state.ts';
 
@@ -11,7 +14,7 @@ export class EtcdLog {
   start: { readonly index: LogIndex; readonly term: Term } | undefined;
   #runs: LogRun[] = [];
 
-  /** A copy of all term runs. */
+  /** A copy of the log, as ranges of entries with the same term. */
   get runs(): LogRun[] {
     return this.#runs.map((run) => ({ ...run }));
   }
@@ -20,7 +23,10 @@ export class EtcdLog {
     return this.#runAt(index)?.term ?? (index === this.start?.index ? this.start.term : UNKNOWN_TERM);
   }
 
-  /** Returns the term runs for a range. Entries that are not in the log get `UNKNOWN_TERM`. */
+  /**
+   * Returns the terms of the entries from `first` to `last`, as ranges. Entries that are not in the log get
+   * `UNKNOWN_TERM`.
+   */
   between(first: LogIndex, last: LogIndex): LogRun[] {
     const found: LogRun[] = [];
     for (let index = first; index <= last;) {
@@ -74,13 +80,16 @@ export class EtcdLog {
     return undefined;
   }
 
-  /** Returns the last index before the next run. */
+  /** Returns the last index of the gap that contains `index`, or Infinity if no known entries follow. */
   #holeEndAt(index: LogIndex): LogIndex {
     const next = this.#runs.find(({ first }) => first > index);
     return next === undefined ? Infinity : next.first - 1;
   }
 
-  /** Searches backwards, because the index is almost always near the end. */
+  /**
+   * Finds the range that contains `index`. It searches backwards, because the index is almost always near the
+   * end.
+   */
   #runAt(index: LogIndex): LogRun | undefined {
     for (let at = this.#runs.length - 1; at >= 0; at--) {
       const run = this.#runs[at];

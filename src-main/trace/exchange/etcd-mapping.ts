@@ -70,7 +70,7 @@ export interface TranslatedLineInfo {
   readonly adoptedAt: number;
 }
 
-/** Returns the event name of a line, for use as the reason of derived events. */
+/** Returns the event name of a line. Events that are derived from the line use it as their `reason`. */
 export function etcdEventName({ name, other }: EtcdLine): string {
   return other?.originalName ?? name;
 }

@@ -16,7 +16,7 @@ export class EtcdMembers {
   #applied: Known | undefined;
   /** The log index of the active configuration. */
   #index: LogIndex = 0;
-  /** The voters that the previous line was about to activate. */
+  /** The voters of the configuration change that the previous line announced, if any. */
   #coming: readonly string[] | undefined;
 
   /** Resets the state for a node start. Returns the initial configuration, if the line has one. */
@@ -42,8 +42,8 @@ export class EtcdMembers {
 
   /**
    * Returns the configuration events for a line. etcd activates a configuration when it is applied, and logs
-   * `ApplyConfChange` just before. Nodes that activate it on append report it in `adopted`. No line records
-   * the entry's index.
+   * `ApplyConfChange` just before. Nodes that activate a configuration as soon as it is appended report it in
+   * the `adopted` field. etcd does not log the index of the configuration entry.
    */
   changes({ name, conf, prop, state, log, other }: EtcdLine): EventPayload[] {
     this.#coming = name === 'ApplyConfChange' ? newConfOf(prop) : undefined;

@@ -72,7 +72,8 @@ export function toEtcdMessage({ source, to, type, term, body }: Send): EtcdMessa
 
 /**
  * Builds a node's reply to itself. In etcd, a candidate answers its own vote request and a leader
- * acknowledges its own entries, so its disk counts like any other.
+ * acknowledges its own entries, so that it counts towards a quorum only after its own disk write, like its
+ * peers.
  */
 export function createSelfReply(
   type: 'MsgVoteResp' | 'MsgAppResp',

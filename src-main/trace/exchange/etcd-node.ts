@@ -23,11 +23,14 @@ export interface SyncedState {
   readonly term: Term;
   readonly votedFor: NodeId | null;
   readonly lastIndex: LogIndex;
-  /** The number of times that the log had been truncated by then. */
+  /** The number of times that the log had been truncated when the reply was sent. */
   readonly cuts: number;
 }
 
-/** The limit on pending offers. A leader never has more messages in flight. */
+/**
+ * The limit on received messages whose entries are not yet known to be stored. A leader never has more than
+ * this in flight.
+ */
 const OFFERS_MAX = 1_024;
 
 export class EtcdNode {
@@ -53,8 +56,8 @@ export class EtcdNode {
   }
 
   /**
-   * Starts a node whose loaded state is missing from the file. Assumes at least what was known to be on its
-   * disk.
+   * Starts a node when the trace does not show the state that it loaded. The node is assumed to have at least
+   * the state that was last known to be on its disk.
    */
   startUnloaded(line: EtcdLine): EventPayload {
     const { term, votedFor } = this.#synced;
@@ -67,8 +70,8 @@ export class EtcdNode {
   start(line: EtcdLine): EventPayload {
     const { log } = this;
     log.cut(line.log + 1);
-    // For entries that the node was storing when it went down, the disk may hold either the new or the old
-    // versions.
+    // If the node went down while it was overwriting entries, the disk may hold either version, so discard
+    // what is known about those entries.
     for (const { runs, snapshotFrom } of this.#offers)
       if (snapshotFrom === undefined) log.cut(log.firstMissing(runs) ?? Infinity);
     if (log.last < line.log) log.append(log.last + 1, line.log, UNKNOWN_TERM);
@@ -112,8 +115,8 @@ export class EtcdNode {
   }
 
   /**
-   * Records the disk contents that a delivered reply proves. Returns an event, or undefined if they were
-   * already known.
+   * Records what was on the node's disk, as proven by a reply that it sent. Returns an event, or undefined if
+   * that state was already known.
    */
   recordSync({
     term: answeredIn,
@@ -122,9 +125,10 @@ export class EtcdNode {
     cuts,
   }: SyncedState): EventPayload | undefined {
     const known = this.#synced;
-    // A reply from an earlier term may arrive late, and still carries information about the log.
+    // A delayed reply from an earlier term still carries information about the log, but must not lower the
+    // known term.
     const term = Math.max(answeredIn, known.term);
-    // A reply that was sent before the vote may arrive after it.
+    // A reply that was sent before the node voted may arrive later, and must not erase the known vote.
     const votedFor = (answeredIn < term ? null : reported) ?? (term === known.term ? known.votedFor : null);
     // A reply about entries that have since been replaced says nothing about the current ones.
     const answered = cuts === this.#cuts ? Math.min(lastIndex, this.log.last) : 0;
@@ -175,7 +179,8 @@ export class EtcdNode {
     const reason = etcdEventName(line);
     const events: EventPayload[] = [];
     const { term, commit } = line.state;
-    // Entries added since the previous line were created in the term that the node has led so far.
+    // If the node was the leader, it created the entries added since the previous line, so they belong to the
+    // term that it led.
     if (this.#role === 'leader' && (term === this.term || this.#offers.length === 0))
       this.#append(this.log.last + 1, line.log, this.term, events);
     if (term !== this.term) {
@@ -194,8 +199,8 @@ export class EtcdNode {
       });
     this.#votedFor = votedFor;
     events.push(...this.#members.changes(line));
-    // A candidate or leader took its role with the log that the line shows. A follower changes its log after
-    // stepping down.
+    // A candidate or leader already had this log when it took its role, so the log changes come first. A
+    // follower changes its log only after stepping down.
     if (line.role !== 'StateFollower') this.#changeLog(line, events);
     this.#changeRole(line, events);
     this.#changeLog(line, events);
@@ -244,7 +249,10 @@ export class EtcdNode {
     this.#commit = commit;
   }
 
-  /** Applies the offers that the node's reply, log length or commit index shows it has stored. */
+  /**
+   * Appends the received entries or snapshots that the node has evidently stored, judging by its reply, log
+   * length or commit index.
+   */
   #applyOffers(line: EtcdLine, events: EventPayload[]): void {
     if (this.#offers.length === 0) return;
     const { log, msg, name } = line;
@@ -256,7 +264,8 @@ export class EtcdNode {
     }
     const upTo = Math.max(answer?.index ?? 0, log === this.log.last ? 0 : log);
     const commit = line.state.commit > this.#commit ? line.state.commit : 0;
-    // Entries count as stored once any of them is committed. A snapshot counts only when it is fully covered.
+    // The entries of a message count as stored once any of them is committed. A snapshot counts as stored
+    // only once its last index is reached.
     const isTaken = ({ after, last, snapshotFrom }: Offer): boolean =>
       last <= upTo || (snapshotFrom === undefined ? after < commit : last <= commit);
     const taken = this.#offers.filter(isTaken);

@@ -1,7 +1,8 @@
 /**
- * Reads the operations that etcd's robustness tests save for Porcupine (`client-1/operations.json`). Each
- * record has a request, its response and both timestamps, and becomes a transaction on registers, one per
- * key. Revisions are used only to find the value that a condition refers to.
+ * Reads the operations that etcd's robustness tests save for the Porcupine checker
+ * (`client-1/operations.json`). Each record has a request, its response, and the call and return times. It is
+ * converted to a transaction in which each key is a register. Revisions are used only to find the value that
+ * a transaction's condition refers to.
  */
 import path from 'node:path';
 import { EdnKeyword } from './edn.ts';
@@ -99,8 +100,8 @@ export function* readEtcdOperations(
 }
 
 /**
- * Rejects a single file that reads values it never wrote. Each client has its own file, so another client
- * probably wrote them.
+ * Rejects the input if it is a single file that reads a value which no operation in it wrote. Each client has
+ * its own file, so the files of the other clients are probably missing.
  */
 function requireAllWriters(placed: readonly Placed[], store: KnownStore): void {
   for (const { file, line, record } of placed)
@@ -170,7 +171,8 @@ class KnownStore {
         : [one, { asked: second, gave: second, isCertain: false }];
     }
     const nothing = { asked: [], gave: [], isCertain };
-    // The record does not say which keys were still attached to the lease.
+    // The record does not say which keys were still attached to the revoked lease, so each of them may have
+    // been deleted.
     const freed = answer.isRefused ? [] : [...(this.#leased.get(revokes ?? 0) ?? [])];
     return [nothing, ...freed.map((key) => uncertainEffect([WRITE, key, null]))];
   }

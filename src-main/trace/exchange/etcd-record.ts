@@ -1,5 +1,6 @@
 /**
- * Parses and validates one record from etcd's robustness tests: a request, its response and both timestamps.
+ * Parses and validates one record from etcd's robustness tests: a request, its response, and the call and
+ * return times.
  */
 import { z } from 'zod';
 import { parseJsonLine, createLineError } from './json-line.ts';
@@ -14,7 +15,8 @@ export interface KeyRange {
 }
 
 /**
- * Requires the key to have this modification revision or this version. If both are 0, the key must not exist.
+ * A condition of an etcd transaction: the key must have this modification revision or this version. If both
+ * are 0, the key must not exist.
  */
 export interface EtcdCondition {
   readonly key: string;
@@ -129,7 +131,11 @@ const recordSchema = z.object({
 });
 const clientSchema = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 
-/** @throws ExchangeRefused with the line and field at fault. */
+/**
+ * Parses and validates one record.
+ *
+ * @throws ExchangeError with the line and field at fault.
+ */
 export function readEtcdRecord(file: string, line: NumberedLine, remedy: string): EtcdRecord {
   const fields = parseJsonLine(file, line, remedy);
   const read = recordSchema.safeParse(fields);

@@ -1,4 +1,4 @@
-/** The IPC messages between the lab and the import/export process (`serialization: 'advanced'`). */
+/** The IPC messages between the supervisor and the import/export process (`serialization: 'advanced'`). */
 import type { ExportFormat, ImportFormat } from '../model/exchange-formats.ts';
 
 export interface ExportOptions {
@@ -54,7 +54,7 @@ export interface ExportOutcome {
 }
 
 export interface ImportOutcome {
-  /** Notes for the user about what the run lacks and what was inferred. */
+  /** Notes for the user about the information that is missing from the input or was inferred. */
   readonly notes?: readonly string[];
   readonly runId: string;
   readonly format: ImportFormat;
@@ -76,6 +76,6 @@ export type FromExchange =
       readonly kind: 'failed';
       readonly error: string;
       readonly usage: boolean;
-      /** True if several files were given and each would be a separate run. */
+      /** True if the import failed because the input files belong to different runs. */
       readonly isApart: boolean;
     };

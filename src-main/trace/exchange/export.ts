@@ -37,7 +37,10 @@ const WRITERS: Record<Exclude<TextFormat, 'csv'>, ExportWriter> = {
   'jepsen-log': writeHistoryLog,
 };
 
-/** The formats whose consumers need the complete run. */
+/**
+ * The formats that need every event of the run, and so cannot be exported from a trace that has discarded
+ * events.
+ */
 const WHOLE_ONLY: ReadonlySet<TextFormat> = new Set<TextFormat>([
   'ndjson',
   'etcd-ndjson',
@@ -46,7 +49,9 @@ const WHOLE_ONLY: ReadonlySet<TextFormat> = new Set<TextFormat>([
 ]);
 
 /**
- * @throws ExchangeRefused or TraceRefused with a message for the user. No partial output file is left behind.
+ * Exports a trace to a text format.
+ *
+ * @throws ExchangeError or TraceOpenError with a message for the user. No partial output file is left behind.
  */
 export function exportTrace(
   options: ExportOptions & { readonly format: TextFormat },

@@ -28,7 +28,7 @@ export function isFolder(file: string): boolean {
  * @throws ExchangeRefused with the file names that were searched for.
  */
 export function findHistory(folder: string): FoundHistory {
-  // Resolve links, because `latest` points to a run folder with its own name.
+  // Resolve symlinks, so that a run reached through `latest` is named after its real folder.
   const runs = runsIn(realpathSync(folder), DEPTH_MAX);
   const newest = runs.toSorted(byTime).at(-1);
   if (newest === undefined)
@@ -52,7 +52,9 @@ function runsIn(folder: string, depth: number): readonly Run[] {
   return depth === 0 ? [] : folders.flatMap((name) => runsIn(path.join(folder, name), depth - 1));
 }
 
-/** Returns the operations files of etcd's robustness tests, which have one folder per client. */
+/**
+ * Returns the `operations.json` files written by etcd's robustness tests, which create one folder per client.
+ */
 function operationsOf(folder: string, folders: readonly string[]): readonly string[] {
   return folders
     .filter((name) => /^client-\d+$/.test(name))

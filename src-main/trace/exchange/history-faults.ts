@@ -51,8 +51,8 @@ export function deriveFaults(ops: readonly NemesisOp[]): ReadonlyMap<number, rea
   for (const { asked, done } of pairRequests(ops)) {
     const targets = (done && parseFaultTargets(done.op.value)) ?? parseFaultTargets(asked.op.value);
     const { begins, ends } = meaningOf(asked.op, names);
-    // Processes are restarted individually. Other faults end as a whole, unless the request names specific
-    // targets.
+    // Killed or paused processes recover one by one. Other faults end on all targets at once, unless the
+    // request names specific targets.
     if (ends !== undefined)
       faults.end(ends, /^(?:kill|pause)/.test(ends) ? targets : parseFaultTargets(asked.op.value), asked);
     if (begins === undefined) continue;
@@ -80,7 +80,10 @@ function pairRequests(ops: readonly NemesisOp[]): readonly NemesisAction[] {
   return deeds;
 }
 
-/** True if `done` confirms `asked`. If the request names nodes, the confirmation must not name any others. */
+/**
+ * True if the operation `done` is the confirmation of the request `asked`. If the request names nodes, the
+ * confirmation must not name any others.
+ */
 function isSame(asked: HistoryOp, done: HistoryOp): boolean {
   if (asked.f !== done.f || idOf(asked) !== idOf(done)) return false;
   const wanted = asked.type === 'invoke' ? undefined : parseFaultTargets(asked.value);
@@ -107,7 +110,8 @@ function meaningOf(
     case 'restart':
       return { ends: `kill${of}` };
     case 'start':
-      // If the history has kills, `start` ends one. Otherwise it starts the nemesis's only fault.
+      // If the history contains `kill` operations, `start` means a restart and ends that fault. Otherwise it
+      // starts the nemesis's only fault.
       return names.has(`kill${of}`) ? { ends: `kill${of}` } : { begins: named };
     case 'stop':
       return { ends: named };
@@ -201,7 +205,7 @@ export function parseFaultTargets(value: Edn): readonly string[] | undefined {
   const [first, second] = value;
   if (first instanceof EdnKeyword && first.name === 'isolated' && second instanceof Map)
     return linksOf(second);
-  // A pair of the nodes and the action applied to them.
+  // The value is a pair: the target nodes, and the action applied to them.
   if (value.length === 2 && second instanceof Map) return parseFaultTargets(first ?? null);
   const names = value.flatMap((name) => (typeof name === 'string' && NODE.test(name) ? [name] : []));
   return names.length === value.length ? names : undefined;

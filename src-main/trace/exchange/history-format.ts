@@ -1,8 +1,10 @@
 /**
  * Exports client calls and faults as a Jepsen history, either as one EDN map per line or as lines of Jepsen's
- * log. Values are key-value pairs, as for independent registers; an imported history keeps its original
- * values. A Jepsen process runs one operation at a time and ends after an unknown outcome, so the client then
- * continues under a new process number.
+ * log. Values are written as `[key value]` pairs, as in Jepsen's `independent` tests, but an imported history
+ * keeps its original values.
+ *
+ * A Jepsen process runs one operation at a time and cannot be reused after an unknown outcome, so the client
+ * then continues under a new process number.
  */
 import { decodeCommand, isBadCommand } from '../../consensus/kv/command.ts';
 import type { TraceEvent } from '../model/events.ts';
@@ -27,7 +29,10 @@ interface Op {
   readonly value: Edn;
   readonly timeNs: number;
   readonly error: string | undefined;
-  /** True if the operation has a log index. If such an operation failed, it is a compare-and-set mismatch. */
+  /**
+   * True if the operation was applied from the log. An applied operation can only fail with a compare-and-set
+   * mismatch.
+   */
   readonly isApplied?: boolean;
   /** Extra entries for the operation's map. */
   readonly more?: readonly (readonly [string, Edn])[];
@@ -72,8 +77,9 @@ export function writeHistoryLog(from: TraceSource, output: ExportOutput): void {
 }
 
 /**
- * Returns the error text for a failed cas. In a log, a missing error would mean a mismatch, and the node's
- * own text may be redacted.
+ * Returns the error text for a failed compare-and-set. In a Jepsen log, a failure without an error means a
+ * mismatch, so every failure gets an explicit text. The node's own text for a mismatch may have been
+ * redacted, so a fixed one is used.
  */
 function whyFailed({ isApplied, error }: Op): string {
   return isApplied ? COMPARED_UNEQUAL : (error ?? 'never applied');
@@ -95,7 +101,7 @@ function* historyOf(from: TraceSource): Generator<Op> {
       yield op;
       yield op;
     } else if (event.kind === 'invoke') {
-      // A history has no way to mark a read as possibly stale.
+      // Skip stale reads, because a Jepsen history cannot mark a read as allowed to be stale.
       if (event.stale === true) continue;
       const process = processes.take(event.client);
       open.set(event.operation, { process, invoke: event });
