@@ -29,7 +29,7 @@ import { isClientOp, InvocationMatcher } from './invocation-matcher.ts';
 import { SourceClock } from './source-clock.ts';
 
 const TEXT_LENGTH_MAX = 65_536;
-/** The size limit for keeping a value verbatim. An event must stay below 4 MiB. */
+/** The largest value that is stored verbatim. The limit keeps an event below its maximum size of 4 MiB. */
 const WRITTEN_BYTES_MAX = 3 * 1024 * 1024;
 const JSON_BYTES_MAX = 6;
 const PROCESSES_MAX = 1_000_000;
@@ -69,7 +69,11 @@ interface Survey {
   readonly faults: ReadonlyMap<number, readonly FaultTransition[]>;
 }
 
-/** @throws ExchangeRefused with the file, line and column at fault. */
+/**
+ * Imports a client history.
+ *
+ * @throws ExchangeError with the file, line and column at fault.
+ */
 export function importHistory(job: ImportJob, format: HistoryFormat): ImportedRun {
   const reading = new HistoryImport(job, format, surveyOf(job, format));
   const progress: ImportJob['progress'] = (done, total) => job.progress((total + done) / 2, total);
@@ -92,8 +96,8 @@ function surveyOf(job: ImportJob, format: HistoryFormat): Survey {
   )) {
     const call = CALLS.get(op.f);
     if (!isClientOp(op)) nemesis.push({ op, at });
-    // Skip deletes, whose argument is always a key, and calls on other data types, which have their own value
-    // formats.
+    // Only key-value calls reveal whether values contain keys. Skip deletes, whose argument is always a key,
+    // and calls on other data types, which have their own value formats.
     else if (op.type === 'invoke' && call !== undefined && call !== 'delete') hasKeys &&= hasKeyInValue(op);
     if (nemesis.length > NEMESIS_MAX)
       throw createLineError(
