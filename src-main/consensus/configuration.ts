@@ -1,6 +1,6 @@
 /**
- * Cluster configurations and membership changes (Raft §6; dissertation §4): validates a change and computes
- * the resulting configuration.
+ * Cluster configurations and membership changes (Raft §6; Raft dissertation §4): validates a change and
+ * computes the resulting configuration.
  */
 import { isJoint, membersOf } from './members.ts';
 import type { Configuration, MembershipChange, NodeId, StorageId } from './replica.ts';
@@ -92,7 +92,8 @@ export function changeConfiguration(
     configuration: {
       voters: target.voters,
       outgoing: from.voters,
-      // A demoted voter keeps its vote in the outgoing configuration until the joint phase ends.
+      // A voter that is demoted to learner keeps its vote in the old (`outgoing`) configuration until joint
+      // consensus ends.
       learners: target.learners.filter((node) => !demoted.includes(node)),
       learnersNext: demoted,
       autoLeave: transition !== 'joint-explicit',
@@ -161,8 +162,8 @@ function storageOf(
 }
 
 /**
- * Returns why `given` is not a valid configuration, or undefined if it is valid. Accepts JSON text or a
- * parsed value.
+ * Returns an error message if the argument is not a valid configuration, or undefined if it is valid. Accepts
+ * JSON text or a parsed value.
  */
 export function validateConfiguration(given: unknown): string | undefined {
   let value = given;

@@ -1,4 +1,7 @@
-/** Collects the effects of a replica's current step. */
+/**
+ * Collects the effects (messages to send, disk writes, replies) that a replica produces while it handles one
+ * input.
+ */
 import type {
   ChainHash,
   Effects,
@@ -41,9 +44,9 @@ export function createEffectBuffer(): EffectBuffer {
 const NONE: readonly never[] = [];
 
 /**
- * Moves the collected effects into an {@link Effects} object. Rows are passed separately, in `persist`. Empty
- * lists are reused for the next step: most steps fill only one or two, and allocating new ones would cost
- * more than the rest of the step.
+ * Moves the buffered effects into an {@link Effects} object. The caller passes the disk write separately, as
+ * `persist`. Lists that are still empty stay in the buffer for the next step: most steps fill only one or two
+ * lists, and allocating all of them again would cost more than the rest of the step.
  */
 export function takeEffects(
   out: EffectBuffer,
@@ -63,7 +66,7 @@ export function takeEffects(
   if (machine !== NONE) out.machine = [];
   if (replies !== NONE) out.replies = [];
   if (transitions !== NONE) out.transitions = [];
-  // The object literal is repeated because spreading is slower.
+  // Two nearly identical object literals are faster than adding `persist` with a spread.
   return persist === undefined
     ? { send, sendAfterPersist, apply, applyHash, reads, machine, replies, transitions }
     : { persist, send, sendAfterPersist, apply, applyHash, reads, machine, replies, transitions };
@@ -77,7 +80,10 @@ export function takeRows(out: EffectBuffer): Omit<PersistRequest, 'id'> {
   return { deletes, puts };
 }
 
-/** Returns the list, or the shared `NONE` if it is empty, so that the empty list can be reused. */
+/**
+ * Returns the list, or the shared empty array `NONE` if the list is empty. The buffer can then keep its own
+ * empty list for the next step.
+ */
 function filled<T>(list: readonly T[]): readonly T[] {
   return list.length === 0 ? NONE : list;
 }

@@ -6,9 +6,9 @@ export class InvariantBroken extends Error {
 }
 
 /**
- * Asserts a condition that must hold for all inputs. The check also runs in production. `sentence` states
- * what should have been true.
+ * Asserts a condition that must hold for all inputs. The check also runs in production.
  *
+ * @param sentence States what should have been true. It becomes part of the error message.
  * @throws InvariantBroken if `condition` is false.
  */
 export function invariant(condition: boolean, sentence: string): asserts condition {

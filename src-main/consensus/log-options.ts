@@ -1,6 +1,6 @@
 /**
- * Timers and options shared by all leader-based protocols. They have the same names, meanings and defaults
- * everywhere, so one profile works for each protocol.
+ * Timers and options shared by all leader-based protocols. They have the same names, meanings and defaults in
+ * each protocol, so the same settings work for all of them.
  */
 import type { NumberOptionSchema, OptionSchema, IntegerOptionSchema } from './option-schema.ts';
 import type { Timers } from './protocol-definition.ts';
@@ -25,7 +25,10 @@ export interface LogOptions extends Timers {
   readonly clockDriftBound: number;
 
   readonly maxEntriesPerMessage: number;
-  /** The maximum size of the entries in one message, in characters. A single entry is always allowed. */
+  /**
+   * The maximum size of the entries in one message, in characters. An entry that exceeds this limit is sent
+   * on its own.
+   */
   readonly maxBytesPerMessage: number;
   /**
    * The maximum number of unacknowledged messages with entries per follower. 1 disables pipelining (Raft
@@ -33,13 +36,13 @@ export interface LogOptions extends Timers {
    */
   readonly maxInflightMessages: number;
   /**
-   * The maximum size of unacknowledged entries per follower, in characters. A single message is always
-   * allowed.
+   * The maximum size of unacknowledged entries per follower, in characters. One message may always be in
+   * flight, even if it exceeds this limit.
    */
   readonly maxInflightBytes: number;
   /**
    * The maximum size of a leader's uncommitted entries, in characters. Beyond it, the leader rejects
-   * proposals. A single entry is always allowed.
+   * proposals. One entry may always be uncommitted, even if it exceeds this limit.
    */
   readonly maxUncommittedBytes: number;
   /**
@@ -107,7 +110,8 @@ export const LOG_OPTION_SCHEMAS = {
     becauseMax: 'a lease would expire almost immediately',
   },
   maxEntriesPerMessage: integerOption('a number of entries', 1, 100_000),
-  // A character takes up to three bytes, and the message must fit in one frame.
+  // A character takes up to three bytes in UTF-8, so the upper bound keeps a message within the transport's
+  // maximum frame size.
   maxBytesPerMessage: integerOption('a number of characters', 1_024, 2 * MEBIBYTE),
   maxInflightMessages: integerOption('a number of messages', 1, 100_000),
   maxInflightBytes: integerOption('a number of characters', 1_024, 1_024 * MEBIBYTE),
@@ -128,17 +132,17 @@ export function withLeaderDefaults(options: Timers & Partial<LogOptions>): LogOp
 }
 
 /**
- * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
- * starts with the option's name.
+ * Returns an error message if the options are invalid or unsafe in combination, or undefined if they are
+ * valid. The message starts with the option's name.
  */
 export function validateLogOptions(options: LogOptions): string | undefined {
   return validateTimers(options) ?? validateReadOptions(options) ?? validateLimits(options);
 }
 
 /**
- * Returns why the options cannot be changed like this at runtime, or undefined if they can. Options that a
- * lease depends on are fixed, because the leader and its followers would use different bounds until all of
- * them had seen the change (Raft dissertation §6.4.1).
+ * Returns an error message if a running replica cannot switch to the new options (`changed`), or undefined if
+ * it can. Options that affect the leader lease cannot change, because the leader and its followers would
+ * disagree about the lease's duration until all of them had seen the change (Raft dissertation §6.4.1).
  */
 export function validateLogOptionChanges(options: LogOptions, changed: LogOptions): string | undefined {
   const flaw = validateSessionChange(options, changed);

@@ -1,6 +1,6 @@
 /**
- * Membership and quorum queries on a configuration. The UI and the trace checks use them too, so they count
- * the same way as replicas.
+ * Functions that answer membership and quorum questions about a cluster configuration. The UI and the trace
+ * checks use them too, so they count quorums exactly as replicas do.
  */
 import type { Configuration, NodeId } from './replica.ts';
 
@@ -8,7 +8,10 @@ export function isJoint({ outgoing }: Configuration): boolean {
   return outgoing.length > 0;
 }
 
-/** True if the node has a vote, in either half of a joint configuration. */
+/**
+ * True if the node is a voter. In a joint configuration, it may be a voter of either the old or the new
+ * configuration.
+ */
 export function isVoter({ voters, outgoing }: Configuration, node: NodeId): boolean {
   return voters.includes(node) || outgoing.includes(node);
 }
@@ -34,8 +37,8 @@ export function majoritySize(voters: number): number {
 }
 
 /**
- * True if the nodes selected by `isCounted` form a majority of the voters. A joint configuration needs a majority
- * of each half (Raft §6). An empty configuration has no quorum.
+ * True if the nodes selected by `isCounted` form a majority of the voters. A joint configuration needs a
+ * majority of both the old and the new voters (Raft §6). An empty configuration has no quorum.
  */
 export function isQuorum({ voters, outgoing }: Configuration, isCounted: (node: NodeId) => boolean): boolean {
   return holdsMajority(voters, isCounted) && (outgoing.length === 0 || holdsMajority(outgoing, isCounted));

@@ -14,7 +14,7 @@ export interface NumberOptionSchema extends Bounds {
   readonly kind: 'number';
   /** The suffix shown after the bounds, such as " ms". */
   readonly unit?: string;
-  /** Explains why the value cannot exceed `max`. */
+  /** The reason for the upper bound, shown in the error message when a value exceeds `max`. */
   readonly becauseMax?: string;
 }
 

@@ -1,4 +1,6 @@
-/** The {@link Protocol} interface, which bundles everything that the lab needs to run a protocol. */
+/**
+ * The {@link Protocol} interface, which bundles everything that the app needs to run a consensus protocol.
+ */
 import type {
   Configuration,
   LogIndex,
@@ -11,7 +13,7 @@ import type {
 import type { OptionSchema } from './option-schema.ts';
 import type { InspectableReplica } from './status.ts';
 
-/** The timers that every protocol has. A profile sets them. */
+/** The timer settings that every protocol has. A timing profile (a named preset) provides their values. */
 export interface Timers {
   readonly electionTimeoutMs: { readonly min: Milliseconds; readonly max: Milliseconds };
   readonly heartbeatMs: Milliseconds;
@@ -33,19 +35,19 @@ export interface OptionRules<Options extends Timers> {
    */
   resolve(given: Timers & Partial<Options>): Options;
   /**
-   * Returns why the options are invalid or unsafe, or undefined if they are valid. The message starts with
-   * the option's name. Pass the number of `voters` if it is known.
+   * Returns an error message if the options are invalid or unsafe, or undefined if they are valid. The
+   * message starts with the option's name. Pass the number of `voters` if it is known.
    */
   flaw(options: Options, voters?: number): string | undefined;
   /**
-   * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
-   * option's name.
+   * Returns an error message if the changes cannot be made at runtime, or undefined if they can. The message
+   * starts with the option's name.
    */
   validateChanges(options: Options, changes: OptionUpdates<Options>): string | undefined;
   /**
-   * Returns why a cluster cannot start with the options `after` on disks written with the options `before`,
-   * or undefined if it can. The message starts with the option's name. Absent if the protocol allows any such
-   * change.
+   * Checks that a cluster can start with new options (`after`) on disks that were written with the old
+   * options (`before`). Returns an error message that starts with the option's name, or undefined if the
+   * change is safe. A protocol that allows every such change omits this method.
    */
   validateDiskReuse?(before: Options, after: Options, voters: number): string | undefined;
   /** Returns how many healthy, connected voters guarantee progress, regardless of which voters they are. */
@@ -60,11 +62,12 @@ export interface ReplicaConfig<Options, Bug> {
    */
   readonly configuration: Configuration;
   /**
-   * The id of the disk that the rows come from. If it is absent, the disk is assumed to be the expected one.
+   * The id of the disk that `rows` were read from. If it is absent, the replica assumes that the disk has not
+   * been replaced.
    */
   readonly storageId?: StorageId;
   readonly options: Options;
-  /** All rows that earlier incarnations persisted. Empty on the first start. */
+  /** All records that this node persisted before it restarted. Empty on the first start. */
   readonly rows: readonly Row[];
   /**
    * The last entry that the state machine on this disk has applied. Entries up to it are not applied again.
@@ -74,7 +77,7 @@ export interface ReplicaConfig<Options, Bug> {
   /** Returns a uniform random number in [0, 1). */
   readonly random: () => number;
   readonly now: Milliseconds;
-  /** A planted bug that replaces one of the protocol's rules. */
+  /** A deliberately injected ("planted") bug that replaces one of the protocol's rules. */
   readonly bug?: Bug;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The registry of protocols. `trace/model/protocols.ts` defines how their traces are interpreted. Checks,
- * crash points and disk audits stay in their own layers, each in a record keyed by {@link ProtocolId}.
+ * The registry of consensus protocols. Other protocol-specific code, such as safety checks, crash points and
+ * disk audits, is kept in the module that uses it, in tables keyed by {@link ProtocolId}.
+ * `trace/model/protocols.ts` defines how each protocol's traces are interpreted.
  */
 import type { OptionUpdates, Protocol } from './protocol-definition.ts';
 import type { BasicPaxosOptions } from './basic-paxos/options.ts';
@@ -13,7 +14,10 @@ import type { RaftOptions } from './raft/options.ts';
 import type { RaftBug } from './raft/planted-bugs.ts';
 import { RAFT } from './raft/definition.ts';
 
-/** Add a new protocol here first. The compiler then reports every record that lacks it. */
+/**
+ * The option and bug types of each protocol. Add a new protocol here first: the compiler then reports each
+ * per-protocol table that lacks an entry for it.
+ */
 export interface Protocols {
   readonly raft: { readonly options: RaftOptions; readonly bug: RaftBug };
   readonly paxos: { readonly options: PaxosOptions; readonly bug: PaxosBug };

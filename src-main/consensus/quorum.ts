@@ -1,6 +1,6 @@
 /**
- * Quorum arithmetic. A quorum is a majority of the voters, or a majority of each half of a joint
- * configuration (Raft §6).
+ * Quorum arithmetic. A quorum is a majority of the voters. In a joint configuration, it is a majority of both
+ * the old and the new voters (Raft §6).
  */
 import { majoritySize } from './members.ts';
 import type { Configuration, LogIndex, NodeId } from './replica.ts';
@@ -28,8 +28,8 @@ function countHalf(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean
 }
 
 /**
- * Returns the votes received and needed. For a joint configuration, it reports the half that is further from
- * a majority.
+ * Returns the number of votes received and needed. A joint configuration has two voter sets (old and new),
+ * and the result is for the set that is further from a majority.
  */
 export function tallyVotes(
   { voters, outgoing }: Configuration,
@@ -58,7 +58,7 @@ export function quorumValue(configuration: Configuration, value: (voter: NodeId)
   return Math.min(incoming, halfValue(configuration.outgoing, value));
 }
 
-/** This array is reused because the function runs on every acknowledgement. */
+/** A reusable buffer for sorting. It avoids an allocation each time a follower acknowledges entries. */
 const scratch: LogIndex[] = [];
 
 function halfValue(voters: readonly NodeId[], value: (voter: NodeId) => number): number {

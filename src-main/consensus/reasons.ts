@@ -1,39 +1,47 @@
 /**
- * Reasons that code acts on. `reason` is text for people and may be reworded at any time, so measures, graders and views test `reasonCode`.
- * Codes are stored in traces: never rename one. Add a code here before you write code that depends on a reason.
+ * Machine-readable codes for the reasons that replicas give for their actions. The `reason` field is
+ * human-readable text that may be reworded at any time, so metrics, exercise graders and views test
+ * `reasonCode` instead. Codes are stored in traces: never rename one. Add a code here before you write code
+ * that depends on a reason.
  */
 export const REASON_CODES = [
-  /** `role`: the node started an election because its election timer fired. */
+  /** In a `role` event: the node started an election because its election timer fired. */
   'election-timeout',
-  /** `refuse`: a vote was refused because the candidate's log is less up to date than the voter's (Raft §5.4.1). */
+  /**
+   * In a `refuse` event: a vote was denied because the candidate's log is less up to date than the voter's
+   * (Raft §5.4.1).
+   */
   'log-behind',
-  /** `answer`: the request was refused because another node is the leader. */
+  /** In an `answer` event: the client's request was rejected because another node is the leader. */
   'other-leader',
-  /** `ballot`: no acceptor reported a value, so the proposer proposed its own (Paxos Made Simple §2.2). */
+  /**
+   * In a `ballot` event: no acceptor reported a value, so the proposer proposed its own (Paxos Made Simple
+   * §2.2).
+   */
   'own-value',
 ] as const;
 
 export type ReasonCode = (typeof REASON_CODES)[number];
 
-/** The last entries of the two logs that a voter compared. */
+/** The last log entries of the candidate and of the voter, which the voter compared to decide its vote. */
 export interface ComparedLogs {
   readonly candidate: { readonly index: number; readonly term: number };
   readonly voter: { readonly index: number; readonly term: number };
 }
 
-/** The machine-readable part of a reason. */
+/** The machine-readable fields that accompany the human-readable reason for a replica's action. */
 export interface ReasonFacts {
   readonly reasonCode?: ReasonCode;
-  /** Set with `log-behind`. */
+  /** The log positions that the voter compared. Present only if `reasonCode` is `log-behind`. */
   readonly logs?: ComparedLogs;
 }
 
-/** A reason as the fields of a transition or reply. */
+/** The reason for a replica's action, as human-readable text plus optional machine-readable fields. */
 export interface Reason extends ReasonFacts {
   readonly reason: string;
 }
 
-/** Converts a reason that may be plain text to the fields of a transition or reply. */
+/** Wraps a plain-text reason in a {@link Reason} object. An object is returned unchanged. */
 export function reasonFields(reason: string | Reason): Reason {
   return typeof reason === 'string' ? { reason } : reason;
 }

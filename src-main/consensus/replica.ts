@@ -1,8 +1,9 @@
 /**
- * The contract between a consensus protocol and its host, which is a node process or the simulation.
+ * The interface between a consensus protocol and its host, the code that runs it: either a real node process
+ * or the simulator.
  *
  * A replica is a pure state machine. It is created from its persisted rows and receives one input at a time.
- * Everything that the host must do is returned as data, and time and randomness are passed in. The contract
+ * Everything that the host must do is returned as data, and time and randomness are passed in. The interface
  * is the same for all protocols.
  */
 import type { ComparedLogs, ReasonCode } from './reasons.ts';
@@ -47,8 +48,8 @@ export interface Message {
 }
 
 /**
- * A durable record. `space` is the kind of row, such as `log` or `meta`, and `key` is its integer key within
- * that space.
+ * A record on a replica's disk. `space` acts as a table name, such as `log` or `meta`, and `key` is the
+ * record's integer key within that table.
  */
 export interface Row {
   readonly space: string;
@@ -57,7 +58,7 @@ export interface Row {
   readonly value: unknown;
 }
 
-/** The rows of one space with `from <= key <= to`. */
+/** A range of rows in one table (`space`): those with `from <= key <= to`. */
 export interface RowRange {
   readonly space: string;
   readonly from: number;
@@ -82,11 +83,14 @@ export interface Configuration {
   readonly outgoing: readonly NodeId[];
   /** Members that receive the log but do not count towards any quorum. */
   readonly learners: readonly NodeId[];
-  /** Voters in `outgoing` that become learners when the joint phase ends. */
+  /** Voters of the old configuration (`outgoing`) that become learners when joint consensus ends. */
   readonly learnersNext: readonly NodeId[];
   /** If true, the leader automatically leaves the joint configuration once it is committed. */
   readonly autoLeave: boolean;
-  /** The expected disk of each member. A member that is not listed may use any disk. */
+  /**
+   * The disk id of each member, used to detect a replaced or wiped disk. A member that is not listed may use
+   * any disk.
+   */
   readonly storage: Readonly<Record<NodeId, StorageId>>;
 }
 
@@ -99,8 +103,8 @@ export type MembershipChange =
   | { readonly kind: 'remove'; readonly node: NodeId };
 
 /**
- * How a read is made linearizable without a log entry: with a heartbeat round that confirms the leader
- * (ReadIndex, dissertation §6.4), or with the lease gained from earlier rounds (§6.4.1).
+ * How a read is made linearizable without a log entry: with a round of heartbeats that confirms the leader
+ * (ReadIndex, Raft dissertation §6.4), or with a leader lease (§6.4.1).
  */
 export type ReadMode = 'read-index' | 'lease';
 
@@ -119,8 +123,8 @@ export interface SnapshotMetadata {
 }
 
 /**
- * A request from the replica to the state machine. Requests are executed in order, and each is answered with
- * a `machine` input.
+ * A request from the replica to the state machine. Requests are executed in order, and each response is
+ * passed back to the replica as an input of kind `machine`.
  */
 export type StateMachineRequest =
   /** Saves a durable image of the current state, which corresponds to `index`. */
@@ -163,19 +167,19 @@ export type StateMachineResponse =
 export type Input =
   | { readonly kind: 'timeout' }
   | { readonly kind: 'receive'; readonly message: Message }
-  /** All client proposals since the last turn, in order of arrival. */
+  /** All client proposals that arrived since the previous batch, in order of arrival. */
   | { readonly kind: 'propose'; readonly proposals: readonly Proposal[] }
-  /** All client reads since the last turn that do not go through the log. */
+  /** All client reads that arrived since the previous batch, except reads that go through the log. */
   | { readonly kind: 'read'; readonly reads: readonly ReadRequest[] }
   | { readonly kind: 'persisted'; readonly id: PersistId }
-  /** The host has applied all entries up to and including `index`. */
+  /** The state machine has applied all entries up to and including `index`. */
   | { readonly kind: 'applied'; readonly index: LogIndex }
   | { readonly kind: 'machine'; readonly answer: StateMachineResponse }
   | { readonly kind: 'operator'; readonly command: OperatorInput };
 
 /**
- * A command from an operator. A rejection is reported in a `refuse` transition, with the command's kind as
- * `what`.
+ * An administrative command for a replica. If the replica rejects it, it reports a `refuse` transition whose
+ * `what` field is the command's kind.
  */
 export type OperatorInput =
   /** Starts an election immediately. */
@@ -229,17 +233,20 @@ export type Reply =
 
 export interface Effects {
   /**
-   * An atomic, durable write. The host executes writes in id order and confirms each with a `persisted`
-   * input.
+   * An atomic, durable write. The caller must execute writes in id order and confirm each one to the replica
+   * with a `persisted` input.
    */
   readonly persist?: PersistRequest;
   /** Messages that may be sent before the write is durable. */
   readonly send: readonly Message[];
-  /** Messages that must wait for ALL outstanding writes, even if this step requests none. */
+  /**
+   * Messages that may be sent only after all outstanding disk writes are durable, including writes requested
+   * by earlier steps.
+   */
   readonly sendAfterPersist: readonly Message[];
   /**
-   * Newly committed entries that are durable on this node, in index order. Each is returned once per
-   * incarnation.
+   * Newly committed entries that are durable on this node, in index order. An entry is never returned twice,
+   * unless the node restarts.
    */
   readonly apply: readonly Entry[];
   /** The chain hash of the log at the last entry of `apply`, or 0 if `apply` is empty. */
@@ -253,7 +260,9 @@ export interface Effects {
 }
 
 export interface Replica {
-  /** When the host must deliver a `timeout` input. Undefined if no timer is armed. */
+  /**
+   * The time at which the caller must pass a `timeout` input to the replica. Undefined if no timer is armed.
+   */
   readonly deadline: Milliseconds | undefined;
   /** The name of the armed timer, for protocols that do not report every timer in a `timer` transition. */
   readonly timer?: string;
@@ -316,7 +325,7 @@ export type Transition =
   | { readonly kind: 'leader'; readonly term: Term; readonly leader: NodeId | null }
   /**
    * A candidate counted a vote. For a pre-candidate, `term` is the term that it would enter. In a joint
-   * configuration, `votes` and `needed` refer to the half that is further from a majority.
+   * configuration, `votes` and `needed` refer to whichever voter set (old or new) is further from a majority.
    */
   | {
       readonly kind: 'tally';
@@ -353,9 +362,10 @@ export type Transition =
       readonly entries?: readonly { readonly id?: OperationId; readonly data: string }[];
     }
   /**
-   * The node learned that the values of slots `first..last` are chosen, either through catch-up from `peer`
-   * or while an earlier slot is still undecided (Paxos Made Simple §2.3). The values were first proposed in
-   * ballot `term` and are stored with `ballot`. This does not count as an acceptance.
+   * The node learned that the values of slots `first..last` are chosen (Paxos Made Simple §2.3). It reports
+   * this when it catches up from `peer`, or when an earlier slot is still undecided. The values were first
+   * proposed in ballot `term` and are stored with the ballot number `ballot`. Learning a value does not count
+   * as accepting it.
    */
   | {
       readonly kind: 'choose';
@@ -383,8 +393,8 @@ export type Transition =
       readonly inFlight: number;
     }
   /**
-   * A configuration changed its stage. `index` is the entry that holds it, or 0 for the initial
-   * configuration.
+   * A cluster configuration reached a new `stage`. `index` is the log entry that holds it, or 0 for the
+   * initial configuration.
    *
    * - `adopted`: it was appended and is active from now on (Raft §6).
    * - `committed`: its entry was committed.
@@ -403,9 +413,9 @@ export type Transition =
    */
   | { readonly kind: 'lease'; readonly held: boolean; readonly forMs: Milliseconds; readonly reason: string }
   /**
-   * The progress of reads. `asked` means that they wait for heartbeat `round` (0 if they need none), and
-   * `confirmed` means that they may be served at `atIndex`. Rejected reads are reported with a `refuse`
-   * transition and a reply.
+   * The progress of a batch of reads. At stage `asked`, the reads are waiting for the heartbeat round
+   * numbered `round` (0 if they need none). At stage `confirmed`, they may be served once `atIndex` is
+   * applied. Rejected reads are reported with a `refuse` transition and a reply instead.
    */
   | {
       readonly kind: 'reads';
@@ -451,9 +461,9 @@ export type Transition =
   | { readonly kind: 'compact'; readonly to: LogIndex; readonly term: Term }
   /**
    * A timer was armed. The election timer is reported when the node starts an election, grants a vote or
-   * returns to follower, and the heartbeat timer when it becomes leader. Resets caused by a leader's message,
-   * individual heartbeats and the first timer of an incarnation are not reported, but the replica's
-   * `deadline` is always accurate.
+   * becomes a follower again. The heartbeat timer is reported when the node becomes leader. These cases are
+   * not reported: resets caused by a leader's message, individual heartbeats, and the first timer after
+   * startup. The replica's `deadline` is accurate in every case.
    */
   | {
       readonly kind: 'timer';

@@ -1,6 +1,6 @@
 /**
- * The kinds of rows that each protocol stores on disk. This lets code open a disk without loading the
- * protocol.
+ * The tables ("row spaces") that each protocol stores on disk. With this list, code can read a node's disk
+ * without loading the protocol.
  */
 import type { ProtocolId } from './protocols.ts';
 
@@ -13,7 +13,7 @@ export interface RowSpace {
   readonly isContiguous: boolean;
 }
 
-/** The protocol's `persistence.ts` documents the contents of each space. */
+/** The tables that Paxos stores on disk. `paxos/persistence.ts` documents their contents. */
 const PAXOS_SPACES: readonly RowSpace[] = [
   { name: 'meta', isContiguous: false },
   { name: 'log', isContiguous: false },

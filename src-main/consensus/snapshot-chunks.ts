@@ -47,7 +47,10 @@ export interface OutgoingSnapshot {
   readonly term: Term;
   /** The offset of the next chunk to send. */
   offset: number;
-  /** When the pending chunk was requested from the host. Null if no chunk is being read or in flight. */
+  /**
+   * The time at which the replica asked the state machine to read the pending chunk. Null if no chunk is
+   * being read or in flight.
+   */
   busySince: Milliseconds | null;
 }
 

@@ -14,7 +14,7 @@ import type {
   Term,
 } from './replica.ts';
 
-/** Entries `first..last` that share a term. */
+/** A run of consecutive log entries (`first..last`) that have the same term. */
 export interface TermRun {
   readonly first: LogIndex;
   readonly last: LogIndex;
@@ -42,7 +42,10 @@ export interface LogView {
   entryAt(index: LogIndex): Entry;
 }
 
-/** A configuration and the index of the entry that introduced it. The latest one is active. */
+/**
+ * A cluster configuration and the index of the log entry that introduced it. A node uses the latest
+ * configuration in its log.
+ */
 export interface ConfigurationEntry {
   readonly index: LogIndex;
   readonly configuration: Configuration;
@@ -56,9 +59,9 @@ export interface ReplicaStatus {
   readonly votedFor: NodeId | null;
   readonly leader: NodeId | null;
   readonly commitIndex: LogIndex;
-  /** The last entry that the host reported as applied. */
+  /** The index of the last entry that the state machine is known to have applied. */
   readonly appliedIndex: LogIndex;
-  /** The last entry that the host reported as durable. */
+  /** The index of the last entry that is known to be on disk. */
   readonly durableIndex: LogIndex;
   readonly lastIndex: LogIndex;
   readonly lastHash: ChainHash;

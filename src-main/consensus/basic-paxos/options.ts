@@ -79,8 +79,8 @@ export function resolveBasicPaxosOptions(given: BasicPaxosOptionsInput, voters?:
 }
 
 /**
- * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
- * starts with the option's name.
+ * Returns an error message if the options are invalid or unsafe in combination, or undefined if they are
+ * valid. The message starts with the option's name.
  */
 export function validateBasicPaxosOptions(options: BasicPaxosOptions, voters = 0): string | undefined {
   const { backOffMs, quorums } = options;
@@ -93,8 +93,8 @@ export function validateBasicPaxosOptions(options: BasicPaxosOptions, voters = 0
 export type BasicPaxosOptionChanges = OptionUpdates<BasicPaxosOptions>;
 
 /**
- * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
- * option's name.
+ * Returns an error message if the changes cannot be made at runtime, or undefined if they can. The message
+ * starts with the option's name.
  */
 export function validateBasicPaxosChanges(
   options: BasicPaxosOptions,

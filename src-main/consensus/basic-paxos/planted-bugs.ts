@@ -10,8 +10,8 @@ const MUTATIONS = {
   /** The Promise is sent before it is on disk. */
   'promise-not-durable': { sendPromise: (basic, message) => basic.out.send.push(message) },
   /**
-   * A proposer keeps its new ballot only in memory. phxpaxos #145 asks about this case, which phxpaxos guards
-   * against.
+   * A proposer keeps its new ballot only in memory, so it can reuse the ballot after a restart. phxpaxos
+   * issue #145 discusses this case, although phxpaxos does not have the bug.
    */
   'ballot-reused': {
     persistOwnBallot(basic, slot, ballot) {

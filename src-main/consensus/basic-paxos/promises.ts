@@ -1,6 +1,6 @@
 /**
- * Per-slot promises and acceptances. A promise is stored as `{ ballot }` in the `promise` space, keyed by
- * slot. All other rows are described in `paxos/persistence.ts`.
+ * Stores the promise and the accepted value of each slot. A promise is stored on disk as `{ ballot }` in the
+ * `promise` table, keyed by slot. `paxos/persistence.ts` describes the remaining tables.
  */
 import { recordAccepted, writeSlot } from '../paxos/persistence.ts';
 import type { Entry, LogIndex, Row, Term } from '../replica.ts';
@@ -11,7 +11,7 @@ export function promiseFor({ promises }: BasicPaxosState, slot: LogIndex): Term 
   return promises.get(slot) ?? 0;
 }
 
-/** Records a promise and adds it to this step's write. */
+/** Records a promise in memory and queues it to be written to disk. */
 export function recordPromise(basic: BasicPaxosState, slot: LogIndex, ballot: Term): void {
   basic.promises.set(slot, ballot);
   basic.out.puts.push({ space: 'promise', key: slot, value: { ballot } });
@@ -36,8 +36,8 @@ export function accept(basic: BasicPaxosState, entry: Entry, ballot: Term): void
 }
 
 /**
- * Deletes the promises for slots in the chosen prefix, which no longer need them. The delete is part of the
- * write that records the end of the prefix.
+ * Deletes the promises for the slots at the start of the log that are already chosen, because those slots
+ * need no more votes. The deletion is atomic with the write that records the last chosen slot.
  */
 export function forgetPromises(basic: BasicPaxosState): void {
   const { written, promises, log, forgottenTo, out } = basic;

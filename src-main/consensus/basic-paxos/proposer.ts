@@ -216,7 +216,10 @@ function backOff(basic: BasicPaxosState, { slot, ballot }: BallotAttempt, by: Te
   basic.out.transitions.push({ kind: 'ballot', stage: 'outbid', slot, ballot, by, pauseMs, reason });
 }
 
-/** Called when the chosen prefix advances past `from`. Removes the newly chosen commands from the queue. */
+/**
+ * Called when more slots after index `from` are known to be chosen. Removes the commands chosen in those
+ * slots from the queue.
+ */
 export function onPrefixAdvanced(basic: BasicPaxosState, from: LogIndex): void {
   const { log, waiting } = basic;
   for (let index = from + 1; index <= log.chosenTo && waiting.size > 0; index++) {

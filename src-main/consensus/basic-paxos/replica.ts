@@ -157,7 +157,8 @@ function dispatch(basic: BasicPaxosState, input: Input): void {
       onApplied(basic, input.index);
       return;
     case 'machine':
-      // A snapshot that arrived too late was not installed, so it covers no pending slots.
+      // Notify the proposer only if the snapshot is being installed. A snapshot that arrives after the node
+      // has caught up is discarded and affects no pending commands.
       if (handleMachineResponse(basic, input.answer) && basic.restoring) onSnapshotInstalled(basic);
       return;
     case 'operator':
@@ -166,8 +167,8 @@ function dispatch(basic: BasicPaxosState, input: Input): void {
 }
 
 /**
- * Handles a timeout. It does nothing before the deadline, which happens if the host's timer fired early or
- * the deadline moved.
+ * Handles a timeout input. An input that arrives before the deadline has no effect. That can happen if the
+ * timer fired early or the deadline has since moved.
  */
 function onTimeout(basic: BasicPaxosState): void {
   const { now, options, attempt, heartbeatAt } = basic;
@@ -179,7 +180,10 @@ function onTimeout(basic: BasicPaxosState): void {
   if (attempt !== null && now >= attempt.askedAt + options.heartbeatMs) sendPhaseRequests(basic, attempt);
 }
 
-/** Announces the end of the chosen prefix, so that nodes that missed a decision can catch up. */
+/**
+ * Tells the other nodes up to which slot all values are chosen, so that nodes that missed a decision can
+ * catch up.
+ */
 function announceChosen(basic: BasicPaxosState): void {
   const { id: from, promise: term, log, out } = basic;
   const { chosenTo } = log;
@@ -189,8 +193,8 @@ function announceChosen(basic: BasicPaxosState): void {
 }
 
 /**
- * Starts catch-up if the sender knows of more chosen slots. No ballot covers all slots, so a heartbeat cannot
- * confirm that locally stored values are chosen.
+ * Starts catch-up if the sender knows of more chosen slots than this node. In basic Paxos each slot has its
+ * own ballot, so the heartbeat alone does not show whether the values stored locally are the chosen ones.
  */
 function handleHeartbeat(basic: BasicPaxosState, { from, body }: Heartbeat): void {
   if (body.chosenTo > basic.log.chosenTo) requestCatchUp(basic, from);

@@ -30,7 +30,8 @@ export interface BasicPaxosRules extends LearnerRules {
 export const CORRECT_RULES: BasicPaxosRules = {
   ...CORRECT_LEARNER_RULES,
   allowsBallot: (ballot, promised) => ballot >= promised,
-  // Otherwise, a node that missed a Prepare would accept a delayed Accept from an earlier proposer.
+  // Accepting a value must also raise the promise. Otherwise, a node that missed the Prepare could later
+  // accept a delayed Accept from an earlier proposer.
   raisePromise: recordPromise,
   // An acceptor persists its response before sending it (Paxos Made Simple §2.5).
   sendPromise: sendWhenDurable,

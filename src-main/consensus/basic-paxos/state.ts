@@ -42,6 +42,9 @@ export interface BasicPaxosState extends LearnerState {
   preemptions: number;
   /** The end of the current backoff. No ballot starts before this time. */
   pausedUntil: Milliseconds;
-  /** When the next heartbeat announces the chosen prefix. Infinity if there are no other nodes. */
+  /**
+   * The time of the next heartbeat, which tells other nodes how many slots are chosen. Infinity if there are
+   * no other nodes.
+   */
   heartbeatAt: Milliseconds;
 }

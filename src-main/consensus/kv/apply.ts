@@ -6,11 +6,15 @@ export interface KeyResult {
   /** The key's value after the command, or null if the key does not exist. */
   readonly value: string | null;
   /**
-   * Why the command failed; present exactly when `ok` is false. Sessions store this text in snapshots, so do not reword it: that would change
-   * the size of snapshots, and with it how stored schedules replay.
+   * The reason why the command failed; present exactly when `ok` is false. Do not reword these messages:
+   * client sessions store them in snapshots, so new wording would change snapshot sizes, and saved simulation
+   * schedules would replay differently.
    */
   readonly reason?: string;
-  /** Set if the command failed but may have been applied earlier. The session no longer remembers it. */
+  /**
+   * Set on a failed retry whose original attempt may have been applied. The client's session no longer holds
+   * that attempt's result.
+   */
   readonly uncertain?: true;
 }
 
@@ -22,15 +26,15 @@ export interface KeyWrite {
 
 export interface CommandOutcome {
   readonly result: KeyResult;
-  /** The writes to store in the same transaction as the applied index. */
+  /** The key changes, which must be stored in the same transaction as the applied index. */
   readonly writes: readonly KeyWrite[];
 }
 
 const NO_WRITES: readonly KeyWrite[] = [];
 
 /**
- * Executes one command against the store that `read` provides. It is deterministic, so every replica gets the
- * same result.
+ * Executes one command, using the `read` callback to look up current values. It is deterministic, so every
+ * replica gets the same result.
  */
 export function applyCommand(read: (key: string) => string | undefined, command: KeyCommand): CommandOutcome {
   const { key } = command;

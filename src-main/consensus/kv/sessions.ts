@@ -13,8 +13,8 @@ export const SESSION_OPERATIONS_MAX = 64;
 export const SESSIONS_MAX = 65_536;
 
 /**
- * The cached result of an operation. Null means that the result follows from the command, which avoids
- * storing values twice.
+ * The cached result of an operation. Null means that the result can be derived from the command text, which
+ * avoids storing values twice.
  */
 export type CachedResult = KeyResult | null;
 
@@ -59,8 +59,8 @@ export function parseOperationId(
 export class SessionTable {
   readonly #byClient = new Map<string, MutableSession>();
   /**
-   * True once the map is kept in least-recently-used order. That slows down every operation, so it starts
-   * only with the first eviction.
+   * True once the session map is kept in least-recently-used order. Maintaining that order slows down every
+   * operation, so it starts only at the first eviction.
    */
   #keepsOrder = false;
   readonly #clientsMax: number;

@@ -71,16 +71,16 @@ function checkLeaderStickiness(paxos: PaxosState): string | undefined {
 }
 
 /**
- * True if a leader was heard from within the minimum election timeout. During that time, the leader's lease
- * may depend on this replica.
+ * True if this replica has heard from a leader within the minimum election timeout. During that time it must
+ * not support another candidate, because the leader's lease may rely on that.
  */
 export function heardLeaderRecently({ now, leaderHeardAt, options }: PaxosState): boolean {
   return now - leaderHeardAt < options.electionTimeoutMs.min;
 }
 
 /**
- * Builds the body of a Promise: the values accepted from slot `from` onwards, up to the message size limit,
- * and the end of the chosen prefix.
+ * Builds the body of a Promise. It contains the values accepted from slot `from` onwards (up to the message
+ * size limit) and the index up to which all slots are chosen.
  */
 export function buildPromiseBody({ log, options }: PaxosState, from: LogIndex): PromiseBody {
   const entries: AcceptedEntry[] = [];
@@ -154,17 +154,19 @@ export function accept(paxos: PaxosState, entries: readonly Entry[], ballot: Ter
     fresh.push(entry);
   }
   recordAccepted(paxos, fresh, ballot);
-  // When every node counts acceptances, the other acceptors' replies may have arrived first.
+  // With `learning: everybody`, acceptors send Accepted to all nodes. Those messages may have arrived before
+  // this Accept, so a quorum may already exist.
   if (options.learning === 'everybody') for (const { index } of fresh) markChosenIfQuorum(paxos, index);
   extendChosenPrefix(paxos);
   return held;
 }
 
-/** Sends Accepted to the proposer, or to all other nodes if `learning` is `everybody`. */
+/** Sends Accepted to the proposer, or to all other nodes if the `learning` option is `everybody`. */
 function answer(paxos: PaxosState, message: Accept, held: readonly LogIndex[]): void {
   const { id, log, options } = paxos;
   const { from: proposer, term: ballot, body } = message;
-  // Compacted slots are already chosen, so the proposer needs to catch up on them.
+  // A slot that this node has compacted is already chosen. Report the last chosen slot in that case, so that
+  // the proposer catches up.
   const isCompacted = (body.entries[0]?.index ?? Infinity) <= log.start.index;
   const chosen = isCompacted ? { chosenTo: log.chosenTo } : undefined;
   const replyBody = { slots: toSlotRanges(held), round: body.round, ...chosen };

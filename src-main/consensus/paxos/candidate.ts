@@ -1,7 +1,7 @@
 /**
- * The proposer's side of phase 1 (Paxos Made Simple §2.2, §3). One Prepare covers all slots after the chosen
- * prefix. Any node can win, even a lagging one: it catches up on chosen values and adopts those that may have
- * been chosen.
+ * The proposer's side of phase 1 (Paxos Made Simple §2.2, §3). One Prepare covers all slots that are not yet
+ * known to be chosen. Any node can win, even a lagging one: it catches up on chosen values and adopts the
+ * values that may have been chosen.
  */
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { Entry, LogIndex, NodeId } from '../replica.ts';
@@ -44,8 +44,8 @@ export function startBallot(paxos: PaxosState, why: string | Reason): void {
 }
 
 /**
- * Counts the candidate's own promise once it is on disk. Its report is empty because its accepted values are
- * already in its log.
+ * Counts the candidate's own promise once it is on disk. Unlike the promises of other nodes, it lists no
+ * accepted values, because they are already in the candidate's log.
  */
 export function countOwnPromise(paxos: PaxosState): void {
   if (paxos.role !== 'candidate') return;
@@ -70,8 +70,8 @@ export function handlePromise(paxos: PaxosState, message: PromiseMessage): void 
   if (report.next !== body.from) return;
   paxos.reports.set(acceptor, report);
   mergePromisePart(paxos, report, message);
-  // Each part postpones the next election. Otherwise, a promise that takes longer than the election timeout
-  // would never complete.
+  // Each part of a multi-part promise resets the election timer. Otherwise, a promise that takes longer than
+  // the election timeout to transfer would never complete.
   resetElectionTimer(paxos, true);
   if (paxos.role !== 'candidate') return;
   if (report.next === null) {
@@ -88,9 +88,9 @@ function newReport(from: LogIndex): AcceptorReport {
 }
 
 /**
- * Adds one part of a promise to the acceptor's report. Values are treated as chosen only if the same message
- * says so. Values from earlier parts are not, because the acceptor may have learned a different value since
- * then.
+ * Merges one part of a multi-part promise into the values that the acceptor has reported so far. A value
+ * counts as chosen only if the message that carries it says so. A later message cannot mark an earlier part's
+ * value as chosen, because the acceptor may have learned a different value for that slot in between.
  */
 function mergePromisePart(
   paxos: PaxosState,
@@ -190,8 +190,8 @@ export function campaignOnRequest(paxos: PaxosState): void {
 }
 
 /**
- * Returns why the node must stay with its leader despite an operator's request, or undefined. The leader's
- * lease may depend on this node (Raft dissertation §6.4.1).
+ * Returns the reason why an operator command must not make this node abandon its leader, or undefined if it
+ * may. The leader's lease may rely on this node's support (Raft dissertation §6.4.1).
  */
 export function checkLeaderLease(paxos: PaxosState): string | undefined {
   const { options, id, now, leaderHeardAt } = paxos;

@@ -1,5 +1,6 @@
 /**
- * Counts acceptances for the leader's own ballot, or for any ballot if `learning` is `everybody` (Paxos Made
+ * Counts Accepted messages to find out which slots are chosen. Normally only the leader counts them, for its
+ * own ballot. If the `learning` option is `everybody`, all nodes count them, for any ballot (Paxos Made
  * Simple §2.3).
  */
 import type { LogIndex, NodeId, Term } from '../replica.ts';
@@ -14,7 +15,8 @@ import type { PaxosState } from './state.ts';
 export function countAccepted(paxos: PaxosState, [first, last]: SlotRange, ballot: Term, node: NodeId): void {
   const { log, tallies, configuration, options } = paxos;
   if (!configuration.voters.includes(node)) return;
-  // An Accepted can arrive before its Accept, but never for a slot beyond the leader's window.
+  // An Accepted can arrive before the matching Accept, so count slots past the end of the log too, but only
+  // as far as the leader may propose ahead (`windowSlots`).
   const end = Math.min(last, Math.max(log.lastIndex, log.chosenTo + options.windowSlots));
   for (let index = Math.max(first, log.chosenTo + 1); index <= end; index++) {
     let tally = tallies.get(index);
@@ -56,7 +58,7 @@ export function applyChosenAnnouncement(
   if (log.chosenTo < chosenTo) requestCatchUp(paxos, leader);
 }
 
-/** Discards the tallies of slots that are now in the chosen prefix. */
+/** Discards the vote counts of slots up to `chosenTo`, which are already chosen. */
 export function pruneTallies({ tallies, log }: PaxosState): void {
   for (const slot of tallies.keys()) if (slot <= log.chosenTo) tallies.delete(slot);
 }

@@ -1,5 +1,5 @@
 /**
- * The host-facing logic that both Paxos variants share: validating messages, returning chosen entries to
+ * Input and output handling that both Paxos variants share: validating messages, returning chosen entries to
  * apply, and reporting status.
  */
 import { takeEffects } from '../effect-buffer.ts';

@@ -28,7 +28,8 @@ export function createLearnerState(
   if (flaw !== undefined) throw new RangeError(`The initial configuration of ${id} is invalid: ${flaw}`);
   for (const voter of configuration.voters) parseNodeNumber(voter);
   const restored = restoreReplica(rows);
-  // A planted bug may write state that a correct replica never would.
+  // Skip this consistency check if a bug was injected, because a buggy replica may have written state that a
+  // correct one never would.
   if (bug === undefined) assertPromised(restored);
   const { promise, log, snapshot, chosenTo } = restored;
   markChosen(log, applied, Math.max(applied, chosenTo));
@@ -61,8 +62,8 @@ export function createLearnerState(
 }
 
 /**
- * Marks restored slots as chosen. Slots up to `applied` join the prefix immediately. The rest are reported
- * and applied in the first step.
+ * Marks slots restored from disk as chosen. Slots up to `applied` count as committed immediately. Later
+ * slots, up to `chosenTo`, are committed and applied when the replica handles its first input.
  *
  * @throws Error if the log lacks a slot that was applied or is known to be chosen.
  */

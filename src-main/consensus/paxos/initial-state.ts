@@ -31,8 +31,8 @@ export function createPaxosState(config: PaxosConfig): PaxosState {
     deadline: undefined,
     electionTimeoutMs: 0,
     leader: null,
-    // A leader's lease may depend on a reply that this replica sent before it restarted (Raft dissertation
-    // §6.4.1).
+    // With lease reads, assume after a restart that a leader was just heard from: its lease may rely on a
+    // reply that this replica sent before the restart (Raft dissertation §6.4.1).
     leaderHeardAt: options.reads === 'lease' && learner.promise > 0 ? now : -Infinity,
     tallies: new Map(),
     reports: new Map(),
