@@ -166,8 +166,8 @@ function describeFaults({ delay, loss, oneWay, rate }: FaultBenchResult): string
     ['fault', 'configured', 'measured', 'messages'],
     ['delay', '20 ± 5 ms', `${ms(delay.meanMs)} ± ${ms(delay.deviationMs)} ms`, delay.messages],
     ['loss', '10 %', `${(loss.share * 100).toFixed(2)} %`, loss.messages],
-    ['partition', 'forward blocked', `${along.delivered} delivered`, along.messages],
-    ['', 'reverse open', `${back.delivered} delivered`, back.messages],
+    ['partition', 'partition, blocked direction', `${along.delivered} delivered`, along.messages],
+    ['', 'partition, open direction', `${back.delivered} delivered`, back.messages],
     ['rate', `${rate.bytesPerSecond} B/s`, `${whole(rate.measuredBytesPerSecond)} B/s`, ''],
   ]);
 }
@@ -182,7 +182,7 @@ function describeTrace(result: TraceBenchResult): string {
     `verified  ${whole(verifyMBPerSecond)} MB/s`,
     '',
     formatTextTable([
-      ['window ms', 'p50 ms', 'p95 ms'],
+      ['visible range (ms)', 'p50 ms', 'p95 ms'],
       ...zooms.map(({ spanNs, p50Ms, p95Ms }) => [(spanNs / 1e6).toFixed(3), ms(p50Ms), ms(p95Ms)]),
     ]),
   ].join('\n');

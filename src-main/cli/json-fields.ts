@@ -16,8 +16,8 @@ export const RUN_FIELDS: Fields<ScenarioResult> = {
   failure: 'the step that failed and why, or null',
   interrupted: 'true if the run was stopped before its steps finished; `ok` is then false',
   expectations:
-    'each with `text`, `met` and `measured`; also `judged: false` if it could not be evaluated, `atMs` for the time it was found unmet, and `step` if a step declared it',
-  elections: 'each with its phases, `leaderlessMs` and `downtimeMs`',
+    'a list of the expectations, each with `text`, `met` and `measured`. An item also has `judged: false` if it could not be evaluated, `atMs` if it failed at a known time, and `step` if a step declared it',
+  elections: 'a list of the elections, each with its phases, `leaderlessMs` and `downtimeMs`',
   leaderless:
     'every period in which no leader could commit, with or without an election: `atMs`, `leader`, `ms`, `endedBy`, `term`',
   downUnasked: 'nodes that exited unexpectedly: `node`, `atMs`, `how`, `error`; absent if there were none',
@@ -25,24 +25,24 @@ export const RUN_FIELDS: Fields<ScenarioResult> = {
     'basic Paxos only: for each `node`, the number of ballots `chosen` and the number `outbid` (preempted)',
   operations:
     'client operations: `invoked`, `acknowledged`, `failed`, `unknown`, `lost` (null if it cannot be determined)',
-  messages: '`sent`, `delivered`, `dropped`',
-  findings: 'each with `rule` and `text`',
+  messages: 'the number of messages `sent`, `delivered` and `dropped`',
+  findings: 'a list of the findings, each with `rule` and `text`',
   rules:
-    'each with `id`, `verdict` (`holds`, `violated`, `unknown`), `checked`, `violations`, `reason`; the last one is `linearizability`',
+    'a list of the rules, each with `id`, `verdict` (`holds`, `violated` or `unknown`), `checked`, `violations` and `reason`; the last item is `linearizability`',
   memory:
-    'for each `process`: `firstBytes`, `maxBytes`, `lastBytes`; empty for a simulation, or if the system does not report memory use',
+    'the memory use of each `process`: `firstBytes`, `maxBytes` and `lastBytes`. It is empty for a simulation, or if the system does not report memory use',
   trace: '`file`, `events`, `messages`, `complete`, `gaps`',
 };
 
 export const SIMULATION_FIELDS: Fields<SimulationReport> = {
-  violations: 'each with `seed`, `rule`, `shrunkEvents`, `trace` and `text`, sorted by seed',
+  violations:
+    'a list of the violations, sorted by seed, each with `seed`, `rule`, `shrunkEvents`, `trace` and `text`',
   schedules:
     'the number of schedules run; the command stops at the 20th violation, or at the first if a bug is planted',
-  schedulesPerSecond: 'the total across all threads',
+  schedulesPerSecond: 'the speed, summed over all threads',
   messages: 'the number of messages delivered',
   wallSeconds: 'the elapsed time',
-  traceHash:
-    'the SHA-256 of the hashes of all schedules, in seed order; each hash covers the contents of every event',
+  traceHash: 'a SHA-256 hash over every event of every schedule, for checking that two runs were identical',
 };
 
 export const THROUGHPUT_FIELDS: Fields<ThroughputResult> = {
@@ -55,8 +55,8 @@ export const THROUGHPUT_FIELDS: Fields<ThroughputResult> = {
   profile: 'the profile that set the timers and options',
   versions: 'the versions of the lab and its runtime',
   machine: '`os`, `cpu`, `cores`',
-  traced: 'the fields below for each number of clients, with tracing on',
-  untraced: 'the same with tracing off, without `events` and `gaps`',
+  traced: 'the results with tracing on: one item per number of clients, with the fields listed below',
+  untraced: 'the results with tracing off, with the same fields except `events` and `gaps`',
 };
 
 export const LEVEL_FIELDS: Fields<TracedLevel> = {
@@ -75,13 +75,13 @@ export const TRACE_BENCH_FIELDS: Fields<TraceBenchResult> = {
   fileBytes: 'the size of the trace file',
   bytesPerEvent: 'the file size per event',
   recordEventsPerSecond:
-    'the recording rate from spools to the closed file, including indexes, keyframes, densities and fsync',
+    'events recorded per second, from reading the spools to closing the file, including indexes, keyframes, densities and fsync',
   recordEventsPerProcessorSecond:
-    'the same per second of CPU time, which is less affected by other load on the machine',
+    'events recorded per second of CPU time, which is less affected by other load on the machine',
   openMs: 'the time from starting a reader process to its first response, best of three',
   stateAtMsP95: 'the 95th percentile time to query the state, at 100 random times',
   windowQueryMsP95: 'the 95th percentile query time at the slowest zoom level',
   zooms:
-    'eight zoom levels from the whole run to 20 µs, each at 20 random positions: the time for all Timeline queries of one time window, until the responses arrive as text',
+    'the time that the Timeline’s queries take for one view, at eight zoom levels (from the whole run down to 20 µs) and 20 random positions each. It is measured until the responses arrive, before they are parsed',
   verifyMBPerSecond: 'the verification rate for an external trace, in millions of bytes per second',
 };

@@ -47,7 +47,7 @@ export const OPTION_NOTES: Readonly<Record<keyof AllProtocolOptions, OptionNote>
   maxEntriesPerMessage: { purpose: 'the maximum number of entries per message', source: 'hashicorp/raft' },
   maxBytesPerMessage: {
     purpose:
-      'the maximum size of the entries in one message, in characters; a single entry is always allowed',
+      'the maximum total size of the entries in one message, in characters; a single entry is always sent, even if it is larger',
     source: 'etcd',
   },
   maxInflightMessages: {
@@ -56,7 +56,7 @@ export const OPTION_NOTES: Readonly<Record<keyof AllProtocolOptions, OptionNote>
   },
   maxInflightBytes: {
     purpose:
-      'the maximum size of unacknowledged entries per follower, in characters; a single message is always allowed',
+      'the maximum total size of unacknowledged entries per follower, in characters; a single message is always sent, even if it is larger',
     source: 'etcd',
   },
   maxUncommittedBytes: {
@@ -75,12 +75,15 @@ export const OPTION_NOTES: Readonly<Record<keyof AllProtocolOptions, OptionNote>
     purpose: 'the number of applied entries between snapshots; 0 takes snapshots only on request',
     source: '§7, diss. §5.1',
   },
-  snapshotKeepEntries: { purpose: 'the number of entries kept in the log before a snapshot', source: 'etcd' },
+  snapshotKeepEntries: {
+    purpose: 'the number of entries that stay in the log although a snapshot covers them',
+    source: 'etcd',
+  },
   snapshotChunkBytes: { purpose: 'the maximum number of snapshot bytes per message', source: 'Figure 13' },
   clientSessions: { purpose: 'a retried operation is applied only once', source: '§8, diss. §6.3' },
   quorums: {
     purpose:
-      'how many nodes must promise and how many must accept (0 means a majority); the sum must exceed the number of voters, so a smaller quorum for writes needs a larger one for leader changes',
+      'the sizes of the two quorums: how many nodes must promise and how many must accept (0 means a majority). Their sum must exceed the number of voters, so a smaller quorum for writes needs a larger one for leader changes',
     source: 'Flexible Paxos',
   },
   windowSlots: {

@@ -16,7 +16,8 @@ export interface BugNote {
 export const BUG_NOTES: Readonly<Record<PlantedBug, BugNote>> = {
   'accept-below-promise': { mistake: 'An acceptor does not check an Accept against its promise.' },
   'accept-keeps-promise': {
-    mistake: 'Accepting a value or receiving a heartbeat does not raise the promise.',
+    mistake:
+      'An acceptor does not raise its promise when it accepts a value or receives a heartbeat in a higher ballot.',
     seen: 'Seen in ScyllaDB.',
   },
   'ack-before-durable': {
@@ -39,11 +40,11 @@ export const BUG_NOTES: Readonly<Record<PlantedBug, BugNote>> = {
   },
   'ballot-reused': {
     mistake: 'A candidate keeps its ballot number only in memory.',
-    seen: 'Suspected in phxpaxos, which turned out not to have it.',
+    seen: 'This bug was suspected in phxpaxos, which turned out not to have it.',
   },
   'change-without-own-commit': {
     mistake: 'A leader changes the membership before it has committed an entry of its own term.',
-    seen: "Ongaro found it in his dissertation's algorithm in 2015; openraft guards against it.",
+    seen: 'Ongaro found this bug in the algorithm of his dissertation in 2015, and openraft guards against it.',
   },
   'commit-old-term': {
     mistake:
@@ -56,8 +57,8 @@ export const BUG_NOTES: Readonly<Record<PlantedBug, BugNote>> = {
   },
   'config-at-apply': {
     mistake:
-      'A configuration becomes active when it is applied instead of when it is appended, with no safeguard in between.',
-    seen: 'Seen in valkey, and described for etcd, which has such safeguards.',
+      'A configuration takes effect when its entry is applied instead of when it is appended, and nothing prevents a second change in between.',
+    seen: 'Seen in valkey. etcd also activates configurations when they are applied, but has safeguards.',
     alsoBreaks: ['liveness'],
   },
   'gap-applied-over': {
@@ -67,7 +68,7 @@ export const BUG_NOTES: Readonly<Record<PlantedBug, BugNote>> = {
   },
   'learns-by-index': {
     mistake:
-      'A node that learns which slots are chosen assumes that its own values in those slots are the chosen ones, regardless of their ballot.',
+      'When a node learns that some slots are chosen, it assumes that the values it holds in those slots are the chosen ones, without checking their ballot.',
   },
   'no-check-quorum': {
     mistake:
@@ -97,7 +98,8 @@ export const BUG_NOTES: Readonly<Record<PlantedBug, BugNote>> = {
     seen: 'Seen in MyPaxos.',
   },
   'stale-read': {
-    mistake: 'A ReadIndex read relies on an earlier heartbeat round.',
+    mistake:
+      'The leader serves a ReadIndex read based on an earlier round of heartbeats, instead of starting a new round.',
     seen: 'A similar bug was seen in etcd, where a retry could use the reply to an earlier request.',
   },
   'step-down-clears-vote': {

@@ -29,7 +29,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       status: '`complete`, `recording` or `truncated`',
       status_reason: '',
       recorder_pid: 'the pid of the recorder process',
-      recorder_token: 'distinguishes the recorder from a later process with the same pid',
+      recorder_token: 'identifies the recorder process, in case a later process reuses its pid',
       recorder_seq: 'the sequence counter for the recorder’s own events',
       duration_ns: 'the time of the latest event',
       events: '',
@@ -52,7 +52,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       incarnation: '',
       seq: '',
       at_ns: '',
-      step: 'the step of that process in which it happened; 0 outside any step',
+      step: 'the number of the processing step in which the event happened, counted per process; 0 for an event outside any step',
       cause: 'the id of the event that caused it',
       kind: '',
       term: 'the event’s term, if it has one',
@@ -60,7 +60,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   message: {
-    says: 'One row per copy of a message. If a fault duplicated or replayed it, the row shows the first arrival, and `event` has all of them.',
+    says: 'One row per message. If a fault duplicated or replayed the message, the row describes its first arrival, and the `event` table has all arrivals.',
     columns: {
       id: "the id of its `send` event, in which `json_extract(body, '$.body')` is the message content",
       sender: '',
@@ -68,16 +68,16 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       type: '',
       term: '',
       sent_ns: '',
-      arrived_ns: 'when it reached the receiver’s inbound fault filter',
+      arrived_ns: 'when the message reached the receiving process, before any link fault was applied',
       delivered_ns: 'when the replica processed it',
-      ended_ns: 'the last time it was known to be in flight; null while it still is',
-      fate: '`delivered`; `arrived`: reached the receiver but not processed yet; `dropped`: a node recorded that it will never be delivered; `lost`: never processed, and the receiver or the run has ended; `under-way`: sent, with no outcome yet',
+      ended_ns: 'the last time at which the message was known to be in flight; null while it still is',
+      fate: 'what happened to the message. `delivered`: the receiver processed it. `arrived`: it reached the receiver but has not been processed yet. `dropped`: a node recorded that it will never be delivered. `lost`: the receiver or the run ended before it was processed. `under-way`: it is still in flight',
       reason: 'the reason for that outcome',
       bytes: '',
       entries: 'the number of log entries in the message',
       granted: 'for a reply, 1 if the request was granted and 0 if not',
-      rank: '0 for election messages, 1 for messages with entries, 2 for heartbeats',
-      span: 'the time in flight, used for drawing: 0 up to 50 ms, 1 up to 5 s, 2 if longer',
+      rank: 'the class of the message: 0 for election messages, 1 for messages with entries, 2 for heartbeats',
+      span: 'a rough class of the time in flight, which speeds up drawing: 0 for up to 50 ms, 1 for up to 5 s, 2 for longer',
     },
   },
   entry: {
@@ -89,10 +89,10 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       term: 'in Paxos, the ballot in which the value was first proposed; together with the slot, it identifies the value',
       ballot:
         'in Paxos, the ballot in which the node accepted the value; accepting it again in a higher ballot adds a row. Null for Raft',
-      hash: 'the chain hash at `last`; null for Paxos, and for a range whose end was removed',
+      hash: 'the hash of the log up to the entry `last`; null for Paxos, and for a range whose end was removed',
       from_ns: '',
       to_ns:
-        'when the range was removed (`truncate`), replaced or compacted (`compact`, or an `installed` snapshot); null if it remained until the end. In Paxos, an `accept` or `choose` in another ballot ends only the values in its own slots',
+        'when the range was truncated, replaced or compacted; null if it stayed in the log until the end. In Paxos, accepting or learning a value in another ballot replaces only the slots concerned',
       commands: 'the list of commands, one per index; present only on the node that created the entries',
     },
   },
@@ -133,7 +133,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   election: {
-    says: 'One row for each time a node became leader (a `role` event to `leader`). _Start_ means `started_ns`. Detection, campaign and first commit add up to the leaderless time.',
+    says: 'One row for each time a node became leader (a `role` event to `leader`). Below, _the start_ means the column `started_ns`. The three phases (detection, campaign and first commit) add up to the leaderless time.',
     columns: {
       number: 'the election’s position, in term order',
       term: '',
@@ -142,18 +142,19 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       lost_ns:
         'the last time a leader could commit; null for the first election, and if a leader could commit throughout',
       started_ns:
-        '`lost_ns` if set, otherwise `first_candidacy_ns`. The first election starts when a majority of the voters (in Paxos, `quorums.prepare` of them) had started, if that was earlier. The voters come from the first configuration that a node reported (for a joint one, a majority of each half), or else are all nodes of the run',
+        'when the leaderless time began: `lost_ns` if it is set, and otherwise `first_candidacy_ns`. For the first election of a run, it is the time at which a majority of the voters (in Paxos, `quorums.prepare` of them) were running, if that was earlier. The voters are those of the first configuration that a node reported, or else all nodes of the run; a joint configuration needs a majority of each half',
       first_candidacy_ns:
-        'the first time after `lost_ns` that a node became a candidate, or started a pre-vote that lasted until then. If no node did so after `lost_ns`, the candidacy itself cost the leader its quorum, and this is the first candidacy for a term above the previous leader’s',
+        'the first time after `lost_ns` that a node became a candidate, counting from its pre-vote if that led to the candidacy. If there is no such time, a candidate itself deposed the leader, and this is the first candidacy for a term higher than the previous leader’s',
       elected_ns: 'when the node became leader',
       first_commit_ns:
         'when the leader’s commit index first advanced, provided that no leader had been elected in a higher term',
-      detection_ms: 'from the start to the first candidacy; 0 if that candidacy cost the leader its quorum',
-      campaign_ms: 'from the first candidacy until the leader was elected',
+      detection_ms:
+        'the time from the start to the first candidacy; 0 if that candidacy is what deposed the previous leader',
+      campaign_ms: 'the time from the first candidacy until the leader was elected',
       first_commit_ms:
-        'from the election to the first commit; null if there was nothing to commit, in which case the leaderless time ends with the election',
+        'the time from the election to the first commit; null if there was nothing to commit, in which case the leaderless time ends with the election',
       downtime_ms:
-        'the longest wait between two consecutive acknowledgements (`complete` with `ok`) of any clients, counting only time with an operation in flight. That interval must overlap the time from the start to the first commit, or to the election if there is no commit. Null unless operations were acknowledged both before and after',
+        'the client downtime: the longest gap between two consecutive acknowledgements (`complete` with `ok`) that overlaps the leaderless time of this election. Only time during which an operation was in flight counts. Null unless operations were acknowledged both before and after the election',
       split_votes:
         'the number of terms since the previous leader that had two or more candidates and no winner',
       candidates: 'the nodes that were candidates between the previous leader and this election',
@@ -167,9 +168,9 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       from_ns: '',
       to_ns: 'null while the period is still open',
       leader:
-        'the leader that was lost; null if another leader was elected since and could not commit either',
+        'the leader that was lost; null if a later leader was elected during the period and could not commit either',
       ended_by:
-        '`commit`: a leader committed; `election`: a leader was elected; `quorum`: the same leader regained its quorum. The last two apply if there was nothing to commit, or if the leader was lost before it committed',
+        'how the period ended: a leader committed (`commit`), a leader was elected (`election`), or the same leader regained its quorum (`quorum`). The last two values occur only if there was nothing to commit, or if the leader was lost again before it committed',
       election: 'the number of the election that ended the period; null if there was none',
     },
   },
@@ -191,7 +192,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       event: 'the event that was selected',
       title: '',
       note: '',
-      from_ns: 'with `to_ns`, the time range that was visible',
+      from_ns: 'the start of the time range that was visible; `to_ns` is its end',
       to_ns: '',
       created_at: 'ISO 8601',
     },
@@ -201,7 +202,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     columns: { at_ns: '', source: '', incarnation: '', seq: '', state: 'JSON' },
   },
   density: {
-    says: 'Event counts, by event time.',
+    says: 'The number of events in each time slot.',
     columns: { events: '', messages: 'messages sent', operations: 'operations completed' },
   },
   lane: {
@@ -212,12 +213,12 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       to_ns: 'null while the period is still open',
       status: '`starting`, `running`, `paused`, `killed`, `stopped`, `failed`',
       role: '',
-      term: '0 in basic Paxos, where each ballot is for one slot',
+      term: 'always 0 in basic Paxos, where a ballot applies to a single slot rather than to the whole node',
       lease: '1 while a leader holds its lease',
     },
   },
   operation_density: {
-    says: 'Operation counts, by invocation time (`invoked`) and completion time.',
+    says: 'The number of operations in each time slot. `invoked` counts them by the time of their call, and the other columns by the time of their completion.',
     columns: {
       invoked: '',
       acknowledged: '',
@@ -225,25 +226,25 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       unknown: '',
       max_ns: 'the highest latency of an acknowledged operation',
       latencies:
-        'the latency histogram of acknowledged operations, mapping bucket to count; bucket _k_ covers more than 2^((_k_-1)/16) ns and up to 2^(_k_/16) ns',
+        'a histogram of the latencies of acknowledged operations, as a map from bucket number to count. Bucket _k_ holds latencies above 2^((_k_-1)/16) ns and up to 2^(_k_/16) ns',
     },
   },
   log_density: {
-    says: 'Log progress, by the time of the `append`, `accept` or `commit` event.',
+    says: 'How far each node’s log had advanced in each time slot, according to its `append`, `accept` and `commit` events.',
     columns: {
       appended: 'maps each node to the last index that it appended',
       committed: 'maps each node to its highest commit index',
     },
   },
   link_density: {
-    says: 'Message counts, by send time.',
+    says: 'The number of messages sent in each time slot.',
     columns: {
       links:
         'maps each link (`n1>n2`) to four counts: election messages, messages with entries, heartbeats, and how many of all these were dropped or lost',
     },
   },
   mark: {
-    says: 'Timeline marks, by event time, node and kind.',
+    says: 'The symbols that the Timeline draws on the lanes, per time slot, node and kind of symbol.',
     columns: {
       node: '',
       kind: '`configuration-adopted`, `-committed`, `-rolled-back`, `snapshot-saved`, `-installed`, `-abandoned`, `transfer-started`, `-ended`, `lease-lost`; in basic Paxos `ballot-chosen`, `ballot-outbid`',
@@ -254,10 +255,10 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   spool: {
-    says: 'How far each spool file has been recorded. It is written in the same transaction as the events, so a restarted recorder neither skips nor repeats any.',
+    says: 'How much of each spool file has been copied into the trace. It is written in the same transaction as the events, so a restarted recorder neither skips nor repeats any event.',
     columns: {
       file: '',
-      offset: 'the byte offset of a frame',
+      offset: 'the byte offset of the next record in the spool file',
       next_seq: 'the sequence number of the next event to read',
       at_ns: 'the time of the last recorded event',
     },

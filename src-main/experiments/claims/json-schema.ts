@@ -9,14 +9,17 @@ export const CLAIM_METRIC_DOCS: Readonly<Record<keyof ClaimMetricSpec, string>> 
   of: 'the experiment to use; defaults to the first',
   measure: 'the measure to read from the trials ([Measures](measures.md))',
   take: 'the statistic over the trials of a configuration: `median`, `p10`, `p90`, `min`, `max` or `mean`',
-  shareWithin: 'instead of `take`: the percentage of trials between `atLeast` and `atMost`',
+  shareWithin:
+    'an alternative to `take`: reports the percentage of trials whose value is between `atLeast` and `atMost`',
   unit: 'defaults to the unit of the measure',
   at: 'uses only the configurations with these parameter values',
-  timesThat: 'reports the ratio to the configuration that has these parameter values instead',
+  timesThat:
+    'reports a ratio: the metric divided by its value in the configuration that has these parameter values',
   exponentOver:
-    'reports one value for all configurations: the exponent k, where the metric grows as (`parameter` − `less`)^k',
+    'reports how fast the metric grows with a grid parameter, as the exponent k in (`parameter` − `less`)^k',
   is: 'the value that the claim requires: a number, `{ atLeast, atMost }`, or a parameter. Without it, the metric is only reported',
-  elseOnlyWhen: 'if the requirement is missed, the verdict is "holds only when" with this condition',
+  elseOnlyWhen:
+    'a condition to report if the requirement is not met; the verdict is then "holds only when" this condition is true',
 };
 
 export function claimJsonSchema(): object {

@@ -1,64 +1,67 @@
 /** The definition of each measure, used to generate the table in the manual. */
 export const MEASURE_DEFINITIONS = {
-  leaderless: 'from the last time a leader could commit to the next commit by any node',
+  leaderless: 'the time from when a leader could last commit until the next commit by any node',
   election:
-    'from the last time a leader could commit until a new leader is elected: `detection` plus `campaign`',
-  detection: 'from the loss of the leader until the first node becomes a candidate',
-  campaign: 'from the first candidacy until a leader is elected',
+    'the time from when a leader could last commit until a new leader is elected; equal to `detection` plus `campaign`',
+  detection: 'the time from the loss of the leader until the first node becomes a candidate',
+  campaign: 'the time from the first candidacy until a leader is elected',
   firstCommit:
-    "from the new leader's election until its commit index first advances, if there is anything to commit",
+    "the time from the new leader's election until its commit index first advances, if there is anything to commit",
   downtime:
     'the longest wait between two acknowledgements around the election, counting only time in which an operation was in flight',
   outage:
-    'from the loss of the leader (in basic Paxos, from the last fault) until an operation that started afterwards is acknowledged',
+    'the time from the loss of the leader (in basic Paxos, from the last fault) until an operation that started afterwards is acknowledged',
   splitVotes:
-    'terms of that election with two or more candidates and no winner; `splitVoteRate` is the fraction of trials with at least one',
-  termsWithoutLeader: 'terms of that election with at least one candidate and no winner',
-  commitLatency: 'the median time in a trial from when a write was scheduled to its reply',
-  commitLatencyP99: 'the 99th percentile of the same times',
+    'the number of terms in the election that had two or more candidates and no winner; `splitVoteRate` is the fraction of trials with at least one such term',
+  termsWithoutLeader: 'the number of terms in the election that had at least one candidate and no winner',
+  commitLatency: 'the median time from when a write was due until its reply, within one trial',
+  commitLatencyP99: 'the 99th percentile of the time from when a write was due until its reply',
   throughput: 'acknowledged writes per second',
   lostWrites:
-    "acknowledged writes that are in neither the last leader's log nor its snapshot; basic Paxos uses the log of the server with the highest commit index",
-  messagesPerCommand: 'messages between servers, including replies',
+    "the number of acknowledged writes that are in neither the last leader's log nor its snapshot. In basic Paxos, the server with the highest commit index takes the leader's place",
+  messagesPerCommand: 'the number of messages between servers, including replies',
   bytesPerCommand: 'the size of those messages',
   syncsPerCommand:
-    'synchronous disk writes (one `fsync` each) on all servers; with a leader, only those that changed a log',
-  ballotsPerDecision: 'ballots started; with a leader, one for each attempt to become leader',
+    'the number of fsyncs on all servers. In protocols with a leader, only fsyncs that changed a log are counted',
+  ballotsPerDecision:
+    'the number of ballots started. In protocols with a leader, each attempt to become leader counts as one',
   proposers:
-    'servers that proposed commands that were chosen; a command that a new leader proposes again counts for its original proposer',
+    'the number of servers whose proposed commands were chosen. A command that a new leader proposes again counts for its original proposer',
   electedBehind:
-    'committed entries that the next leader lacked when it became a candidate; in Raft, a node that lacks any cannot win',
-  messagesPerHeartbeat: 'empty `AppendEntries` messages and their replies, per heartbeat interval',
+    'the number of committed entries that the next leader was missing when it became a candidate; in Raft, a node that is missing any cannot win',
+  messagesPerHeartbeat:
+    'the number of empty `AppendEntries` messages and their replies per heartbeat interval',
   bytesPerHeartbeat: 'the size of those messages',
-  messagesPerDecision: 'all other replication messages',
+  messagesPerDecision: 'the number of replication messages other than heartbeats',
   bytesPerDecision: 'the size of those messages',
   messagesPerElection:
-    'vote or promise requests and their replies, from the loss of the leader up to the term that the next leader won, including terms with split votes',
+    'the number of vote or promise requests and their replies, from the loss of the leader until the next leader is elected, including terms with split votes',
   bytesPerElection: 'the size of those messages',
   messagesPerLeaderChange:
-    'the election messages plus the catch-up messages that the next leader needed; in Paxos these can be many, because any node may win',
+    'the number of election messages, plus the messages that the next leader needed to catch up. Paxos may need many of these, because a lagging node can win',
   bytesPerLeaderChange: 'the size of those messages',
-  electionRoundTrips: 'from the election timeout until the last new leader is elected',
-  recoveryRoundTrips: "from the election timeout until that leader's first commit",
+  electionRoundTrips:
+    'round trips from the election timeout until the new leader is elected; if there were several elections, the last one counts',
+  recoveryRoundTrips: "round trips from the election timeout until the new leader's first commit",
   commitRoundTrips:
-    "the median in a trial, from a client's request to its reply, not counting the round trip between the client and the leader",
-  toleratedFailures:
-    'the largest number of servers that were down for the whole duration of an acknowledged write',
+    "the median number of round trips from a client's request to its reply, not counting the round trip between the client and the leader",
+  toleratedFailures: 'the largest number of servers that were down while a write was sent and acknowledged',
   catchUp:
-    'from the end of the last fault, or the restart of the last server that was down, until every server running at the end has applied all entries committed by then',
+    'the time until all running servers have applied every entry that was committed when the last fault ended or the last server restarted',
   staleness:
-    'the longest time from the commit of the first entry that a stale read missed to the reply to that read',
-  syncsPerDecision: 'synchronous disk writes on all servers',
-  logSyncsPerDecision: 'the synchronous disk writes that changed a log, not only a vote or a promise',
+    'how outdated the stalest read was: the time from the commit of the first entry that it missed until its reply',
+  syncsPerDecision: 'the number of fsyncs on all servers',
+  logSyncsPerDecision:
+    'the number of fsyncs that changed a log; those that stored only a vote or a promise are excluded',
   snapshots: 'the number of snapshots that the servers saved',
   entriesPerSnapshot: 'the average number of entries between two snapshots on one server',
   logGaps:
-    'times that a server accepted an entry while lacking the previous one, which is normal in Paxos; filling a gap later does not count',
+    'how often a server accepted an entry without having the previous one, which is normal in Paxos. Filling a gap later is not counted',
   slotsRecovered:
-    'slots that a new leader proposed again because it could not know whether they were chosen; always 0 in Raft',
+    'the number of slots that a new leader proposed again because it could not know whether they were chosen; always 0 in Raft',
   noOps:
-    'in Raft, the first entry of each leader; in Paxos, one for each slot in which no server had accepted a value',
-  redirections: 'requests that a server rejected with a redirect to the leader',
+    'the number of entries without a command. Raft writes one for each new leader, and Paxos one for each slot in which no server had accepted a value',
+  redirections: 'the number of requests that a server redirected to the leader',
 } as const;
 
 export type MeasureId = keyof typeof MEASURE_DEFINITIONS;

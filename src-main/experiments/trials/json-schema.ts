@@ -15,11 +15,11 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
     'The number of trials per configuration. `{ atMost: 1000, medianWithin: 0.05 }` continues until the median of the first measure is known to within 5 %.',
   measures: 'The measures to collect from every trial. The first one is the primary measure.',
   engine: '`simulation` or `process`.',
-  seed: 'Trial n uses this seed plus n - 1 in every configuration.',
+  seed: 'The seed of the first trial. Later trials use consecutive seeds, and all configurations use the same seeds.',
   quantiles:
     'The quantiles to report, in percent. A quantile is the smallest value that this percentage of trials does not exceed.',
   disks:
-    'On real processes, `memory` keeps the logs of the nodes in memory, for experiments that inject their own delays. It needs `/dev/shm`, which only Linux has; on other systems the logs are on the real disk, whose latency affects the results.',
+    'With `memory`, real nodes keep their logs in memory, which suits experiments that inject their own delays. This needs `/dev/shm`, which only Linux has. On other systems the logs stay on the real disk, whose latency affects the results.',
   traces:
     'The traces to keep: `all`, `none`, or `outliers`. For each configuration, `outliers` keeps the median trial, the two slowest if they are extreme outliers, and one failed trial.',
   onlySimulated:
@@ -28,7 +28,7 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
     'Published curves to compare the first measure with, and the parameter whose values select a curve.',
   closedForm:
     'The parameters of the measured election: the number of `servers`, how many are `alive`, the latency of a vote request (`latencyMs`) and the timeout range (`timeoutMs`). The predicted split-vote rate is then shown next to the measured one.',
-  rows: 'The name of the list of configurations in the JSON output.',
+  rows: 'The name of the JSON field that holds the list of configurations.',
 };
 
 /** Overrides the JSON Schema of grid values so that editors see plain scalars. */

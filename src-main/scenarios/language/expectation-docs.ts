@@ -22,7 +22,7 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   writesStop: {
     examples: ['writesStop: 2s', 'writesStop: { during: cut, after: 1s }'],
-    says: 'no write is acknowledged; reads do not count. Writes in flight get `after` (default: 500 ms) to finish',
+    says: 'no write is acknowledged; reads do not count. Writes that were already in flight have the time `after` (default: 500 ms) to finish',
   },
   writesGoOn: {
     examples: ['writesGoOn: { for: 2s, atLeast: 20 }', 'writesGoOn: { during: cut, atLeast: 20 }'],
@@ -32,7 +32,7 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   log: { examples: ['log: { node: n2, terms: [1, 1, 4] }'], says: 'the node’s log entries have these terms' },
   logsIdentical: {
     examples: ['logsIdentical: true'],
-    says: 'all running members have the same log; at the end of a run, the clients are stopped first',
+    says: 'all running members have the same log; when this is checked at the end of a run, the clients are stopped first',
   },
   nodeDown: {
     examples: ['nodeDown: { node: n3, saying: damaged }'],

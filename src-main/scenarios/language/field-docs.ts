@@ -12,7 +12,7 @@ export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], stri
     '`raft`, `paxos` or `basic-paxos`; defaults to the profile’s protocol. Options that this protocol lacks are ignored, and the run lists them',
   options: 'overrides for the profile’s options; an unsafe combination is rejected with the reason',
   awaitLeader:
-    'if `false`, the steps start as soon as all nodes are up and connected, so a `campaign` step can choose the first leader. With ten-minute timeouts, no other node starts an election; this is how Figures 7 and 8 of the Raft paper are reproduced',
+    'if `false`, the steps start as soon as all nodes are up and connected, without waiting for a leader. A `campaign` step can then choose the first leader, provided that the election timeouts are too long for any other node to start an election. The scenarios for Figures 7 and 8 of the Raft paper work this way',
 };
 
 export const WORKLOAD_FIELD_DOCS: Readonly<Record<keyof Scenario['workload'], string>> = {
@@ -31,8 +31,9 @@ export const SCENARIO_FIELD_DOCS: Readonly<
   title: 'the name of the run',
   description: 'a description of what the scenario shows',
   group: 'the heading under which Home lists the scenario',
-  engines: '`[process]` excludes the simulation, which cannot fill disks or corrupt files',
-  bug: 'a [planted bug](planted-bugs.md) for every node; the protocol must support it. `finding` names the rule that detects it, and other violations are then allowed',
+  engines:
+    'the engines that can run the scenario. `[process]` excludes the simulation, which cannot fill disks or corrupt files',
+  bug: 'a [planted bug](planted-bugs.md) that every node runs with; the protocol must support it. If the scenario expects a `finding` for the rule that detects the bug, violations of other rules are allowed too',
   patience:
     'how long a client waits for a reply before the outcome becomes unknown; defaults to five times the maximum election timeout, limited to between 2 s and 20 s',
   steps: 'the steps to run; their timing starts when there is a leader',
@@ -46,6 +47,6 @@ export const NEMESIS_FIELD_DOCS: Readonly<Record<keyof NemesisPlan, string>> = {
   atOnce: 'the maximum number of faults that are active at once',
   weights: 'restricts the nemesis to these kinds, with relative weights: `{ kill: 3, partition: 4 }`',
   stable:
-    'what happens afterwards to the nodes outside the healthy majority: `crash`, `cut`, `bridge`, any of these (`random`), or nothing (`healed`)',
+    'what happens to the nodes outside the healthy majority in the final stable phase: they are killed (`crash`), isolated (`cut`), partly connected (`bridge`), treated in any of these ways (`random`), or left healthy (`healed`)',
   seed: 'a seed for the nemesis that is independent of the run’s seed',
 };

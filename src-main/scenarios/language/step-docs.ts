@@ -14,12 +14,12 @@ type Qualifier = 'at' | 'after' | 'when' | 'within' | 'for' | 'as' | 'transition
 export const QUALIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   at: {
     examples: ['at: 3s'],
-    says: 'starts this long after the first step could start or, inside a block, after the block started',
+    says: 'starts the step this long after the beginning of the scenario or, inside a `repeat` or `parallel` block, after the beginning of the block',
   },
-  when: { examples: ['when: leader elected'], says: 'starts when this condition becomes true' },
+  when: { examples: ['when: leader elected'], says: 'starts the step when this condition becomes true' },
   after: {
     examples: ['after: 2s', 'after: 1s to 2s', 'after: 2 to 3 heartbeats'],
-    says: 'starts this long after the previous step, or after `when`; a range gives a random delay',
+    says: 'starts the step this long after the previous one, or after the `when` condition became true; a range gives a random delay',
   },
   within: {
     examples: ['within: 20s'],
@@ -32,7 +32,7 @@ export const QUALIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   },
   refused: {
     examples: ['refused: expected', 'refused: allowed', 'refused: "is down"'],
-    says: 'the step must be rejected, may be rejected, or must be rejected with a message that contains this text; rejections are recorded',
+    says: 'expects the step to be rejected (`expected`), tolerates a rejection (`allowed`), or expects a rejection whose message contains the given text. The rejection is recorded in the trace',
   },
   transition: {
     examples: ['transition: simple', 'transition: joint', 'transition: joint-explicit'],
@@ -40,12 +40,12 @@ export const QUALIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   },
   awaited: {
     examples: ['awaited: false'],
-    says: 'for a membership change: sends the request to the leader once, ignores the reply, and stops no nodes',
+    says: 'for a membership change: sends the request to the leader once and does not wait for the reply. Removed nodes are not stopped',
   },
 };
 
 const CALL =
-  'performs one operation. `node: n2` is contacted first, or exclusively with `only: true`; `outcome` expects `ok`, `fail` or `unknown`; `awaited: false` continues without waiting for the reply';
+  'sends one client operation. With `node: n2`, the client tries n2 first; add `only: true` to try no other node. `outcome` states the expected result (`ok`, `fail` or `unknown`), and `awaited: false` continues without waiting for the reply';
 
 /**
  * The documentation of each action, keyed by field name. Null means that the previous entry also covers this
@@ -56,7 +56,7 @@ export const STEP_DOCS: Readonly<
 > = {
   heal: {
     examples: ['heal: all', 'heal: cut'],
-    says: 'heals all faults, resumes paused nodes and restarts nodes that are down; or heals only the named faults. If a node cannot start from its disk, the step is rejected, but all other nodes are still healed',
+    says: '`all` heals every fault, resumes paused nodes and restarts nodes that are down; a name heals only that fault. If a node cannot start from its disk, the step is rejected, but all other nodes are still healed',
   },
   resume: { examples: ['resume: n2'], says: 'resumes a paused node' },
   restart: {
@@ -65,13 +65,13 @@ export const STEP_DOCS: Readonly<
   },
   release: {
     examples: ['release: { on: n2, from: n1, count: 1 }', 'release: { on: n2, how: drop }'],
-    says: 'delivers held messages in arrival order; `how` can also be `drop` or `twice`. `messages: [AppendEntries]` filters by type, `skip: 2` keeps the two oldest held, and `newest: true` with a `count` lets the newest overtake the rest',
+    says: 'delivers held messages in the order in which they arrived. `how: drop` discards them instead, and `how: twice` duplicates them. `messages: [AppendEntries]` selects them by type, `skip: 2` leaves the two oldest held, and `newest: true` with a `count` delivers the newest ones first',
   },
   stepping: {
     examples: ['stepping: on', 'stepping: off'],
-    says: 'freezes all clocks and holds every message',
+    says: 'turns step-by-step mode on or off. In this mode, all clocks are frozen and every message is held',
   },
-  step: { examples: ['step: 3'], says: 'delivers this many messages, oldest first' },
+  step: { examples: ['step: 3'], says: 'in step-by-step mode, delivers this many messages, oldest first' },
   workload: {
     examples: ['workload: { clients: 20 }'],
     says: 'changes the number of clients; the other fields are the same as in the top-level `workload`',
@@ -83,7 +83,7 @@ export const STEP_DOCS: Readonly<
   put: { examples: ['put: { key: x, value: 1 }'], says: CALL },
   get: {
     examples: ['get: { key: x, read: stale, node: $old, answer: stale }'],
-    says: 'like `put`; `read` is `log`, `read-index`, `lease` or `stale`. Can expect a `value` (`null` if the key does not exist), or an `answer` that is `current` or `stale` relative to the scenario’s own writes',
+    says: 'reads a key, with the same options as `put`. `read` selects the read mode: `log`, `read-index`, `lease` or `stale`. `value` states the expected value (`null` if the key must not exist). `answer` states whether the result must reflect the scenario’s latest write (`current`) or an older one (`stale`)',
   },
   cas: {
     examples: ['cas: { key: x, from: 1, to: 2 }'],
@@ -118,7 +118,7 @@ export const STEP_DOCS: Readonly<
   },
   let: {
     examples: ['let: { $old: leader }'],
-    says: 'defines an alias for the node that currently matches the target',
+    says: 'gives a name to the node that currently matches, so that later steps can refer to the same node',
   },
   wait: {
     examples: ['wait: n2 is caught up', 'wait: { operations: 500 }'],
@@ -130,7 +130,7 @@ export const STEP_DOCS: Readonly<
   },
   stable: {
     examples: ['stable: { healthy: [n1, n3], commitWithin: 2s, noLeaderChange: 3s }'],
-    says: 'declares that a connected majority is healthy. The `liveness` rule then requires a new commit within `commitWithin`, followed by no new leader for `noLeaderChange`. The step ends when this is confirmed or overdue',
+    says: 'checks liveness while the listed nodes form a healthy, connected majority. In this example, the cluster must commit within 2 s and then keep its leader for 3 s. The step ends when both have happened or the `liveness` rule is violated',
   },
   nemesis: { examples: ['nemesis: { for: 40s }'], says: 'injects random faults; see below' },
   repeat: {
@@ -138,7 +138,7 @@ export const STEP_DOCS: Readonly<
       'repeat: { times: 3, every: 2s, steps: [{ kill: leader }, { restart: killed }] }',
       'repeat: { soak: true, steps: [{ nemesis: { for: 40s } }] }',
     ],
-    says: 'repeats the steps; use `for: 10s` instead of `times` to repeat for a duration. A soak runs once, or in whole rounds for the time given with `--for 10m` on the command line',
+    says: 'repeats the steps a number of `times`, or for a duration such as `for: 10s`. With `soak: true`, the steps run once, unless the command line gives `--for 10m`; they then repeat until that time has passed',
   },
   parallel: {
     examples: ['parallel: [[{ kill: n1 }], [{ after: 1s, kill: n2 }]]'],

@@ -19,7 +19,10 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
     by: 'lab',
     says: 'The entries that the nodes of a [forked run](fork.md) start with, including compacted ones. Without `hash`, they are Paxos values that were accepted but not known to be chosen',
   },
-  'process-spawned': { by: 'lab', says: '`of` is the incarnation. Also recorded for nodes that join later' },
+  'process-spawned': {
+    by: 'lab',
+    says: 'A process was started, including a node that joins later. `of` is its incarnation number',
+  },
   'process-ready': { by: 'lab', says: '' },
   'process-exited': { by: 'lab', says: '`error` is the last error message of the process' },
   'process-paused': { by: 'lab', says: '' },
@@ -30,7 +33,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   },
   'fault-started': {
     by: 'lab',
-    says: 'On the nodes in `confirmedBy`, the fault starts with their `fault-applied` event. Everywhere else it starts immediately',
+    says: 'A fault was injected. On the nodes listed in `confirmedBy`, it takes effect with their `fault-applied` event. On all other nodes it takes effect immediately',
   },
   'fault-ended': { by: 'lab', says: 'Every node has lifted the fault' },
   'fault-applied': {
@@ -45,11 +48,14 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   'node-stopped': { by: 'node', says: '' },
   role: { by: 'node', says: '' },
   term: { by: 'node', says: '' },
-  vote: { by: 'node', says: '`slot` is set if a Paxos promise covers only that slot' },
+  vote: {
+    by: 'node',
+    says: 'The node voted for a candidate, or made a Paxos promise. `slot` is set if the promise covers only that slot',
+  },
   leader: { by: 'node', says: 'The leader as far as this node knows' },
   tally: {
     by: 'candidate',
-    says: 'A vote was counted. `pre` marks a pre-vote, given to a pre-candidate for the term that it would enter',
+    says: 'A candidate counted a vote. `pre` marks a pre-vote, whose term is the one that the candidate would enter',
   },
   ballot: {
     by: 'node',
@@ -57,7 +63,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   },
   accept: {
     by: 'node',
-    says: 'Paxos: the node accepted, in `ballot`, values that were first proposed in ballot `term`. `entries` is present only on the original proposer',
+    says: 'Paxos: the node accepted values. `ballot` is the current ballot, and `term` is the ballot in which the values were first proposed. `entries` is present only on the original proposer',
   },
   choose: {
     by: 'node',
@@ -65,13 +71,16 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   },
   append: {
     by: 'node',
-    says: '`hash` is the log hash up to `last`. `entries` is present only on the node that created them',
+    says: 'Entries were appended to the log. `hash` is the hash of the log up to `last`. `entries` is present only on the node that created them',
   },
   truncate: { by: 'node', says: 'Entries that conflict with the leader’s log were removed' },
-  commit: { by: 'node', says: '`from` is exclusive. `hash` is the log hash up to `to`' },
+  commit: {
+    by: 'node',
+    says: 'The commit index advanced from `from` to `to`. `hash` is the hash of the log up to `to`',
+  },
   apply: {
     by: 'node',
-    says: '`from` and `to` are inclusive. `skipped` lists entries that had no effect because their session had already applied the operation',
+    says: 'The entries `from` to `to`, inclusive, were applied. `skipped` lists duplicates of operations that had already been applied',
   },
   configuration: {
     by: 'node',
@@ -87,14 +96,17 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   },
   reads: {
     by: 'node',
-    says: '`mode` is `read-index` or `lease`. `ids` lists the operations, and is empty for reads from another node. `round` is the heartbeat round that they wait for, or 0 for none',
+    says: 'Progress of reads that bypass the log. `mode` is `read-index` or `lease`. `ids` lists the operations, and is empty if another node forwarded the reads. `round` is the heartbeat round that the reads wait for, or 0 if they do not wait',
   },
   transfer: { by: 'leader', says: '' },
   snapshot: {
     by: 'node',
     says: '`saved`: the node saved its own state. `sending` and `sent`: the leader started or finished sending a snapshot to a follower (`peer`) that needs compacted entries. `receiving`: the follower has `bytes` of `total`. `installed`: its log now starts after `index`. `keepsBehind` (Paxos): slots after `index` are kept',
   },
-  compact: { by: 'node', says: '`to` is the last entry removed from the log, and `term` is its term' },
+  compact: {
+    by: 'node',
+    says: 'The log was compacted. `to` is the last entry that was removed, and `term` is its term',
+  },
   restore: { by: 'node', says: 'The state machine was restored from a snapshot' },
   refuse: {
     by: 'node',
@@ -106,41 +118,41 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   'persist-completed': { by: 'node', says: '' },
   send: {
     by: 'node',
-    says: 'Always recorded before the message can be delivered. For log entries, `body` only identifies them (`count`, `first`, `last`, `terms`); their content is in the `append` event of the node that created them. For a snapshot chunk, `data` is its length',
+    says: 'A message was sent. The event is always recorded before the message can be delivered. If the message carries log entries, `body` only identifies them (`count`, `first`, `last`, `terms`), and their content is in the `append` event of the node that created them. For a snapshot chunk, `data` is its length',
   },
-  arrive: { by: 'node', says: 'The message reached the receiver’s inbound fault filter' },
+  arrive: { by: 'node', says: 'The message reached the receiving process. Link faults are applied next' },
   deliver: { by: 'node', says: 'The replica processed the message' },
-  drop: { by: 'node', says: 'This copy will never be delivered' },
-  hold: { by: 'node', says: 'The inbound fault filter holds the message because of `fault`' },
+  drop: { by: 'node', says: 'The message, or this copy of it, will never be delivered' },
+  hold: { by: 'node', says: 'The receiver holds the message back because of the fault `fault`' },
   release: {
     by: 'node',
     says: 'A held message was released. `twice` means that it was delivered and a copy is still held',
   },
   request: {
     by: 'node',
-    says: '`read` is `read-index`, `lease` or `stale`, and is absent if the operation goes through the log',
+    says: 'A node received a client request. `read` is `read-index`, `lease` or `stale`, and is absent if the operation goes through the log',
   },
   answer: {
     by: 'node',
-    says: '`index` is the log entry or, for a read that bypasses the log, the applied index at which it was served',
+    says: 'A node replied to a client. `index` is the operation’s log entry or, for a read that bypasses the log, the applied index at which it was served',
   },
-  link: { by: 'node', says: '`inbound` marks the connection that the peer opened' },
+  link: { by: 'node', says: 'A connection changed state. `inbound` marks a connection that the peer opened' },
   complaint: {
     by: 'node',
     says: 'An external server logged a warning `times` times within `forNs`. `about` is `slow-disk`, `slow-apply`, `slow-heartbeat`, `slow-read`, `defragmentation`, `full-buffer`, `clock` or `quota`',
   },
   invoke: {
     by: 'load',
-    says: '`waitedNs` is how long after its scheduled time the call started. `written` is the original call in an imported history (`f`, `key`, and `value` as EDN text)',
+    says: 'A client started an operation. `waitedNs` is how long after its scheduled time the call started. In an imported history, `written` is the original call (`f`, `key`, and `value` as EDN text)',
   },
   complete: {
     by: 'load',
-    says: '`isRead` marks an acknowledged `get` from the lab’s own clients. `written` is the original result in an imported history. `isUnequal` means that a compare-and-set found a different value',
+    says: 'A client’s operation completed. `isRead` marks an acknowledged `get` by one of the lab’s own clients. In an imported history, `written` is the original result. `isUnequal` means that a compare-and-set found a different value',
   },
   gap: { by: 'recorder', says: 'Events that could not be read' },
   forgotten: { by: 'recorder', says: 'A time range whose detailed events were discarded; see below' },
   verdict: {
     by: 'lab',
-    says: 'The final verdict of each rule, in a run with discarded ranges. `keys` is the number of keys that clients used',
+    says: 'The final verdict of each rule, recorded for a trace that keeps only time windows. `keys` is the number of keys that clients used',
   },
 };

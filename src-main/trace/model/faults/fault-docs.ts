@@ -11,12 +11,12 @@ export interface FaultDoc {
 
 export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   kill: {
-    does: 'Sends SIGKILL, either immediately or the `nth` time (default: the first) that the node reaches the failpoint `point`. Data that SQLite has written survives, because the page cache outlives the process.',
+    does: 'Sends SIGKILL immediately or, if `point` is given, when the node reaches that death point for the `nth` time (default: the first). Data that SQLite has written survives, because the operating system’s cache outlives the process.',
     promised:
       'Acknowledged writes are on a majority and survive. A node that has stored its vote does not vote again in that term.',
   },
   stop: {
-    does: 'Shuts the process down gracefully: it finishes its turn, closes its storage and exits.',
+    does: 'Shuts the process down gracefully: it finishes its current work, closes its storage and exits.',
     promised:
       'The same as for a kill. A leader does not transfer leadership automatically, so transfer it first.',
   },
@@ -27,7 +27,8 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   },
   'cpu-stall': {
     does: 'Blocks the node’s thread for `busyMs` every `everyMs`, like a long garbage collection pause.',
-    promised: 'Safe. Live as long as stalls are shorter than the election timeout.',
+    promised:
+      'Safety is preserved. Writes continue as long as the stalls are shorter than the election timeout.',
   },
   'slow-apply': {
     does: 'The state machine stops applying entries, while replication continues.',
@@ -37,24 +38,25 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   'clock-step': {
     does: 'The clock jumps once by `byMs`, forwards or backwards. The fault ends immediately and can be repeated.',
     promised:
-      'Safe. After a jump forwards, timers fire immediately. After a jump backwards, the node’s time pauses until the clock catches up.',
+      'Safety is preserved. After a jump forwards, timers fire immediately. After a jump backwards, the node’s time pauses until the clock catches up.',
   },
   'clock-drift': {
     does: 'The clock runs at `rate` times real time.',
     promised:
-      'Safe without leases. With leases, safe only within `clockDriftBound`, because a leader with a slow clock trusts its lease for too long.',
+      'Without leases, safety is preserved. With leases, it is preserved only if the drift is within `clockDriftBound`, because a leader with a slow clock trusts its lease for too long.',
   },
   'clock-strobe': {
     does: 'The clock jumps back and forth by `byMs` every `everyMs`.',
-    promised: 'Safe. The node’s time never decreases: it jumps forwards, then pauses.',
+    promised: 'Safety is preserved. The node’s time never decreases: it jumps forwards, then pauses.',
   },
   'clock-freeze': {
     does: 'The clock stops.',
-    promised: 'Safe. The node still replies, but never times out and sends no heartbeats.',
+    promised: 'Safety is preserved. The node still replies, but never times out and sends no heartbeats.',
   },
   'slow-disk': {
     does: 'Adds the given delay to every disk write.',
-    promised: 'Safe. One slow follower has no effect on latency, but a slow leader delays every write.',
+    promised:
+      'Safety is preserved. One slow follower has no effect on latency, but a slow leader delays every write.',
   },
   'failing-sync': {
     does: 'The `nth` fsync from now fails.',
@@ -70,19 +72,19 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
     promised: 'No guarantee. If a majority of nodes have such disks, acknowledged writes can be lost.',
   },
   'power-loss': {
-    does: 'The process dies right after a disk commit, before it sends anything. Only a fraction of the bytes written since the last fsync survives: `kept`, or a random fraction chosen when the fault starts. The write-ahead log is truncated there while the node is down, and is not checkpointed while the fault is active.',
+    does: 'The process dies right after a disk commit, before it sends anything. Only part of the data written since the last fsync survives. `kept` gives that fraction; by default it is random. To model this, the lab truncates SQLite’s write-ahead log while the node is down, and disables checkpoints while the fault is active.',
     promised:
       'If disks honour fsync, no acknowledged write is lost, wherever the log is truncated. The node restarts from a valid prefix.',
   },
   'bit-rot': {
     does: 'Kills the node, then flips one bit in its log, or in the given `file`, at a position derived from `seed`.',
     promised:
-      'Rows have checksums. The write-ahead log is scanned before SQLite opens it, because SQLite would treat a corrupt frame as the end of the log.',
+      'The node detects the damage, because every row has a checksum. It also scans the write-ahead log before SQLite opens it, because SQLite would silently treat a corrupt frame as the end of the log.',
   },
   'stale-disk': {
     does: 'Kills the node and restores the latest copy of its disk. Rejected if there is no copy.',
     promised:
-      'A node that forgets its vote could allow two leaders in one term. The copy looks valid, but a marker outside the disk records the last write, so the node does not rejoin.',
+      'The node refuses to rejoin, because a node that has forgotten its vote could allow two leaders in one term. The old copy looks valid, but the node recognises it by a marker outside the disk that records its last write.',
   },
   'wiped-disk': {
     does: 'Kills the node and erases its disk.',
@@ -94,9 +96,9 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
       'Only a side with a majority can make progress. A leader in the minority appends entries but cannot commit them. With CheckQuorum, it steps down.',
   },
   delay: {
-    does: 'Delays messages, measured from the time they were sent and accurate to half a millisecond. Messages on a link stay in order. As in a queue, the delay changes gradually, over about five standard deviations, while keeping the requested distribution.',
+    does: 'Delays each message by the given time, counted from when it was sent and accurate to half a millisecond. Messages on a link stay in order. With a random distribution, consecutive messages get similar delays, as they would in a real queue: the delay drifts gradually, on a time scale of about five times its standard deviation.',
     promised:
-      'Safe. Live as long as the round-trip time is well below the election timeout (§5.6 of the Raft paper).',
+      'Safety is preserved. Writes continue as long as the round-trip time is well below the election timeout (§5.6 of the Raft paper).',
   },
   loss: {
     does: 'Drops each message with probability `share`.',
@@ -110,11 +112,13 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   },
   rate: {
     does: 'Limits the link to the given number of bytes per second. Excess messages are queued in order, and are all delivered when the fault ends.',
-    promised: 'Safe. Heartbeats queue behind entries, so heavy writes can cost the leader its leadership.',
+    promised:
+      'Safety is preserved. Heartbeats queue behind entries, so under heavy writes the followers may time out and replace the leader.',
   },
   clog: {
     does: 'Queues all messages until the fault ends, then delivers them in order.',
-    promised: 'The same as for a partition, followed by very old messages.',
+    promised:
+      'The same as for a partition. When the fault ends, the nodes must also cope with very old messages.',
   },
   replay: {
     does: 'Delivers a message again, `afterMs` after its first delivery.',
@@ -124,10 +128,10 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   hold: {
     does: 'Holds messages until you deliver, drop or duplicate them, individually and in any order. When the fault ends, the remaining messages are delivered, or dropped if the link is partitioned.',
     promised:
-      'Safe, whatever you do. Timers keep running, except in step-by-step mode (`stepping`). In that mode all clocks freeze, every link is held (including those of nodes that restart or join), and `step` delivers the oldest message in the cluster. Clients wait without timing out.',
+      'Safety is preserved, whatever you do with the messages. Timers keep running, except in step-by-step mode (`stepping`). In that mode all clocks freeze, every link is held (including those of nodes that restart or join), and `step` delivers the oldest message in the cluster. Clients wait without timing out.',
   },
   corrupt: {
-    does: 'Flips one bit in the given fraction of frames.',
+    does: 'Flips one bit in the given fraction of the messages on the wire.',
     promised: 'The length and CRC32 checks detect the damage. The receiver rejects the frame and reconnects.',
   },
   reset: {
@@ -143,7 +147,7 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
     promised: 'Frames are reassembled however the data is split.',
   },
   'slow-close': {
-    does: 'Delays noticing that the peer has closed the connection.',
-    promised: 'Nothing depends on noticing the close, because a new connection replaces the old one.',
+    does: 'The node notices late that its peer has closed the connection.',
+    promised: 'The protocol is not affected, because a new connection replaces the old one anyway.',
   },
 };
