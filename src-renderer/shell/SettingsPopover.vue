@@ -45,7 +45,7 @@ const view = useViewStore();
             ]"
           />
           <label class="flex items-center justify-between gap-2 text-t2">
-            Largest recording
+            Maximum trace size
             <select
               v-model="settings.traceGbMax"
               class="field"

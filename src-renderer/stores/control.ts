@@ -34,7 +34,7 @@ export const useControlStore = defineStore('control', () => {
     if (!run.live) return 'this is a saved trace, so its cluster is no longer running.';
     if (stopping.value) return 'the run is being stopped.';
     if (!cursor.atEdge)
-      return `you are viewing ${formatDuration(cursor.behindNs)} ago. Press End to follow live.`;
+      return `you are looking at the run as it was ${formatDuration(cursor.behindNs)} ago. Press End to follow live.`;
     return true;
   });
 

@@ -103,7 +103,7 @@ function takeOne(filter: TimelineFilter, key: Key, value: string, known: FilterC
     }
     case 'fate': {
       const fate = FATES.find((name) => name === value.toLowerCase());
-      if (fate === undefined) return `Unknown fate “${value}”. Use one of ${FATES.join(', ')}.`;
+      if (fate === undefined) return `Unknown message outcome “${value}”. Use one of ${FATES.join(', ')}.`;
       filter.fates = [...(filter.fates ?? []), fate];
       return null;
     }
@@ -196,7 +196,7 @@ const KEY_HINTS: Record<Key, (known: FilterContext) => string> = {
   node: () => 'sender, receiver or source of the event',
   type: () => 'message type or event kind',
   term: ({ protocol }) => `a ${getVocabulary(protocol).term}, a list or a range`,
-  fate: () => 'how a message ended',
+  fate: () => 'what happened to a message',
 };
 const COMPLETIONS_MAX = 8;
 

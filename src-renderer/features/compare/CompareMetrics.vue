@@ -81,7 +81,7 @@ const moment = (parting: SourceDifference, side: 'a' | 'b'): string => {
           @click="emit('show', parting)"
         >
           <span class="font-semibold">{{ parting.source }}</span>
-          <span class="text-t2"> after {{ parting.same.toLocaleString('en') }} identical steps</span>
+          <span class="text-t2"> after {{ parting.same.toLocaleString('en') }} identical events</span>
           <span class="block wrap-anywhere"
             ><span class="mono text-t3">A {{ moment(parting, 'a') }}</span> {{ parting.a?.text ?? '' }}</span
           >

@@ -18,7 +18,7 @@ const props = defineProps<{
 const words = computed(() => {
   if (props.unlike !== null) return props.unlike;
   if (props.searched !== null)
-    return `Searching for the first difference: ${formatCount(props.searched)} identical steps so far.`;
+    return `Searching for the first difference: ${formatCount(props.searched)} identical events so far.`;
   if (props.divergence) return describeSourceDifference(props.divergence.first, { a: 'A', b: 'B' });
   return props.ready ? 'No differences found in the compared events.' : '';
 });

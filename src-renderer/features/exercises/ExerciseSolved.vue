@@ -27,6 +27,6 @@ const guess = computed(() => {
   <OfferAnswers />
   <p class="mt-1.5 max-w-4xl">
     {{ exercises.attempt?.explain }}
-    <span class="text-t2">Read more: {{ exercises.attempt?.source }}.</span>
+    <span class="text-t2">Further reading: {{ exercises.attempt?.source }}.</span>
   </p>
 </template>

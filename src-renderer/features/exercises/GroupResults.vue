@@ -34,7 +34,7 @@ function describeProgress({ objectives }: ResultRow): string {
 function describeRow({ tookMs, asked, right, hints, shown, resets, stuckMs }: ResultRow): string {
   return [
     ...(tookMs === null ? [] : [`solved in ${formatDuration(tookMs * 1e6)}`]),
-    ...(asked === 0 ? [] : [right === asked ? 'guessed right' : 'guessed wrong']),
+    ...(asked === 0 ? [] : [right === asked ? 'guessed correctly' : 'guessed incorrectly']),
     ...(hints === 0 ? [] : [`hints: ${hints}`]),
     ...(resets === 0 ? [] : [`restarts: ${resets}`]),
     ...(shown === 0 ? [] : ['watched the solution']),
@@ -92,7 +92,7 @@ function describeRow({ tookMs, asked, right, hints, shown, resets, stuckMs }: Re
             </td>
           </tr>
           <tr>
-            <td colspan="2" class="text-t2">Guessed right</td>
+            <td colspan="2" class="text-t2">Guessed correctly</td>
             <td v-for="{ name } in columns" :key="name">
               {{ rowsOf(name).filter(({ asked, right }) => asked > 0 && right === asked).length }} of
               {{ rowsOf(name).length }}

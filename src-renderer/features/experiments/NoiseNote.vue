@@ -15,7 +15,7 @@ const facts = computed(() => {
     value === null ? '–' : `${formatMillisecondsValue(value)} ms`;
   const share = (value: number | null): string => (value === null ? '–' : `${(value * 100).toFixed(1)} %`);
   return [
-    { name: 'timer lateness', value: `${ms(found.timerLateMsP50)}, p99 ${ms(found.timerLateMsP99)}` },
+    { name: 'timer delay', value: `${ms(found.timerLateMsP50)}, p99 ${ms(found.timerLateMsP99)}` },
     { name: 'fsync time', value: ms(found.syncMsP50) },
     { name: 'CPU busy', value: share(found.busy) },
     { name: 'CPU stolen', value: share(found.stolen) },
@@ -24,7 +24,7 @@ const facts = computed(() => {
 </script>
 
 <template>
-  <InspectorSection v-if="store.focus" title="Noise">
+  <InspectorSection v-if="store.focus" title="Machine noise">
     <template v-if="noise">
       <p v-if="noise.warning" class="mb-1.5 border-l-2 border-leader pl-2.5" role="status">
         Warning: {{ noise.warning }}.

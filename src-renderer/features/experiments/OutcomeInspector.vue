@@ -67,7 +67,7 @@ const rows = computed(() =>
           <th scope="col">{{ Object.keys(store.points[0]?.labels ?? {}).join(' · ') }}</th>
           <th scope="col" class="text-right">p50</th>
           <th v-if="last" scope="col" class="text-right">p{{ last }}</th>
-          <th v-if="rate" scope="col" class="text-right">split</th>
+          <th v-if="rate" scope="col" class="text-right">split votes</th>
           <th
             v-if="hasPublished"
             scope="col"

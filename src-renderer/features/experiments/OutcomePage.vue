@@ -70,7 +70,10 @@ const figures = computed(() => {
     ...Object.values(rates).map((share) => ({
       name: 'split votes',
       value: (share * 100).toFixed(1),
-      unit: expected === undefined ? '%' : `%; ${(expected * 100).toFixed(1)} in an ideal election`,
+      unit:
+        expected === undefined
+          ? '%'
+          : `% (predicted for an ideal election: ${(expected * 100).toFixed(1)} %)`,
       about: expected === undefined ? undefined : `This rate is ${EXPECTED_SPLIT_RATE.assumes}.`,
     })),
     ...(point.censored > 0
@@ -81,7 +84,7 @@ const figures = computed(() => {
       : {
           name: point.noise?.warning ? 'high noise' : 'noise',
           value: formatMillisecondsValue(late),
-          unit: 'ms timer lateness',
+          unit: 'ms timer delay',
           warning: point.noise?.warning ?? null,
         },
   ];
@@ -194,7 +197,10 @@ const table = computed<ChartTable>(() => {
       { name: Object.keys(store.points[0]?.labels ?? {}).join(' · ') || 'point' },
       { name: 'trials', read: formatCount },
       ...quantiles.flatMap((one) =>
-        [`p${one}`, `p${one} from`, `p${one} to`].map((name) => ({ name, read: formatMeasureValue })),
+        [`p${one}`, `p${one} lower bound`, `p${one} upper bound`].map((name) => ({
+          name,
+          read: formatMeasureValue,
+        })),
       ),
       ...['max', 'mean'].map((name) => ({ name, read: formatMeasureValue })),
       ...names.map((name) => ({ name: idToHeading(name), read: percent })),

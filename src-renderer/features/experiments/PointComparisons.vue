@@ -31,10 +31,10 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <InspectorSection v-if="reference && store.points.length > 1" title="Compared">
+  <InspectorSection v-if="reference && store.points.length > 1" title="Comparison">
     <template #aside>
       <label class="flex items-center gap-1.5 text-t2">
-        with
+        Compared with
         <select v-model="store.reference" class="field mono !min-h-6.5 text-t1" aria-label="Compared with">
           <option v-for="point in store.points" :key="point.point" :value="point.point">
             {{ pointName(point) }}

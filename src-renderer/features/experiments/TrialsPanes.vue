@@ -96,7 +96,7 @@ const table = computed<ChartTable>(() => {
   <div class="flex flex-[3] flex-col @min-[48rem]:min-h-56 @min-[48rem]:flex-row">
     <ChartFrame
       class="h-56 @min-[48rem]:h-auto @min-[48rem]:flex-1"
-      title="Every trial"
+      title="All trials"
       :about="asTable ? title : `${title} · log scale`"
       :table="table"
       :as-table="asTable"

@@ -110,7 +110,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     ],
   }),
   ofDisk('failing-sync', 'Fail an fsync', 'Alt+Shift+S', 'An fsync fails, and the process exits.', {
-    fields: [{ ...nth, label: 'nth fsync from now' }],
+    fields: [{ ...nth, label: 'which fsync fails (1 = next)' }],
   }),
   ofDisk('full-disk', 'Fill the disk', 'Alt+Shift+U', 'Limits how many more bytes the node can write.', {
     fields: [number('bytesLeft', 'bytes left', '', 0)],
@@ -129,7 +129,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     {
       fields: [
         { kind: 'share', name: 'kept', label: 'unsynced data kept', value: null, optional: true },
-        { ...nth, label: 'nth write from now' },
+        { ...nth, label: 'after which write (1 = next)' },
       ],
     },
   ),
@@ -178,16 +178,16 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     ],
     byType: true,
   }),
-  ofMessages('loss', 'Lose', 'Alt+L', 'Some messages never arrive.', {
-    fields: [share('share of messages', 0.2)],
+  ofMessages('loss', 'Drop', 'Alt+L', 'Some messages never arrive.', {
+    fields: [share('fraction of messages', 0.2)],
     byType: true,
   }),
   ofMessages('duplicate', 'Duplicate', 'Alt+U', 'Some messages arrive twice.', {
-    fields: [share('share of messages', 0.2)],
+    fields: [share('fraction of messages', 0.2)],
     byType: true,
   }),
   ofMessages('reorder', 'Reorder', 'Alt+O', 'Some messages are delayed, so later ones overtake them.', {
-    fields: [share('share of messages', 0.3), number('byMs', 'delayed by', 'ms', 200)],
+    fields: [share('fraction of messages', 0.3), number('byMs', 'delayed by', 'ms', 200)],
     byType: true,
   }),
   ofMessages('rate', 'Limit the rate', 'Alt+R', 'Limits the bandwidth, in bytes per second.', {
@@ -197,7 +197,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     byType: true,
   }),
   ofMessages('replay', 'Replay', 'Alt+Y', 'Old messages are delivered again, much later.', {
-    fields: [share('share of messages', 0.1), number('afterMs', 'after', 'ms', 2_000)],
+    fields: [share('fraction of messages', 0.1), number('afterMs', 'after', 'ms', 2_000)],
     byType: true,
   }),
   ofMessages('hold', 'Hold', 'Alt+H', 'Holds each message until you deliver, drop or duplicate it.', {
@@ -210,7 +210,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     'Alt+X',
     'Flips a bit in transit. The receiver must reject the frame.',
     {
-      fields: [share('share of frames', 0.05)],
+      fields: [share('fraction of messages', 0.05)],
     },
   ),
   ofConnections('reset', 'Reset', 'Alt+T', 'Resets the connection repeatedly.', {
@@ -278,7 +278,7 @@ export function fullFaultTitle({ group, title, type }: FaultCatalogueEntry): str
  * them.
  */
 const BUTTON_TITLES: Partial<Record<FaultType, string>> = {
-  kill: 'Kill at a point…',
+  kill: 'Kill at a death point…',
   pause: 'Pause for a time…',
 };
 

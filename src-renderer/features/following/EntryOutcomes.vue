@@ -20,10 +20,10 @@ const TONES: Record<StepTone, string> = {
   fault: 'text-fault',
 };
 const HOLDINGS: Record<EntryPresence, { look: string; words: string }> = {
-  has: { look: 'border-ok text-t1', words: 'has it' },
-  removed: { look: 'border-fault text-fault line-through', words: 'removed it' },
-  lost: { look: 'border-fault text-fault line-through', words: 'lost it' },
-  never: { look: 'border-dashed border-line text-t2', words: 'never had it' },
+  has: { look: 'border-ok text-t1', words: 'has the entry' },
+  removed: { look: 'border-fault text-fault line-through', words: 'removed the entry' },
+  lost: { look: 'border-fault text-fault line-through', words: 'lost the entry' },
+  never: { look: 'border-dashed border-line text-t2', words: 'never had the entry' },
 };
 
 function goTo({ node, event }: NodeEntryStatus): void {

@@ -131,7 +131,10 @@ export function summarizeOperationOutcome(
 /** Describes a committed write for each outcome that its client can see. */
 const COMMITTED_WRITE_TEXTS = {
   ok: { tone: 'ok', sentence: 'It took effect, and the client got the reply.' },
-  fail: { tone: 'plain', sentence: 'It was decided but changed nothing, and the client knows why.' },
+  fail: {
+    tone: 'plain',
+    sentence: 'It was committed but changed nothing, and the client received the reason.',
+  },
   unknown: { tone: 'fault', sentence: 'It took effect, but the client never got a reply.' },
   open: { tone: 'ok', sentence: 'It took effect, and the client is still waiting for the reply.' },
 } as const satisfies Record<string, { tone: StepTone; sentence: string }>;

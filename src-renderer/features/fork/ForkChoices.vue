@@ -16,7 +16,7 @@ const run = useRunStore();
     :is-led="run.words.isLed"
   />
   <label v-if="!draft.simulated" class="flex items-center gap-2">
-    <span class="text-t2">Writing clients</span>
+    <span class="text-t2">Number of clients</span>
     <input v-model.number="draft.clients" class="field mono w-20" type="number" min="0" max="256" />
   </label>
   <label v-if="draft.simulated" class="flex min-h-7 cursor-pointer items-center gap-2">

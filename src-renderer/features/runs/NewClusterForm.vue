@@ -88,7 +88,7 @@ function start(): void {
         />
       </label>
       <label class="grid gap-1">
-        <span class="text-t2">Writing clients</span>
+        <span class="text-t2">Number of clients</span>
         <input
           v-model.number="clients"
           class="field mono"

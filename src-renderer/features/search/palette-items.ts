@@ -32,7 +32,7 @@ export interface PaletteItem {
 
 const ROWS_MAX = 60;
 const HELP_MAX = 8;
-const SETTINGS = ['Theme: dark or light', 'Density: projector', 'Motion: reduced', 'Largest recording'];
+const SETTINGS = ['Theme: dark or light', 'Density: projector', 'Motion: reduced', 'Maximum trace size'];
 
 /** Returns the items that match the query, best match first. Unavailable items come last. */
 export function usePaletteItems(typed: () => string): ComputedRef<PaletteItem[]> {

@@ -77,7 +77,7 @@ const dispose = defineCommands([
   {
     id: 'timeline.filter',
     get title() {
-      return `Timeline: filter by node, type, ${run.words.term}, fate or text`;
+      return `Timeline: filter by node, type, ${run.words.term}, message outcome or text`;
     },
     group: 'View',
     keys: ['/'],
@@ -109,7 +109,7 @@ onUnmounted(dispose);
         class="field w-full pr-7"
         :class="store.active ? '!border-accent' : ''"
         :placeholder="`Filter: node, type, ${run.words.term}, fate, text`"
-        :aria-label="`Filter by node, type, ${run.words.term}, fate or text`"
+        :aria-label="`Filter by node, type, ${run.words.term}, message outcome or text`"
         aria-autocomplete="list"
         :aria-expanded="offered.length > 0"
         :aria-controls="listId"

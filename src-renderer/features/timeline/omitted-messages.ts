@@ -19,7 +19,7 @@ export function describeMessageDrawing(
 ): string {
   const words = { entries: values, elections: `${contest}s`, heartbeats: 'heartbeats' };
   const dense = crowded.map((of) => words[of]).join(' and ');
-  return `${messages.length} messages drawn individually${dense === '' ? '' : `, ${dense} drawn as density`}`;
+  return `${messages.length} messages drawn as arrows${dense === '' ? '' : `, ${dense} drawn as shading`}`;
 }
 
 /** Describes which messages in the view are not drawn as arrows. Returns null if all of them are. */
@@ -41,5 +41,5 @@ export function describeOmittedMessages(
   const words = crowded.map((of) => crowdedWords(of, protocol)).join(' and ');
   return arrangement === 'causal'
     ? `too many ${words} to order here; zoom in`
-    : `${words} drawn as density; zoom in to see arrows`;
+    : `${words} drawn as shading; zoom in to see arrows`;
 }

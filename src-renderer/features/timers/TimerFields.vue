@@ -14,7 +14,7 @@ const props = defineProps<{
 const fields = computed(() => [
   ...(props.isLed
     ? ([
-        { timer: 'min', label: 'Election timeout, from', leastMs: TIMEOUT_LIMITS_MS.min },
+        { timer: 'min', label: 'Election timeout, minimum', leastMs: TIMEOUT_LIMITS_MS.min },
         { timer: 'max', label: 'to', leastMs: TIMEOUT_LIMITS_MS.min },
       ] as const)
     : []),
