@@ -89,14 +89,14 @@ const electionsTable = computed<ChartTable>(() => ({
   columns: [
     { name: 'leader' },
     { name: run.words.term, read: run.words.number },
-    { name: 'at s', read: (s) => formatTimestamp(s * 1e9).replace(' s', '') },
-    { name: 'leaderless ms' },
-    { name: 'detection ms' },
-    { name: 'campaign ms' },
-    { name: `${run.words.firstCommit} ms` },
-    { name: 'clients waited ms' },
+    { name: 'time (s)', read: (s) => formatTimestamp(s * 1e9).replace(' s', '') },
+    { name: 'leaderless (ms)' },
+    { name: 'detection (ms)' },
+    { name: 'campaign (ms)' },
+    { name: `${run.words.firstCommit} (ms)` },
+    { name: 'client downtime (ms)' },
     { name: run.words.splitVotes, read: formatCount },
-    ...['leader before', run.words.candidates, `${run.words.votes} from`].map((name) => ({ name })),
+    ...['previous leader', run.words.candidates, `${run.words.votes} from`].map((name) => ({ name })),
   ],
   rows: elections.value.map((row) => ({
     cells: [
@@ -145,9 +145,9 @@ const throughputLines = computed(() => [
 ]);
 const operationsTable = computed<ChartTable>(() => ({
   columns: [
-    { name: 'from s', read: (s) => formatTimestamp(s * 1e9) },
+    { name: 'start (s)', read: (s) => formatTimestamp(s * 1e9) },
     ...['acknowledged', 'failed', 'unknown'].map((name) => ({ name, read: formatCount })),
-    ...['p50 ms', 'p99 ms', 'longest ms'].map((name) => ({ name })),
+    ...['p50 (ms)', 'p99 (ms)', 'longest (ms)'].map((name) => ({ name })),
   ],
   rows: (data.value?.buckets ?? []).map((row) => ({
     cells: [
@@ -159,9 +159,9 @@ const operationsTable = computed<ChartTable>(() => ({
 }));
 const throughputTable = computed<ChartTable>(() => ({
   columns: [
-    { name: 'from s', read: (s) => formatTimestamp(s * 1e9) },
+    { name: 'start (s)', read: (s) => formatTimestamp(s * 1e9) },
     { name: 'acknowledged', read: formatCount },
-    { name: 'per second' },
+    { name: 'operations per second' },
   ],
   rows: series.value.intervals.map(({ fromNs, acknowledged, perSecond }) => ({
     cells: [fromNs / 1e9, acknowledged, perSecond],
@@ -257,7 +257,7 @@ onUnmounted(dispose);
           v-else
           class="h-64 border-t border-line @min-[48rem]:h-auto @min-[48rem]:border-t-0 @min-[48rem]:border-l"
           :class="asTable ? '@min-[48rem]:flex-[3]' : '@min-[48rem]:flex-[2]'"
-          title="Each election"
+          title="Elections by phase"
           about="ms"
           :legend="phases"
           :table="electionsTable"

@@ -61,7 +61,7 @@ export function formatElectionBreakdown(
   const split = election.splitVotes > 0 ? `, ${election.splitVotes} ${words.split}` : '';
   const none = election.firstCommitNs === null ? `, ${words.noCommit}` : `, ${words.nothingToCommit}`;
   const tail = election.firstCommitMs === null ? none : ` + ${commit}${unit} ${words.commitShort}`;
-  return `${total} = ${detection}${unit} detect + ${campaign}${unit} campaign${split}${tail}`;
+  return `${total} = ${detection}${unit} detection + ${campaign}${unit} campaign${split}${tail}`;
 }
 
 /**

@@ -24,7 +24,7 @@ export function predictDeliveryEffect(message: MessageDetail, to: ReceiverState,
       return `${node} says whether it would vote for ${from}`;
     case 'RequestVoteReply':
     case 'PreVoteReply':
-      if (isLate) return `${node} ignores it, being in ${words.named(to.term)}`;
+      if (isLate) return `${node} ignores the message, because it is in ${words.named(to.term)}`;
       return readBooleanField(body, 'granted')
         ? `${node} gets ${from}’s vote`
         : `${node} learns that ${from} denied its vote`;

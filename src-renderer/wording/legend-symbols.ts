@@ -43,7 +43,7 @@ export const BALLOT_SYMBOLS: readonly LegendSymbol[] = [
     word: 'ballot (solid once its value is chosen)',
     looks: 'box: pale, marked at the bottom, or solid',
     means:
-      'the proposer requested promises; it also proposed a value; the value is chosen, and the box names it and its original proposer',
+      'pale: the proposer requested promises. Marked: it also proposed a value. Solid: the value is chosen, and the box names the value and its original proposer',
     tone: 'stroke-t1',
     path: 'M1 2h10v8H1z',
   },
@@ -89,7 +89,8 @@ export const TIMELINE_SYMBOLS: readonly LegendSymbol[] = [
   {
     word: 'fault',
     looks: 'band above the lanes, diamond, or crossed-out ring',
-    means: 'a fault; an instantaneous fault; a fault that was rejected',
+    means:
+      'a band is a fault, a diamond is an instantaneous fault, and a crossed-out ring is a fault that was rejected',
     tone: 'stroke-fault',
     path: 'M1 4h10v4H1z',
   },
@@ -102,28 +103,28 @@ export function laneSymbols(words: Pick<ProtocolVocabulary, 'commitRises'>): rea
       word: words.commitRises,
       looks: 'line under a lane: solid, pale or empty',
       means:
-        'the node learned of new decisions; the node wrote to its log but learned of no decision, as when it is isolated; neither happened',
+        'solid: the node learned of new commits. Pale: it wrote to its log but learned of no commit, as when it is isolated. Empty: neither happened',
       tone: 'stroke-t3',
       path: 'M0 6h12',
     },
     {
       word: 'membership change',
-      looks: 'diamond on that line: hollow or filled',
-      means: 'a configuration was adopted; it was committed',
+      looks: 'diamond on the line under a lane',
+      means: 'hollow: a configuration was adopted. Filled: it was committed',
       tone: 'stroke-accent',
       path: 'M6 1l5 5-5 5-5-5z',
       command: 'add-node',
     },
     {
       word: 'snapshot',
-      looks: 'square on that line: hollow or filled',
-      means: 'a snapshot was saved; it was installed',
+      looks: 'square on the line under a lane',
+      means: 'hollow: a snapshot was saved. Filled: a snapshot was installed',
       tone: 'stroke-learner',
       path: 'M2 2h8v8H2z',
     },
     {
       word: 'leadership transferred',
-      looks: 'triangle on that line',
+      looks: 'triangle on the line under a lane',
       means: 'a leadership transfer started or ended',
       tone: 'stroke-leader',
       path: 'M2 1l9 5-9 5z',
@@ -131,7 +132,7 @@ export function laneSymbols(words: Pick<ProtocolVocabulary, 'commitRises'>): rea
     },
     {
       word: 'lease lost',
-      looks: 'ring on that line',
+      looks: 'ring on the line under a lane',
       means: 'a leader lost its lease',
       tone: 'stroke-fault',
       path: 'M6 2a4 4 0 1 1 0 8a4 4 0 1 1 0-8z',
@@ -149,13 +150,13 @@ export const SLOT_SYMBOLS: readonly (LegendItem & { readonly mark: string })[] =
     mark: 'mark-accepted',
   },
   {
-    word: 'known chosen',
+    word: 'known to be chosen',
     looks: 'solid',
     means: 'the node knows that the value is chosen',
     mark: 'mark-chosen',
   },
   {
-    word: 'chosen, node unaware',
+    word: 'chosen, but the node does not know yet',
     looks: 'green border',
     means: 'the value is chosen, because an accept quorum holds it, but the node does not know that yet',
     mark: 'mark-unknown',
