@@ -93,7 +93,12 @@ function profilesIn(name: string): Profile[] {
   return [
     profile,
     {
-      ...{ ...common, name: `${name}${DOCUMENTED}`, title: `${title}, as described in the article`, source },
+      ...{
+        ...common,
+        name: `${name}${DOCUMENTED}`,
+        title: `${title} (values from the introductory article)`,
+        source,
+      },
       description: `${source}.`,
       options: resolveOptions(paper, documented.options),
     },
