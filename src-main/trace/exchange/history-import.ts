@@ -210,8 +210,8 @@ class HistoryImport {
   }
 
   /**
-   * True for a compare-and-set mismatch. Only text logs distinguish it; in EDN a failure means only that the
-   * call had no effect.
+   * True if the operation failed with a compare-and-set mismatch. Only text logs record this; in EDN, a
+   * failure means only that the call had no effect.
    */
   #isUnequal(op: HistoryOp): boolean {
     return this.#format === 'jepsen' && isCasMismatch(op);
@@ -265,7 +265,7 @@ function callOf(
       const [expected, next] = value;
       return { call, key: key ?? ONLY_KEY, value: toLimitedText(next), expected: toLimitedText(expected) };
     }
-    // An operation on another data type is shown as a write, with the call's name as the key.
+    // An operation that is not a key-value call is shown as a write, with the call's name as the key.
     case undefined:
       return { call: 'put', key: f.slice(0, 256), value: toLimitedText(written.value) };
   }

@@ -19,7 +19,11 @@ const JSON_NOTATION: HistoryNotation = {
 /** The names of transaction steps, which are keywords in EDN. */
 const STEPS: ReadonlySet<unknown> = new Set(['r', 'w', 'read', 'write', 'append']);
 
-/** @throws ExchangeRefused with the line on which the invalid operation starts. */
+/**
+ * Yields the operations of a JSON history, each with the line on which it starts.
+ *
+ * @throws ExchangeError with the line on which the invalid operation starts.
+ */
 export function* readJsonOps(
   file: string,
   lines: Iterable<NumberedLine>,
@@ -44,8 +48,8 @@ function ednOf(value: unknown): Edn {
 }
 
 /**
- * Converts step names to keywords. The value of a `txn` call always holds steps; for other calls the steps
- * must be recognisable.
+ * Converts the names of transaction steps (such as `r` and `append`) to EDN keywords. The value of a `txn`
+ * call is always a list of steps. For other calls, the value is converted only if it looks like one.
  */
 function withSteps(value: Edn, f: Edn | undefined): Edn {
   const isNamed = f === undefined || f === 'txn';

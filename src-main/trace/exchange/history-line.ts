@@ -10,7 +10,7 @@ export interface HistoryOp {
   readonly process: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   readonly f: string;
-  /** The key of the object, if the line has one. */
+  /** The key that the operation accesses, if the line has one. */
   readonly key: string | undefined;
   readonly value: Edn;
   /** Nanoseconds since the start of the test, or undefined if the line has no time. */
@@ -31,8 +31,8 @@ export const OP_TYPES: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', '
 /** The calls that must return a value. */
 const VALUE_RETURNING_CALLS: ReadonlySet<string> = new Set(['read', 'get', 'r', 'dequeue', 'recv']);
 /**
- * Matches the errors for a compare-and-set mismatch from the lab, etcd and Maelstrom. Similar phrases are too
- * general: gRPC's FAILED_PRECONDITION is also returned by a node that is not the leader.
+ * Matches the error messages for a compare-and-set mismatch from the lab, etcd and Maelstrom. It deliberately
+ * omits gRPC's FAILED_PRECONDITION, because a node that is not the leader also returns that error.
  */
 const MISMATCH = /\b(?:compared unequal|compare[ -]failed|precondition-failed)\b/i;
 /**
@@ -42,8 +42,9 @@ const MISMATCH = /\b(?:compared unequal|compare[ -]failed|precondition-failed)\b
 export const COMPARED_UNEQUAL = 'compared unequal';
 
 /**
- * True if a cas failed because of a mismatch. Jepsen's log shows that as a bare `:fail :cas [1 2]`. A cas
- * that failed for another reason names the reason, and had no effect regardless of the current value.
+ * True if a compare-and-set failed because the current value did not match. Jepsen's log shows this as
+ * `:fail :cas [1 2]` with no error text. Other failures state a reason, and say nothing about the current
+ * value.
  */
 export function isCasMismatch({ type, f, value, error }: HistoryOp): boolean {
   const reason = value instanceof EdnKeyword ? value.name : error;
@@ -69,8 +70,8 @@ export function isTransaction(value: Edn): value is Edn[][] {
 }
 
 /**
- * Moves the key out of the value. Use this only if every call in the history has a key, because a register
- * may also hold pairs.
+ * Splits a `[key value]` pair into the operation's `key` and `value`. Use this only if every call in the
+ * history has a key, because otherwise the pair may be an ordinary register value.
  */
 export function extractKey<Op extends Pick<HistoryOp, 'key' | 'value'>>(op: Op): Op {
   const { key, value } = op;

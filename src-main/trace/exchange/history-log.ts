@@ -51,7 +51,8 @@ function readLogLine(file: string, line: NumberedLine): HistoryOp | undefined {
   const { text, seconds } = loggedIn(line.text);
   const found = LOG_LINE.exec(text);
   const { timeNs: since, process = '', rest = '' } = found?.groups ?? {};
-  // Ordinary log messages may start with a word, but never with a process number.
+  // A line that starts with a process number is always an operation. A line that starts with a word may be an
+  // ordinary log message, so it must also have an operation type.
   if (found === null || !(LOG_TYPE.test(rest) || /^-?\d/.test(process))) return undefined;
   const words: Edn[] = [];
   let at = 0;

@@ -13,7 +13,10 @@ export interface HistoryNotation {
   readonly remedy: string;
 }
 
-/** About 52 days. No test lasts that long, so a larger time must be absolute. */
+/**
+ * The largest time that is treated as relative to the start of the test (about 52 days). No test lasts that
+ * long, so a larger time must be a Unix time.
+ */
 const TEST_NS_MAX = 2n ** 52n;
 
 /**
@@ -41,7 +44,11 @@ export class HistoryClock {
   }
 }
 
-/** @throws ExchangeRefused with the line and the problem with the map. */
+/**
+ * Parses and validates one operation.
+ *
+ * @throws ExchangeError with the line and the problem with the map.
+ */
 export function parseOperationMap(
   file: string,
   line: NumberedLine,

@@ -25,7 +25,11 @@ const LINE_BYTES_MAX = 64 * 1024 * 1024;
  */
 const ONE_OF_CLIENTS = /^(?<folder>|.*[\\/])client-\d+[\\/]operations\.json$/s;
 
-/** @throws ExchangeRefused if a folder contains no history. */
+/**
+ * Returns the history files for a path, which may be a file or a folder.
+ *
+ * @throws ExchangeError if a folder contains no history.
+ */
 export function resolveHistoryFiles(named: string): HistoryFiles {
   const folder = isFolder(named) ? named : ONE_OF_CLIENTS.exec(named)?.groups?.['folder'];
   if (folder === undefined) return { files: [named], taken: undefined };

@@ -35,9 +35,10 @@ export interface ImportedRun {
 }
 
 /**
- * Creates the trace file `part` from the events that `read` writes to the spools.
+ * Creates a trace file at the temporary path `part`, from the events that the `read` callback writes to the
+ * spools.
  *
- * @throws Any error from `read`, and ExchangeRefused if the trace cannot be created.
+ * @throws Any error from `read`, and ExchangeError if the trace cannot be created.
  */
 export async function recordImportedTrace(
   part: string,
@@ -50,7 +51,7 @@ export async function recordImportedTrace(
     const spools = new ReplayedSpools(spoolFolder);
     const run = read(spools);
     const total = spools.taken;
-    // Record on this thread, because the process has a memory limit.
+    // Do not use a worker thread for recording, because this process has a memory limit.
     const options = { gapsSpooled: true, eventsApart: false };
     const recording = TraceRecording.make(part, spoolFolder, run.header, options);
     try {

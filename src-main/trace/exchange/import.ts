@@ -29,7 +29,11 @@ const READERS: Record<ImportFormat, (job: ImportJob) => ImportedRun> = {
   'server-logs': importServerLogs,
 };
 
-/** @throws ExchangeRefused with the file, the line and a suggested fix. No partial output is left behind. */
+/**
+ * Imports one or more files as a new trace.
+ *
+ * @throws ExchangeError with the file, the line and a suggested fix. No partial output is left behind.
+ */
 export async function importTrace(
   options: ImportOptions,
   progress: (at: ExchangeProgress) => void,
@@ -57,7 +61,11 @@ export async function importTrace(
   }
 }
 
-/** @param taken The files that were selected, if the user specified a folder. */
+/**
+ * Imports files that have already been decompressed.
+ *
+ * @param taken The files that were selected, if the user specified a folder.
+ */
 async function importFiles(
   [first, ...others]: readonly UnpackedFile[],
   { format: asked, more = [], part, freshId, labVersion, now }: ImportOptions,

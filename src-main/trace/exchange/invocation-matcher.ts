@@ -9,7 +9,10 @@ export interface OpenInvocation<Note> {
   readonly note: Note;
 }
 
-/** True for a client operation. Clients have numbers, whereas the nemesis has a name. */
+/**
+ * True if a client performed the operation. Client processes are numbered, whereas the nemesis (Jepsen's
+ * fault injector) has a name.
+ */
 export function isClientOp({ process }: HistoryOp): boolean {
   return /^-?\d{1,15}$/.test(process);
 }
@@ -49,10 +52,10 @@ export class InvocationMatcher<Note> {
   }
 
   /**
-   * Records a completion and returns the matching invocation. Returns undefined for an `info` without one,
-   * because a process may report an unknown outcome twice.
+   * Records a completion and returns the matching invocation. Returns undefined for an unmatched `info`
+   * completion, because a process may report an unknown outcome twice.
    *
-   * @throws ExchangeRefused if any other completion has no matching invocation.
+   * @throws ExchangeError if an `ok` or `fail` completion has no matching invocation.
    */
   end(op: HistoryOp, line: number): OpenInvocation<Note> | undefined {
     this.#requireMonotonicTime(op, line);

@@ -17,8 +17,10 @@ const MAYBE_RESERVED = /"(?:__proto__|constructor|prototype)"\s*:|\\u00[0-9a-f]{
 const MAYBE_LONG = /(?:^|[^\d.])\d{16}/;
 
 /**
- * @param keepsNumbers Returns integers beyond 2^53 as a `EdnNumeral`.
- * @throws ExchangeRefused with the line, the column if known, and the remedy.
+ * Parses one line as a JSON object.
+ *
+ * @param keepsNumbers If true, integers beyond 2^53 are returned as `EdnNumeral` instead of being rounded.
+ * @throws ExchangeError with the line, the column if known, and a suggested fix.
  */
 export function parseJsonLine(
   file: string,

@@ -1,8 +1,8 @@
 /** Parses the timestamps that loggers write: a Unix time or a date string. */
 
 /**
- * The thresholds that distinguish seconds, milliseconds, microseconds and nanoseconds. Each reaches the year
- * 5138.
+ * The thresholds for guessing whether a Unix time is in seconds, milliseconds, microseconds or nanoseconds.
+ * Each threshold is the year 5138 in that unit.
  */
 const UNITS: readonly (readonly [belowCount: number, ns: bigint])[] = [
   [1e11, 1_000_000_000n],

@@ -1,4 +1,4 @@
-/** The entry point of the import/export process. It can be killed safely at any time. */
+/** The entry point of the import/export process, which can safely be killed at any time. */
 import { TraceOpenError } from '../reader/trace-open-error.ts';
 import { handleSingleRequest, type LabChannel } from '../../runtime/forked.ts';
 import { exportTrace } from './export.ts';

@@ -12,7 +12,10 @@ import type { ExportOutput } from './output-file.ts';
 import type { Redaction } from './redaction.ts';
 
 export const NATIVE_FORMAT = 'quorum-lab/trace';
-/** Version 2 adds the coverage, and the events and fields of trace version 6. */
+/**
+ * Version 2 adds the `coverage` header field, and the events and fields that were introduced in version 6 of
+ * the trace schema.
+ */
 export const NATIVE_FORMAT_VERSION = 2;
 
 /** The tables whose rows cannot be derived from the events. */

@@ -27,7 +27,11 @@ const NOTED_ROWS_MAX = 100_000;
 
 type Gap = Extract<TraceEvent, { kind: 'gap' }>;
 
-/** @throws ExchangeRefused with the file, line and field at fault. */
+/**
+ * Imports a file in the native NDJSON format.
+ *
+ * @throws ExchangeError with the file, line and field at fault.
+ */
 export function importNativeFormat(job: ImportJob): ImportedRun {
   const { file } = job;
   const lines = readLines(file, { lineBytesMax: LINE_BYTES_MAX, progress: job.progress });
@@ -103,7 +107,12 @@ function readHeader(file: string, { number }: NumberedLine, fields: JsonFields):
   );
 }
 
-/** @param marksTerms True for an older export of server logs, whose assumed terms are not marked yet. */
+/**
+ * Validates an event and adds it to the spools.
+ *
+ * @param marksTerms True if guessed terms must be flagged here, because the file is an older export of server
+ *   logs that does not flag them.
+ */
 function takeEvent(job: ImportJob, { number }: NumberedLine, fields: JsonFields, marksTerms: boolean): void {
   const { id, atNs, step, cause, event } = fields;
   const flaw =

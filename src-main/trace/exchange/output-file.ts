@@ -17,16 +17,20 @@ export interface ExportOutput {
   readonly bytes: number;
 }
 
-/** @throws ExchangeRefused if the file exists and `force` is not set. */
+/**
+ * Prevents an accidental overwrite.
+ *
+ * @throws ExchangeError if the file exists and `force` is not set.
+ */
 export function rejectExistingFile(file: string, force: boolean): void {
   if (!force && existsSync(file))
     throw new ExchangeError(`${file} already exists. Choose another name, or overwrite it with --force.`);
 }
 
 /**
- * Protects the trace being exported, even with `--force`.
+ * Prevents an export from overwriting its own source trace, even with `--force`.
  *
- * @throws ExchangeRefused if `out` is that trace.
+ * @throws ExchangeError if `out` is that trace.
  */
 export function rejectSourceAsOutput(out: string, traceFile: string): void {
   const [there, trace] = [out, traceFile].map((file) =>
@@ -37,10 +41,10 @@ export function rejectSourceAsOutput(out: string, traceFile: string): void {
 }
 
 /**
- * Lets `work` write to the temporary file `part`, then renames it to `file`. On failure the temporary file is
- * removed.
+ * Calls `work` to write the temporary file `part`, then renames that file to `file`. On failure, the
+ * temporary file is removed.
  *
- * @throws Any error from `work`, and ExchangeRefused if the file cannot be written.
+ * @throws Any error from `work`, and ExchangeError if the file cannot be written.
  */
 export function writeExportAtomically<T>(
   file: string,
@@ -63,7 +67,10 @@ export function writeExportAtomically<T>(
   }
 }
 
-/** Lets `work` write to standard output, whose reader may be slow or may close the pipe early. */
+/**
+ * Calls `work` with an output that writes to stdout. It handles a reader that is slow or closes the pipe
+ * early.
+ */
 export function writeStandardOutput<T>(work: (output: ExportOutput) => T): T {
   const output = new BufferedOutput(1, 'standard output');
   const result = work(output);

@@ -3,8 +3,8 @@ import { rmSync } from 'node:fs';
 import { SIDE_SUFFIXES } from '../side-files.ts';
 
 /**
- * Returns the folder for an import's spools. It is next to the trace, so that both can be removed if the
- * import is cancelled.
+ * Returns the folder for an import's spools (temporary event files). It is next to the trace, so that both
+ * can be removed if the import is cancelled.
  */
 export function spoolFolderOf(part: string): string {
   return `${part}.spools`;
@@ -15,7 +15,7 @@ export function unpackedFolderOf(part: string): string {
   return `${part}.unpacked`;
 }
 
-/** Returns the path of the redacted events from which a redacted trace is built. */
+/** Returns the path of the temporary NDJSON file of redacted events, from which a redacted trace is built. */
 export function redactedEventsPath(part: string): string {
   return `${part}.ndjson`;
 }

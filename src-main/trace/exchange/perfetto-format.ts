@@ -174,7 +174,10 @@ class TraceEvents {
     }
   }
 
-  /** Returns the term as an argument, such as `{ term: 5 }` or `{ ballot: '5.n2' }`. */
+  /**
+   * Returns the term as the arguments of a Perfetto event: `{ term: 5 }` for Raft, or `{ ballot: '5.n2' }`
+   * for Paxos.
+   */
   #numbered(term: Term): object {
     return { [this.#words.term]: termToCell(this.#words, term) };
   }

@@ -17,9 +17,12 @@ const SENTENCE_LENGTH_MAX = 1_000;
 const OWN_CLIENT = /^(c\d{1,6}|console|probe|load)$/;
 const NODE = /^(n\d{1,4}|lab|load|recorder)$/;
 const WORD = /^[A-Za-z][A-Za-z0-9-]{0,39}$/;
-/** Matches field names of the protocol. Any other name may be a user's key. */
+/**
+ * Matches names that look like the protocol's own field names. Any other name may be a user's key, and is
+ * redacted.
+ */
 const FIELD = /^[a-z][A-Za-z]{0,39}$/;
-/** The fields whose values are always keywords of the lab. */
+/** The fields whose values are always fixed keywords, never user data. */
 const WORD_FIELDS: ReadonlySet<string> = new Set([
   'kind',
   'node',
@@ -39,7 +42,7 @@ const WORD_FIELDS: ReadonlySet<string> = new Set([
   'state',
   // The type of a rejected message.
   'what',
-  // The provenance of an event.
+  // How the event was obtained.
   'via',
 ]);
 /** The subset of `WORD_FIELDS` that hold a node name. */
@@ -71,7 +74,11 @@ export class Redaction {
   readonly #nodes: ReadonlyMap<NodeId, NodeId>;
   readonly #named: RegExp | undefined;
 
-  /** @param nodes Every node of the run. */
+  /**
+   * Creates a redaction with a new random key.
+   *
+   * @param nodes Every node of the run.
+   */
   constructor(nodes: readonly NodeId[] = []) {
     const foreign = nodes.filter((node) => !NODE.test(node));
     const numbers = nodes.map((_node, at) => `n${at + 1}`).filter((name) => !nodes.includes(name));
@@ -147,8 +154,8 @@ export class Redaction {
   }
 
   /**
-   * Redacts a value of unknown structure. Numbers are kept, as are the lab's keywords in fields that expect
-   * them.
+   * Redacts a value of unknown structure. Numbers are kept, and so are fixed keywords in the fields that are
+   * known to hold them.
    */
   tree(value: unknown, name = ''): unknown {
     if (typeof value === 'string') return this.#leaf(value, name);

@@ -1,5 +1,5 @@
 /**
- * Writes previously recorded events to new spools for the recorder, so that imported traces are built by the
+ * Writes imported events to new spools (the recorder's input files), so that imported traces are built by the
  * same code as recorded ones.
  */
 import { appendFileSync, writeFileSync } from 'node:fs';
@@ -21,7 +21,10 @@ export interface ReplayedEvent {
 
 const FRAME_CHARACTERS = 256 * 1024;
 const INCARNATIONS_MAX = 20_000;
-/** The limit on events of one incarnation that are buffered until a lower sequence number arrives. */
+/**
+ * The maximum number of out-of-order events to buffer per incarnation while waiting for a lower sequence
+ * number.
+ */
 const WAITING_MAX = 100_000;
 
 interface Spool {
@@ -49,10 +52,10 @@ export class ReplayedSpools {
   }
 
   /**
-   * Adds an event. Events of one incarnation may arrive in any order, but missing ones must be declared with
-   * `gap` first.
+   * Adds an event. The events of one incarnation may arrive in any order, but missing ones must first be
+   * declared with `gap`.
    *
-   * @throws ReplayRefused
+   * @throws SpoolReplayError if the event cannot be replayed.
    */
   take(event: ReplayedEvent): void {
     const spool = this.#spool(event.source, event.incarnation);
@@ -86,7 +89,7 @@ export class ReplayedSpools {
   /**
    * Flushes all spools.
    *
-   * @throws ReplayRefused if events are missing.
+   * @throws SpoolReplayError if events are missing.
    */
   close(): void {
     for (const spool of this.#spools.values()) {

@@ -1,7 +1,7 @@
 /**
- * Exports a log for ShiViz (github.com/DistributedClocks/shiviz), with one event per line. As ShiViz expects
- * of an uploaded file, the first line is the regular expression that parses the events, and the second, the
- * delimiter between executions, is empty.
+ * Exports a log for ShiViz (github.com/DistributedClocks/shiviz), with one event per line. ShiViz requires
+ * two header lines: the regular expression that parses the events, and the delimiter between executions,
+ * which is left empty.
  */
 import { describeEvent } from '../model/describe.ts';
 import type { EventKind } from '../model/events.ts';

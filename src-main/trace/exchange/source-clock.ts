@@ -6,7 +6,7 @@ import type { EventId, EventPayload, Nanoseconds } from '../model/events.ts';
 import { parseLogTimestamp } from './logged-time.ts';
 import type { ReplayedEvent, ReplayedSpools } from './replayed-spools.ts';
 
-/** The interval between lines that have no timestamp. */
+/** The time that is assumed to pass between two lines that have no timestamp. */
 const STEP_NS = 1_000_000;
 const NS_MAX = 2 ** 52;
 
@@ -92,8 +92,8 @@ export class SourceClock {
   }
 
   /**
-   * Reserves an event now, for a payload that later lines will reveal. The source's later events are buffered
-   * until the returned function is called.
+   * Reserves a sequence number and time for an event whose payload is only known from later lines. Call the
+   * returned function with the payload. Until then, the source's later events are buffered.
    */
   recordLater(source: string): (payload: EventPayload) => void {
     const at = this.#next(source);

@@ -20,7 +20,11 @@ import { redactedEventsPath, removePartialOutput, spoolFolderOf } from './partia
 
 const STILL_RECORDED = 'exported while it was still being recorded';
 
-/** @throws ExchangeRefused or TraceRefused with a message for the user. No partial output is left behind. */
+/**
+ * Writes a standalone copy of the trace, redacted if requested.
+ *
+ * @throws ExchangeError or TraceOpenError with a message for the user. No partial output is left behind.
+ */
 export async function copyTrace(
   options: ExportOptions,
   progress: (at: ExchangeProgress) => void,
@@ -55,7 +59,7 @@ export async function copyTrace(
 async function copyWhole({ traceFile, foreign = false, title, part }: ExportOptions): Promise<number> {
   const trace = new TraceConnection(traceFile, { foreign });
   try {
-    // The trace itself stays read-only. This only allows the copy to be written.
+    // The source trace stays read-only. Turning `query_only` off only allows `VACUUM INTO` to write the copy.
     trace.database.pragma('query_only = OFF');
     trace.database.prepare('VACUUM INTO ?').run(part);
   } finally {
@@ -66,7 +70,7 @@ async function copyWhole({ traceFile, foreign = false, title, part }: ExportOpti
   return status === 'recording' ? closeCopy(part) : events;
 }
 
-/** Closes the copy of a trace that is still being recorded, because no recorder will. */
+/** Marks the copy of a live trace as closed, because no recorder will ever close the copy. */
 async function closeCopy(part: string): Promise<number> {
   change(part, 'UPDATE run SET recorder_pid = NULL, recorder_token = NULL');
   const spools = spoolFolderOf(part);
@@ -79,7 +83,8 @@ async function closeCopy(part: string): Promise<number> {
 }
 
 /**
- * Rebuilds the trace from its redacted events, so that it contains nothing that redaction has not processed.
+ * Rebuilds the trace from its redacted events instead of editing a copy, so that no unredacted data can
+ * remain in the file.
  */
 async function copyRedacted(
   options: ExportOptions,

@@ -4,7 +4,10 @@ import { eventId } from '../model/events.ts';
 
 export type VectorClock = ReadonlyMap<SourceId, number>;
 
-/** The number of recent causes to keep. An effect of an older cause loses its causal link. */
+/**
+ * The number of recent events whose vector clocks are kept as possible causes. An event that is caused by an
+ * older event loses its causal link.
+ */
 const CAUSES_MAX = 200_000;
 
 export class VectorClocks {

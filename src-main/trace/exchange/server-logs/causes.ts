@@ -9,7 +9,7 @@ import { inferTermFromNextElection, type ServerFacts } from './leaderships.ts';
 import type { MemberRegistry } from './member-registry.ts';
 import { deriveTermConstraints } from './term-constraints.ts';
 
-/** A key for an action of one server that is visible in another server's log. */
+/** Identifies an action of one server whose effect appears in another server's log. */
 export type CauseKey = string;
 
 /**
@@ -32,7 +32,8 @@ function isVague({ pre, granted }: Extract<LogFact, { kind: 'cast' }>): boolean 
 }
 
 /**
- * Returns the key of a fact that must precede related lines in other logs.
+ * Returns the key under which this fact can be the cause of a line in another server's log, or undefined if
+ * it cannot be one.
  *
  * @param candidateTerm The term to use if a leader's line does not give one.
  */
@@ -95,7 +96,7 @@ export function collectCountedReplies(
 
 /** Where and when a cause was logged. */
 export interface CauseOccurrence {
-  /** The index of the server. */
+  /** The index of the server in the list of servers. */
   readonly server: number;
   /** The time of the first occurrence. */
   readonly atUs: number;
@@ -103,7 +104,7 @@ export interface CauseOccurrence {
   times: number;
 }
 
-/** Collects the causes in all servers' logs. */
+/** Collects, from all servers' logs, the actions that can cause a line in another log. */
 export function collectCauses(
   serverFacts: readonly ServerFacts[],
   members: MemberRegistry,

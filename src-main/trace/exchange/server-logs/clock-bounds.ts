@@ -43,7 +43,10 @@ export class ClockBounds {
     return true;
   }
 
-  /** Returns the largest offsets that do not exceed `wishedUs` and satisfy all bounds. */
+  /**
+   * Returns, for each server, the largest clock offset that satisfies all bounds and does not exceed its
+   * preferred offset in `wishedUs`.
+   */
   constrain(wishedUs: readonly number[]): number[] {
     return wishedUs.map((_wish, server) =>
       wishedUs.reduce((least, wish, other) => Math.min(least, wish + this.atMostUs(other, server)), Infinity),

@@ -19,7 +19,10 @@ export interface ServerClock {
 }
 
 const QUARTER_US = 15 * 60 * 1_000_000;
-/** If the expected offset is impossible and the bounds are closer than this, their midpoint is used. */
+/**
+ * If the expected clock offset is outside the known bounds, and the bounds are less than this far apart,
+ * their midpoint is used instead.
+ */
 const CLOSE_US = 10 * 1_000_000;
 
 /**
@@ -53,7 +56,8 @@ export function alignClocks(isZoned: readonly boolean[], orders: readonly ClockC
     if (bounds.add(order)) continue;
     close();
     bounds = new ClockBounds(servers);
-    // Re-add the preceding constraints that still fit, because they may date from after the clock changed.
+    // The clock changed at some earlier time, so start the new bounds from the most recent constraints, going
+    // back until one conflicts.
     for (let back = at; back >= 0; back--) {
       const earlier = inOrder[back];
       if (earlier === undefined || !bounds.add(earlier.order)) break;
@@ -87,8 +91,8 @@ function settled(
 }
 
 /**
- * Estimates one server's offset. Within the bounds, it prefers the previous offset, or else zero, or a time
- * zone difference if a log has no time zone.
+ * Estimates one server's clock offset within the known bounds. It prefers the previous offset. Without one,
+ * it prefers zero, or a time zone difference if a log does not state its time zone.
  */
 function guess(
   bounds: ClockBounds,

@@ -39,7 +39,11 @@ export interface SurveyedCluster {
   readonly versions: readonly string[];
 }
 
-/** @throws ExchangeRefused with the file at fault and a suggested fix. */
+/**
+ * Runs the first pass over the logs of all servers.
+ *
+ * @throws ExchangeError with the file at fault and a suggested fix.
+ */
 export function surveyCluster(files: readonly LogFile[], progress: FilesProgress): SurveyedCluster {
   const members = new MemberRegistry();
   const logs = resolvePreVotes(files.map((file) => survey(file, members, progress)));
@@ -94,8 +98,8 @@ function survey(log: LogFile, members: MemberRegistry, progress: FilesProgress):
 }
 
 /**
- * Rejects the logs of a cluster that was recreated with the same ids. It repeats its terms, so as one run it
- * would show two leaders in one term.
+ * Rejects the logs of a cluster that was wiped and recreated with the same member ids. Its terms start again
+ * from the beginning, so a single run would appear to have two leaders in one term.
  */
 function refuseRecreated(serverFacts: readonly ServerFacts[]): void {
   const restarts = serverFacts.map(emptyRestartOf);
@@ -108,8 +112,8 @@ function refuseRecreated(serverFacts: readonly ServerFacts[]): void {
 }
 
 /**
- * Finds the first start in term 0 after a later term, and whether the server then sees a leader in a term
- * that it had already reached.
+ * Finds the first restart at which the server lost its state (it starts in term 0 after having reached a
+ * later term). Also reports whether the server then sees a leader in a term that it had reached before.
  */
 function emptyRestartOf({ timedFacts }: ServerFacts): { atUs: number; isTermRepeated: boolean } | undefined {
   let reached = 0;

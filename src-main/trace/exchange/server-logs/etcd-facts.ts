@@ -1,6 +1,7 @@
 /**
- * Extracts facts from the log lines of etcd 3.3 and later. Its Raft library logs sentences that have barely
- * changed. The server logs sentences, or structured fields since 3.4.
+ * Extracts consensus facts from the log lines of etcd 3.3 and later. Its Raft library logs plain-text
+ * messages that have barely changed between versions. The server itself logs plain text or, since 3.4,
+ * structured fields.
  */
 import { parseEtcdServerFacts } from './etcd-server-facts.ts';
 import type { LogFact, LogEnd, MemberRef, LoggedMembers } from './facts.ts';

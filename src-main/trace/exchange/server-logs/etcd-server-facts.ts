@@ -16,7 +16,7 @@ type FromFields = (fields: LogFields) => readonly LogFact[];
 type FromText = (parts: readonly string[]) => readonly LogFact[];
 
 const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
-  // Which of these lines comes first in a process depends on the etcd version.
+  // Each of these lines can mark the start of a process, depending on the etcd version.
   ['Running: ', () => [{ kind: 'begin' }]],
   ['server has been already initialized', () => [{ kind: 'begin' }]],
   ['server has already been initialized', () => [{ kind: 'begin' }]],
@@ -95,7 +95,7 @@ const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
   ['message exceeded backend quota; raising alarm', () => complaint('quota')],
 ]);
 
-/** The same messages in the older plain-text format. */
+/** The same messages as in `IN_FIELDS`, in etcd's older plain-text format. */
 const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
   [
     /^etcd Version: (\S+)/,

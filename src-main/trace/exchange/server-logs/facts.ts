@@ -1,6 +1,7 @@
 /**
- * The consensus facts that a server log line can contain, in the lab's terms. Members are referenced as in
- * the line: by id, address or name. The types do not depend on where the lines come from.
+ * The consensus facts that can be extracted from a server's log line, such as a vote or a role change.
+ * Members are identified as they are in the line: by id, address or name. The types are the same for all
+ * supported systems.
  */
 import type { ComparedLogs } from '../../../consensus/reasons.ts';
 import type { LogIndex, Role, Term } from '../../../consensus/replica.ts';
@@ -33,9 +34,9 @@ export type LogFact =
   /** All these references identify one member. `called` is its human-readable name. */
   | { readonly kind: 'alias'; readonly refs: readonly MemberRef[]; readonly called?: string }
   | { readonly kind: 'version'; readonly system: string; readonly version: string }
-  /** The process has started, but its replica does not exist yet. */
+  /** The process has started, but has not created its Raft node yet. */
   | { readonly kind: 'begin' }
-  /** The replica starts with this state. */
+  /** The Raft node starts with this state. */
   | {
       readonly kind: 'start';
       readonly term: Term | undefined;
@@ -45,8 +46,8 @@ export type LogFact =
   /** The process received a signal and is shutting down gracefully. */
   | { readonly kind: 'stop'; readonly signal: string }
   /**
-   * A role change. `term` is undefined if the line does not give it. `mayBePre` means that this may be only a
-   * pre-vote, which a `preVotes` line or a later line with the same role reveals.
+   * A role change. `term` is undefined if the line does not give it. `mayBePre` means that the candidacy may
+   * be only a pre-vote; a `preVotes` fact, or a later line with the same role, shows whether it was.
    */
   | {
       readonly kind: 'role';
@@ -57,7 +58,7 @@ export type LogFact =
   /** The server uses pre-votes before it starts an election. */
   | { readonly kind: 'preVotes' }
   /**
-   * The reason for the next role change. In all reasons, member references are enclosed in braces. `isAlone`
+   * The reason for the next role change. Member references in the text are enclosed in braces. `isAlone`
    * means that the leader was running but could not reach a quorum.
    */
   | { readonly kind: 'because'; readonly reason: string; readonly term?: Term; readonly isAlone?: true }

@@ -49,7 +49,7 @@ export function toSignalName(text: string): string {
   return /interrupt/i.test(text) ? 'SIGINT' : 'SIGTERM';
 }
 
-/** Returns the reference for a member name. The prefix distinguishes it from an id. */
+/** Returns the `MemberRef` for a member's name. A prefix distinguishes it from an id. */
 export function nameRef(name: string): string {
   return `name ${name}`;
 }

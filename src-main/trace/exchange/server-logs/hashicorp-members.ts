@@ -20,7 +20,7 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
     ],
   ],
   [/^updating configuration$/i, (fields) => configurationIn(getStringField(fields, 'servers'))],
-  // Vault's first log line. Its Raft instance may start much later.
+  // The first line that a Vault process logs. Its Raft instance may start much later.
   [/^proxy environment$/i, () => [{ kind: 'begin' }]],
   // Vault logs its whole Raft configuration.
   [
@@ -28,7 +28,8 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
     (fields) => {
       const [, id] = /\bLocalID:"([^"]+)"/.exec(getStringField(fields, 'config')) ?? [];
       if (id === undefined) return [];
-      // Vault generates a UUID if no node id is configured.
+      // A configured node id doubles as a display name. Skip UUIDs, which Vault generates when no id is
+      // configured.
       const called: LogFact[] = UUID.test(id) ? [] : [{ kind: 'alias', refs: [id], called: id }];
       return [{ kind: 'self', member: id }, ...called];
     },

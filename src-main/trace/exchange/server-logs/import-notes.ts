@@ -23,7 +23,7 @@ export interface ImportNotesInput {
 
 const SECOND_US = 1_000_000;
 const MINUTE_US = 60 * SECOND_US;
-/** The smallest offset worth reporting. Clocks synchronised by NTP differ by less. */
+/** The smallest clock offset worth reporting. Clocks synchronised by NTP differ by less. */
 const NOTABLE_US = SECOND_US / 4;
 const SURE_US = 2 * SECOND_US;
 

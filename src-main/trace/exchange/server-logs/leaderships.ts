@@ -6,7 +6,9 @@ import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { SharedFact, TimedFact } from './log-survey.ts';
 import type { MemberRegistry } from './member-registry.ts';
 
-/** One server's election facts, in order, on the common clock. */
+/**
+ * The election-related facts from one server's log, in order, with timestamps corrected for clock offsets.
+ */
 export interface ServerFacts {
   readonly node: NodeId;
   readonly timedFacts: readonly TimedFact<SharedFact>[];
@@ -85,7 +87,8 @@ function followingsOf({ node, timedFacts }: ServerFacts, members: MemberRegistry
     const leader = members.nodeOf(fact.leader);
     if (leader === node) continue;
     const lost = timedFacts.slice(at + 1, at + 1 + LOOKAHEAD_MAX).find(({ fact: next }) => isEndOf(next));
-    // A line without a term is logged when the leader is lost, or long after it became known.
+    // A line without a term is logged when the leader is lost, or long after the leader became known, so its
+    // timestamp is not the start of the period.
     const term = fact.term ?? inferTermFromNextElection(timedFacts, at);
     const sinceUs = fact.term === undefined ? (quietSinceUs ?? atUs) : atUs;
     found.push({ leader, term, isTermAssumed: fact.term === undefined, sinceUs, untilUs: lost?.atUs });
@@ -93,7 +96,10 @@ function followingsOf({ node, timedFacts }: ServerFacts, members: MemberRegistry
   return found;
 }
 
-/** The number of later facts to search. If there is a next election, it is close by. */
+/**
+ * The number of later facts to search for the server's next election. Any election that is relevant follows
+ * soon.
+ */
 const LOOKAHEAD_MAX = 200;
 
 function isEndOf(next: SharedFact): boolean {

@@ -14,10 +14,10 @@ export interface LogFile {
 }
 
 /**
- * Detects the system that wrote the files. A rotated log may have no identifying line, and is then assumed to
- * match the others.
+ * Detects which system (etcd or hashicorp/raft) wrote the files. A rotated log may have no identifying line,
+ * and is then assumed to match the others.
  *
- * @throws ExchangeRefused
+ * @throws ExchangeError if the system cannot be determined.
  */
 export function identifyLogFiles({ file, name, more }: ImportJob): LogFile[] {
   const files = [{ file, name }, ...more];

@@ -1,5 +1,6 @@
 /**
- * Finds the intervals that are missing from a server's log. Other logs show that the server was active then.
+ * Finds the intervals that are missing from a server's log, although other logs show that the server was
+ * active.
  */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { requiredCause, type CauseKey, type CauseOccurrence } from './causes.ts';

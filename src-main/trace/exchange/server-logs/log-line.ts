@@ -11,8 +11,8 @@ export interface LogLine {
   /** Microseconds since 1970 on the server's clock, or undefined if the line has no timestamp. */
   readonly atUs: number | undefined;
   /**
-   * The resolution of the timestamp. The true time is less than this after `atUs`, because loggers truncate
-   * to seconds or milliseconds.
+   * The resolution of the timestamp. Loggers truncate to seconds or milliseconds, so the true time is between
+   * `atUs` and `atUs + withinUs`.
    */
   readonly withinUs: number;
   /** True if the timestamp has a UTC offset. Otherwise it is treated as UTC and may be off by hours. */
@@ -29,7 +29,7 @@ interface Stamp {
   readonly isZoned: boolean;
 }
 
-/** A line with one wrapper removed, and the wrapper's timestamp. */
+/** A log line with one wrapper (such as a syslog prefix) removed, and the wrapper's timestamp. */
 interface UnwrappedLine {
   readonly rest: string;
   readonly stamp: Stamp | undefined;
@@ -75,7 +75,11 @@ const HALF_YEAR_US = 182 * 86_400 * 1_000_000;
 export class LogLineParser {
   #lastUs: number;
 
-  /** @param year The initial year for lines that have none. */
+  /**
+   * Creates a parser for one log file.
+   *
+   * @param year The year to assume for the first line whose timestamp has no year.
+   */
   constructor(year: number) {
     this.#lastUs = Date.UTC(year, 0, 1) * 1_000;
   }

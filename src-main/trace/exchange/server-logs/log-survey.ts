@@ -1,6 +1,7 @@
 /**
  * The first of two passes over a server's log. It finds which server wrote the log, the time range that it
- * covers, and the facts that it shares with other logs. Memory use is bounded regardless of the log's length.
+ * covers, and the facts that can be matched with other logs. Memory use is bounded regardless of the log's
+ * length.
  */
 import { statSync } from 'node:fs';
 import { readLines } from '../lines.ts';
@@ -70,13 +71,16 @@ export interface SurveyedLog {
   /** The times at which the server, as leader, found that it had no quorum. */
   readonly aloneUs: ReadonlySet<number>;
   readonly hasPreVotes: boolean;
-  /** The times of candidacies that became leaderships with no pre-vote in between, as after a leadership transfer. */
+  /**
+   * The times at which the server became a candidate and then won without a pre-vote, as happens after a
+   * leadership transfer.
+   */
   readonly wonDirectlyUs: ReadonlySet<number>;
   /** True if the timestamps mostly decrease from line to line. */
   readonly isReversed: boolean;
   /**
-   * The ordinal numbers of configurations that were replaced immediately. A starting server replays all its
-   * past configurations.
+   * The positions, in log order, of the cluster configurations that were immediately replaced by another.
+   * They appear because a starting server replays all its past configurations.
    */
   readonly passingMembers: ReadonlySet<number>;
   readonly version: string | undefined;
@@ -132,7 +136,10 @@ class Survey {
   /** The time of the last role line, if that line may have been a pre-vote. */
   #mayBePreUs: number | undefined;
   #previousUs: number | undefined;
-  /** The number of lines that are later than the line before, minus the number that are earlier. */
+  /**
+   * The number of lines whose timestamp increases, minus the number whose timestamp decreases. Used to detect
+   * a log in reverse order.
+   */
   #trend = 0;
   /** True if the process has just started and has not discovered any member yet. */
   #awaitsFirstMember = false;
@@ -196,11 +203,14 @@ class Survey {
     this.#mayBePreUs = mayBePre === true ? atUs : undefined;
   }
 
-  /** Records a self-reference. A server may restart with a new id, but never returns to an earlier one. */
+  /**
+   * Records how the server refers to itself. A server may restart with a new id but never returns to an
+   * earlier one, so such a return means that the file mixes several servers.
+   */
   #noteSelf(member: MemberRef): void {
     const kind = refKindOf(member);
     if (this.#speaking.get(kind) === member) return;
-    // An address may be reassigned.
+    // A server can legitimately get an earlier address back, so tolerate that a limited number of times.
     if (this.#self.has(member) && (kind !== 'address' || ++this.#returns > RETURNS_MAX))
       throw new MixedServerLogError('contains lines from several servers');
     this.#speaking.set(kind, member);
@@ -267,7 +277,8 @@ class Survey {
         this.#noteMember(fact.voter);
         break;
       case 'leader':
-        // A name in a gossip payload may differ from the one in the member list.
+        // Do not count a leader learned through gossip as a member, because its name there may differ from
+        // the one in the member list.
         if (fact.isHearsay !== true) this.#noteMember(fact.leader ?? '');
         break;
       case 'preVotes':

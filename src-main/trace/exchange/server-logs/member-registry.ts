@@ -20,7 +20,10 @@ export class MemberRegistry {
   readonly #known = new Map<MemberRef, MemberIdentity>();
   #names: ReadonlyMap<MemberIdentity, NodeId> | undefined;
 
-  /** Merges the references to the server that wrote one log. It may have restarted with a different id. */
+  /**
+   * Merges all references to the server that wrote one log, even if the ids differ, because the server may
+   * have restarted with a new id.
+   */
   joinOwn(refs: readonly MemberRef[]): void {
     const [first, ...rest] = refs;
     if (first === undefined) return;
@@ -28,7 +31,8 @@ export class MemberRegistry {
   }
 
   /**
-   * Merges references to one member, unless they have different ids. That happens when an address is reused.
+   * Records that the references identify the same member. Members with different ids are not merged, because
+   * an address may have been reused.
    */
   join(refs: readonly MemberRef[], called?: string): void {
     const [first, ...rest] = refs.filter((ref) => ref !== '');
