@@ -27,7 +27,7 @@ import { offerSteps } from './exercise-scenario.ts';
 import type { OfferAnswer } from './model/graded.ts';
 import type { ExerciseCondition, OfferStatus } from './moments.ts';
 
-/** The event kinds that event conditions look at. */
+/** The event kinds needed by conditions that wait for something to happen, such as an election. */
 const TRACKED_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'role',
   'truncate',
@@ -54,7 +54,7 @@ interface OfferOperations {
 
 export class AttemptState {
   readonly state: ClusterState = initialState([]);
-  /** Node aliases defined by the `as` field of a moment. */
+  /** Node aliases that the checkpoints of an objective have defined with their `as` field. */
   readonly named = new Map<string, NodeId>();
   /** The planted bug. Set when the student takes control. */
   bug: string | undefined;
@@ -104,7 +104,7 @@ export class AttemptState {
     this.#follow(event, offers);
   }
 
-  /** A baseline for counting events from now on. */
+  /** The current event position and acknowledgement count, used as the baseline for counting later events. */
   get now(): ConditionBaseline {
     return { position: this.#happened.length, acknowledged: this.state.operations.acknowledged };
   }
@@ -139,8 +139,8 @@ export class AttemptState {
   }
 
   /**
-   * Returns the reply to a button's operation as a value or a short status. Undefined if the button has not
-   * been clicked.
+   * Returns the reply to the client operation that an exercise button started, as a value or a short status.
+   * Undefined if the button has not been clicked.
    */
   answerTo(offer: string): OfferAnswer | undefined {
     const offered = this.#offered.get(offer);

@@ -21,7 +21,7 @@ export interface Course {
   readonly title: string;
   /** The duration of the whole course, if specified. */
   readonly minutes: number | null;
-  /** How long after the start of an exercise "Show me" becomes available. */
+  /** How long after the start of an exercise the "Show me" button becomes available. */
   readonly showAfterMs: number;
   readonly exercises: readonly Exercise[];
 }
@@ -47,7 +47,10 @@ function buildPackSchema(exercise: z.ZodType) {
   });
 }
 
-/** The pack schema without transforms, for generating the JSON Schema. */
+/**
+ * The schema for an exercise pack (a course in a single file), without transforms. Used to generate the JSON
+ * Schema.
+ */
 export const packFileSchema: z.ZodType = buildPackSchema(exerciseFileSchema);
 
 const packSchema = buildPackSchema(exerciseSchema).transform((pack, context): Course => {
@@ -81,14 +84,20 @@ function withDistinctId(exercise: Exercise, shipped: readonly Exercise[]): Exerc
   return { ...exercise, id: `${exercise.id}-own` };
 }
 
-/** Parses a pack or a single exercise as a course. Throws a `FileError` with the file, line and column. */
+/**
+ * Parses an exercise pack or a single exercise as a course. Throws a `FileError` with the file, line and
+ * column.
+ */
 export function parseCourse(file: string, text: string): Course {
   if (readDeclaredFormat(text) === 'quorum-lab/pack') return readYaml(file, text, packSchema).value;
   const exercise = withDistinctId(parseExercise(file, text), shippedExercises());
   return { title: exercise.title, minutes: null, showAfterMs: 0, exercises: [exercise] };
 }
 
-/** Reads a pack or a single exercise from a file. Throws a `FileError` with the file, line and column. */
+/**
+ * Reads an exercise pack or a single exercise from a file. Throws a `FileError` with the file, line and
+ * column.
+ */
 export function readCourse(file: string): Course {
   return parseCourse(file, readText(file));
 }

@@ -1,11 +1,17 @@
-/** The schema for `culprit`, which identifies the first event that a planted bug causes. */
+/**
+ * The schema for an exercise's `culprit` field, which identifies the first incorrect event that a planted bug
+ * causes.
+ */
 import { z } from 'zod';
 import { EVENT_FIELD_SCHEMAS } from '../trace/exchange/event-field-schemas.ts';
 import type { FieldSchema } from '../trace/exchange/field-schema.ts';
 import { STATE_KINDS } from '../trace/model/reducer.ts';
 
 const KINDS = [...STATE_KINDS].sort();
-/** Fields with human-readable text. They cannot be matched, because their wording may change. */
+/**
+ * Event fields that hold human-readable text. Patterns may not match on them, because their wording can
+ * change between versions.
+ */
 const TEXT_FIELDS: readonly string[] = ['reason', 'error', 'refused'];
 
 const eventPattern = z
@@ -36,5 +42,8 @@ const eventPattern = z
 
 export type EventPattern = z.infer<typeof eventPattern>;
 
-/** An event pattern or, in older files, a phrase (see `released-sentences.ts`). */
+/**
+ * Identifies the first incorrect event, either by a pattern of its fields or, in older exercise files, by the
+ * start of its description (see `released-sentences.ts`).
+ */
 export const culpritSchema = z.union([eventPattern, z.string().trim().min(1).max(400)]);

@@ -11,15 +11,24 @@ import { releasedSentence } from './released-sentences.ts';
 interface Found {
   readonly event: EventId;
   readonly atNs: Nanoseconds;
-  /** The input that the node was handling. Any event with the same cause is also accepted as correct. */
+  /**
+   * The event that the node was handling when it misbehaved, such as a message delivery. Any other event
+   * triggered by it is also accepted as a correct answer.
+   */
   readonly of: EventId;
 }
 
-/** `reworded` means that the event matches a phrase except for the wording of its reason. */
+/**
+ * How well an event matches the description given in the exercise file. `reworded` means that only the
+ * wording of the event's reason differs.
+ */
 type Match = 'exact' | 'reworded' | undefined;
 
 export class CulpritFinder {
-  /** One search per bug, because the trace identifies the selected bug only after its events. */
+  /**
+   * One search for each of the exercise's bugs. All run at once, because the trace records which bug was
+   * selected only after the setup events in which the bug occurs.
+   */
   readonly #searches: { readonly wanted: EventPattern | string; exact?: Found; reworded?: Found }[];
 
   constructor({ bugs = [] }: Pick<Exercise, 'bugs'>) {
@@ -36,9 +45,9 @@ export class CulpritFinder {
   }
 
   /**
-   * Returns the culprit event for a bug, if it has occurred.
+   * Returns the first incorrect event caused by a bug, or undefined if it has not occurred yet.
    *
-   * @param drawn The bug's number in the exercise, starting at 1.
+   * @param drawn The bug's position in the exercise's list, starting at 1.
    */
   of(drawn: number): Found | undefined {
     const search = this.#searches[drawn - 1];
@@ -57,7 +66,8 @@ function matchPhrase(phrase: string, event: TraceEvent): Match {
   const { head, tail } = releasedSentence(event);
   if (`${head}${tail ?? ''}`.startsWith(phrase)) return 'exact';
   if (tail === undefined || !phrase.startsWith(head)) return undefined;
-  // The phrase quotes a reason. If that reason has a code, the event must have the same one.
+  // The description in the exercise file includes a reason. If that text maps to a known reason code, the
+  // event must have the same code.
   const code = releasedReasonFacts(event.kind, event.source, phrase.slice(head.length))?.reasonCode;
   return code === undefined || code === Reflect.get(event, 'reasonCode') ? 'reworded' : undefined;
 }

@@ -1,4 +1,7 @@
-/** Builds the scenarios for an exercise: its setup, a scripted attempt, and the steps behind a button. */
+/**
+ * Builds the scenarios for an exercise: its setup, a scripted attempt, and the steps that each of its buttons
+ * runs.
+ */
 import { parse } from 'yaml';
 import { scenarioSchema, shippedScenario, type Scenario } from '../scenarios/scenario.ts';
 import type { Exercise, ExerciseFields } from './exercise.ts';
@@ -36,7 +39,10 @@ export function selectedBug({ bugs, drawn = 1 }: ExerciseVariant): string | unde
   return bugs?.[drawn - 1]?.bug;
 }
 
-/** Replaces each `offer` step with the button's steps, and each `answer` step with the correct choice. */
+/**
+ * Expands the shorthand steps of a scripted attempt. An `offer` step (a button click) becomes the steps that
+ * the button runs, and an `answer` step gets the correct choice.
+ */
 export function expandSteps(exercise: ExerciseVariant, steps: unknown): Fields[] {
   return (steps as readonly Fields[]).flatMap((step) => {
     const { offer, answer, ...rest } = step;

@@ -40,7 +40,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
   /** A step that clicks one of the exercise's buttons. */
   const press = z.strictObject({ offer: id, at, after, when, within });
   /**
-   * A step that answers a question correctly. The correct choice is known only after a bug has been selected.
+   * A step that answers a question correctly. It names only the question, because the correct choice can
+   * depend on which bug is selected.
    */
   const answer = z.strictObject({ answer: id, at, after, when, within });
   const steps = as(z.array(z.union([press, answer, stepSchema])).min(1, 'at least one step is required'));
@@ -52,7 +53,10 @@ function buildExerciseSchema(as: SchemaWrapper) {
     /** The exercise's position in the course. */
     order: z.int().min(1).max(999).default(999),
     minutes: z.int(errorWithLimits('a whole number of minutes')).min(1).max(60),
-    /** The idea that the exercise teaches, in one sentence. It gives away the answers. */
+    /**
+     * The idea that the exercise teaches, in one sentence. Note that this text reveals the answers to the
+     * exercise's questions.
+     */
     goal: line,
     /** The common misconception that the exercise corrects. */
     misconception: line,
@@ -70,7 +74,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
       })
       .optional(),
     /**
-     * An alternative to `setup`: one of these planted bugs is selected by seat and triggered by its scenario.
+     * An alternative to `setup`: a list of planted bugs. One is selected according to the student's seat
+     * number, and that bug's built-in scenario serves as the setup.
      */
     bugs: z
       .array(
@@ -110,7 +115,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
         }),
       )
       .default({}),
-    /** By default, a question is asked before the student can act. */
+    /** Multiple-choice questions. By default, a question must be answered before the student can act. */
     questions: z
       .array(
         z.strictObject({
@@ -188,7 +193,9 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
   }
 });
 
-/** Returns the solution followed by the bonus steps, if there are any. */
+/**
+ * Returns the steps of the solution, followed by the steps that meet the bonus objectives, if there are any.
+ */
 export function solutionWithBonus({
   solution,
   further = [],
@@ -281,9 +288,9 @@ export interface Exercise extends ExerciseFields {
 }
 
 /**
- * Selects one of the exercise's planted bugs. An exercise without bugs is returned unchanged.
+ * Returns the exercise with one of its planted bugs selected. An exercise without bugs is returned unchanged.
  *
- * @param number Selects the bug, modulo the number of bugs.
+ * @param number The index of the bug. It wraps around if it exceeds the number of bugs.
  */
 export function withSelectedBug(exercise: Exercise, number: number): Exercise {
   const { bugs, hints, explain } = exercise;

@@ -15,8 +15,8 @@ const EVENTS_AT_ONCE = 5_000;
 const END_NS = Number.MAX_SAFE_INTEGER;
 
 /**
- * Returns the id of the exercise that the run is an attempt at, from its `hand-over` event. Undefined for
- * other runs.
+ * Returns the id of the exercise that was attempted in this run, or undefined if the run is not an exercise
+ * attempt. The id comes from the `hand-over` event, which marks the end of the setup.
  */
 export async function findExerciseId(ask: TraceQueryFunction): Promise<string | undefined> {
   const { events } = await ask('events', {
@@ -66,12 +66,12 @@ export class IncrementalGrader {
     if (toNs < END_NS) this.#grader.passTo(toNs);
   }
 
-  /** Returns the reply to a button's operation. */
+  /** Returns the reply to the client operation that an exercise button started. */
   answerTo(offer: string): OfferAnswer | undefined {
     return this.#grader.answerTo(offer);
   }
 
-  /** The label of a button that was used at a time when it was not available. */
+  /** The label of an exercise button that was used while it was unavailable, if there was one. */
   get untimely(): string | undefined {
     return this.#grader.untimely;
   }

@@ -27,13 +27,13 @@ type Fields = Readonly<Record<string, unknown>>;
 
 interface LastDone {
   readonly command: string;
-  /** How many times the same command has been repeated since. */
+  /** How many times the same command has been repeated since it was first issued. */
   again: number;
   readonly goneOnTo: string;
   readonly before: { readonly at: number; readonly begun: EventLocation; readonly since: ConditionBaseline };
 }
 
-/** The maximum number of moments that a single event can complete. */
+/** The maximum number of checkpoints (the ordered parts of an objective) that a single event can complete. */
 const MOMENTS_AT_ONCE = 20;
 
 export class Grader {
@@ -44,7 +44,7 @@ export class Grader {
   readonly #culprit: CulpritFinder;
   /** The number of the selected bug, starting at 1. */
   #drawn: number | null = null;
-  /** The baseline at which the student took control. Undefined during setup. */
+  /** The time and event position at which the student took control. Undefined during setup. */
   #handedOver: (ConditionBaseline & Pick<EventLocation, 'atNs'>) | undefined;
   #played: string | null = null;
   /** True if the run is a fork of another run. Forks do not count as attempts. */
@@ -55,16 +55,21 @@ export class Grader {
   #failed: (EventLocation & { readonly reason: string }) | undefined;
   /** One entry per objective that has been met, in order. */
   readonly #met: { readonly place: EventLocation; readonly overNs: Nanoseconds }[] = [];
-  /** The index of the current moment within the current objective. */
+  /** The index of the checkpoint that the student must reach next within the current objective. */
   #at = 0;
-  /** The point at which the previous moment was completed. */
+  /** The event and time at which the previous checkpoint was completed. */
   #begun: EventLocation = { event: '', atNs: 0 };
   #since: ConditionBaseline = { position: 0, acknowledged: 0 };
-  /** How often the condition has been met, for a moment with `times`. */
+  /**
+   * How many times the condition has been met so far, for a checkpoint that requires it to be met repeatedly.
+   */
   #times = 0;
-  /** The point since which the current condition has held continuously. */
+  /** The event and time since which the current checkpoint's condition has been true without interruption. */
   #held: EventLocation | undefined;
-  /** The command that completed the previous moment. It is kept because it may still be rejected. */
+  /**
+   * The command that completed the previous checkpoint. It is kept so that the progress can be undone if the
+   * command is later rejected.
+   */
   #lastDone: LastDone | undefined;
   /** A message that explains the latest setback, such as a restarted objective or a wrong answer. */
   #setback = '';
@@ -78,7 +83,10 @@ export class Grader {
     );
   }
 
-  /** The label of a button that was used at a time when the window would not have offered it. */
+  /**
+   * The label of an exercise button that a script used at a time when the UI would not have made it
+   * available.
+   */
   untimely: string | undefined;
 
   /** Applies the next event. Events that do not change the state may be omitted. */
@@ -86,7 +94,8 @@ export class Grader {
     if (this.#isOver || !isStateChange(event.kind)) return;
     this.passTo(event.atNs);
     const { leader } = this.#attempt;
-    // Only operator events can come from a button, so skip computing the button order for all others.
+    // Only user commands (`operator` events) can come from a button, so skip sorting the buttons for other
+    // events.
     const offers = event.kind === 'operator' ? this.#offers : this.#exercise.offers;
     this.#attempt.take(event, offers);
     if (event.kind === 'gap' && this.#handedOver !== undefined) this.#isIncomplete = true;
@@ -115,7 +124,10 @@ export class Grader {
     for (let count = 0; count < MOMENTS_AT_ONCE && this.#tryAdvance(event, done, leader); count++);
   }
 
-  /** Advances time without an event. This can complete a timed condition or expire a `within` deadline. */
+  /**
+   * Advances time without an event. This can satisfy a condition that must hold for some duration, or make a
+   * checkpoint miss its deadline.
+   */
   passTo(atNs: Nanoseconds): void {
     this.#help.passTo(atNs);
     if (this.#handedOver === undefined || !this.#isOpen) return;
@@ -172,7 +184,10 @@ export class Grader {
     return [this.#setback, next, status].filter((part) => part !== '').join(' ');
   }
 
-  /** The last required objective, once it has been met. */
+  /**
+   * When and where the last required (non-bonus) objective was met. Undefined if it is not met yet or the
+   * attempt has failed.
+   */
   get #solved() {
     const { objectives } = this.#exercise;
     return this.#failed === undefined
@@ -181,8 +196,8 @@ export class Grader {
   }
 
   /**
-   * The buttons, with the currently available ones first so that they win if two buttons issue the same
-   * command.
+   * The exercise's buttons, with the currently available ones first. If two buttons issue the same command,
+   * it is then attributed to the available one.
    */
   get #offers(): Exercise['offers'] {
     const objective = this.#exercise.objectives[this.#met.length]?.id;
@@ -199,7 +214,7 @@ export class Grader {
     return !this.#isForked && !this.#isIncomplete && this.#failed === undefined;
   }
 
-  /** A key that changes whenever a moment is completed. */
+  /** Identifies the current objective and checkpoint, so it changes whenever the student makes progress. */
   get #place(): string {
     return `${this.#met.length} ${this.#at}`;
   }
@@ -208,7 +223,10 @@ export class Grader {
     return this.#exercise.objectives[this.#met.length]?.moments[this.#at];
   }
 
-  /** Handles an operator event. Returns an action if it is a correct answer or a correct event submission. */
+  /**
+   * Handles a recorded command. Returns an action if the student answered a question correctly or submitted
+   * the correct event.
+   */
   #onOperator(event: Operator): PerformedAction | undefined {
     const command = event.command as Fields;
     if (command['kind'] === 'end') this.#isOver = true;
@@ -236,7 +254,8 @@ export class Grader {
   #point({ event, of }: Fields): PerformedAction | undefined {
     const culprit = this.#drawn === null ? undefined : this.#culprit.of(this.#drawn);
     if (culprit === undefined || this.#moment?.did !== 'point') return undefined;
-    // Only a scripted attempt may omit the event.
+    // A scripted attempt may submit without naming an event, which counts as correct. A student must name
+    // one.
     const isRight = event === undefined ? this.#played !== null : [event, of].includes(culprit.of);
     if (isRight) return { ...doneInPanel('point'), place: culprit };
     const [node = 'That node'] = String(event).split('/');
@@ -252,8 +271,8 @@ export class Grader {
   }
 
   /**
-   * Tests the current moment against an event. Returns true if it was completed and the next moment should be
-   * tested too.
+   * Tests whether an event completes the current checkpoint. Returns true if it does and the same event
+   * should also be tested against the next checkpoint.
    */
   #tryAdvance(
     event: TraceEvent,
@@ -276,7 +295,7 @@ export class Grader {
       this.#next(done.place ?? placeOf(event), event.atNs);
       const command = JSON.stringify((event as Operator).command);
       this.#lastDone = { command, again: 0, goneOnTo: this.#place, before: { at, begun, since } };
-      // One action completes at most one moment.
+      // One action completes at most one checkpoint.
       return false;
     }
     if (!isMeanwhile) {
@@ -309,13 +328,14 @@ export class Grader {
   #undoRejected(event: Operator): void {
     if (this.#lastDone?.command !== JSON.stringify(event.command)) return;
     const { again, goneOnTo, before } = this.#lastDone;
-    // After a double click, only the second command is rejected.
+    // After a double click, the first command succeeded and only the repeat was rejected, so keep the
+    // progress.
     if (again > 0) {
       this.#lastDone.again--;
       return;
     }
     this.#lastDone = undefined;
-    // Later moments have already been completed, so keep the progress.
+    // Later checkpoints have already been completed, so keep the progress.
     if (goneOnTo !== this.#place) return;
     if (before.at > this.#at) this.#met.pop();
     [this.#at, this.#begun, this.#since] = [before.at, before.begun, before.since];
@@ -323,9 +343,9 @@ export class Grader {
   }
 
   /**
-   * Completes the current moment.
+   * Completes the current checkpoint.
    *
-   * @param overNs The completion time, from which the next moment is timed.
+   * @param overNs The completion time, from which the next checkpoint is timed.
    */
   #next(place: EventLocation, overNs: Nanoseconds): void {
     this.#setback = '';
@@ -336,7 +356,7 @@ export class Grader {
     this.#at = 0;
   }
 
-  /** Restarts the current objective from its first moment. */
+  /** Restarts the current objective from its first checkpoint. */
   #restartObjective(place: EventLocation, reason: string): void {
     if (this.#at === 0 && this.#times === 0) return;
     this.#setback = reason;
@@ -346,8 +366,8 @@ export class Grader {
 }
 
 /**
- * Returns the target node if the action matches `did`, null if it matches but has no target, and undefined if
- * it does not match.
+ * Compares the student's action with the action that a checkpoint requires (`did`). Returns the target node
+ * if they match, null if they match but there is no target node, and undefined if they do not match.
  */
 function nodeWanted(
   did: NonNullable<ObjectiveMoment['did']>,

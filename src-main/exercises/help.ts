@@ -8,7 +8,10 @@ export class HelpTracker {
   #stuckSinceNs: Nanoseconds | undefined;
   #nowNs: Nanoseconds = 0;
 
-  /** Applies a recorded `hint` or `stuck` command. */
+  /**
+   * Applies a recorded command: `hint` (the student opened a hint) or `stuck` (the student started or stopped
+   * waiting for a teacher).
+   */
   applyCommand(command: Readonly<Record<string, unknown>>, atNs: Nanoseconds): void {
     this.passTo(atNs);
     const { kind, hint, on } = command;

@@ -1,4 +1,7 @@
-/** Generates the JSON Schemas for exercises and packs, which editors use for completion and validation. */
+/**
+ * Generates the JSON Schemas for exercises and exercise packs, which editors use for completion and
+ * validation.
+ */
 import { toJsonSchema } from '../scenarios/language/json-schema.ts';
 import { packFileSchema } from './course.ts';
 import { exerciseFileSchema } from './exercise.ts';

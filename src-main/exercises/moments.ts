@@ -1,4 +1,7 @@
-/** The schema for moments: the ordered actions and conditions that make up an objective. */
+/**
+ * The schema for checkpoints: the ordered actions and conditions that make up an exercise objective. Exercise
+ * files list them under the key `moments`.
+ */
 import { z } from 'zod';
 import { errorWithLimits } from '../trace/model/limit-errors.ts';
 import {
@@ -10,19 +13,19 @@ import {
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { nodeAliasSchema } from '../scenarios/language/names.ts';
 
-/** The status of an operation that a button started. */
+/** The status of a client operation that was started by an exercise button. */
 export type OfferStatus = 'open' | 'acknowledged' | 'failed';
 export type ExerciseCondition =
   | Condition
   | { readonly kind: 'offer'; readonly offer: string; readonly standing: OfferStatus }
-  /** A read that a button started returned this value. */
+  /** The read operation started by this button returned this value. */
   | { readonly kind: 'offer-gives'; readonly offer: string; readonly value: string }
   /**
-   * A client is waiting for a reply. Every acknowledgement resets the condition, so `for` measures the time
-   * without one.
+   * A client is waiting for a reply. Every acknowledgement resets the condition, so giving it a duration
+   * tests how long clients go without any acknowledgement.
    */
   | { readonly kind: 'unanswered' }
-  /** A node rejected this node's vote request because this node's log is behind. */
+  /** This node's vote request was rejected because its log is not up to date. */
   | { readonly kind: 'refused-for-log'; readonly node: string }
   /** Every running node has voted in the latest term, and no candidate has a majority. */
   | { readonly kind: 'split-vote' }
@@ -116,14 +119,14 @@ export const momentSchema = z
   .strictObject({
     did: didForm.optional(),
     when: exerciseConditionSchema.optional(),
-    /** A condition that must stay false for the duration `for`. */
+    /** A condition that must stay false for the duration given in the `for` field. */
     none: exerciseConditionSchema.optional(),
     /** How long the condition must hold. */
     for: durationSchema.optional(),
-    /** The deadline, measured from the previous moment. */
+    /** The deadline, measured from the previous checkpoint. */
     within: durationSchema.optional(),
     times: z.int(errorWithLimits('a number of times')).min(1).max(100).optional(),
-    /** A condition that must hold from the previous moment until this one. */
+    /** A condition that must hold from the previous checkpoint until this one. */
     while: exerciseConditionSchema.optional(),
     /** An alias for the node that the action targets. */
     as: nodeAliasSchema.optional(),

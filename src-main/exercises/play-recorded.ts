@@ -74,7 +74,10 @@ export async function playRecorded(
   }
 }
 
-/** Returns a player that records each run in a scratch folder and deletes it afterwards. */
+/**
+ * Returns a function that runs scripted attempts, recording each in a scratch folder that is deleted
+ * afterwards.
+ */
 export function recordingPlayer(engine: Engine): Player {
   const place = (): RunLocation => {
     const { folder, remove } = createScratchFolder('exercise');
@@ -85,8 +88,8 @@ export function recordingPlayer(engine: Engine): Player {
 }
 
 /**
- * Grades the trace in this process. The lab has just written it, so it is trusted and needs no separate
- * reader process.
+ * Grades the trace in this process. This process has just written it, so it does not need the separate reader
+ * process that isolates untrusted traces.
  */
 async function readOwnTrace(exercise: Exercise, file: string): Promise<IncrementalGrader> {
   const trace = openTrace(file);

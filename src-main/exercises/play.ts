@@ -29,7 +29,10 @@ export const BONUS_SCRIPT = 'bonus';
  */
 const IDLE_ON_PROCESSES = '10s';
 
-/** Returns the script that also meets the bonus, or undefined if the exercise has no bonus. */
+/**
+ * Returns the script that solves the exercise and its bonus objectives, or undefined if the exercise has
+ * none.
+ */
 export function bonusScript(exercise: Exercise): AttemptScript | undefined {
   return exercise.further === undefined
     ? undefined
@@ -37,8 +40,8 @@ export function bonusScript(exercise: Exercise): AttemptScript | undefined {
 }
 
 /**
- * Returns the scripts to test: the solution, a script that does nothing (in virtual time, for twice the
- * exercise's duration), and every decoy.
+ * Returns the scripts to test: the solution, a script that only waits, and every deliberately wrong solution
+ * (`decoys`). In the simulation, the waiting script lasts twice as long as the exercise.
  */
 export function listScripts(
   { minutes, solution, decoys }: Exercise,
@@ -104,9 +107,9 @@ export function toScriptResult(
 }
 
 /**
- * Runs a script in the simulation without writing a trace, which is several times faster. The result equals
- * that of `playRecorded`: the plan is the same, the grader skips the events that the `changes` query omits,
- * and the simulation emits events in trace order.
+ * Runs a script in the simulation without writing a trace, which is several times faster than `playRecorded`.
+ * Both give the same grade, because they run the same plan and the grader sees the same state-changing events
+ * in the same order.
  */
 export const playSimulated: Player = async (exercise, part, seed) => {
   const plan = planScriptedAttempt(exercise, part, seed, 'simulation');

@@ -83,8 +83,8 @@ export class QuestionTracker {
   }
 
   /**
-   * True if the question accepts an answer. A prediction is asked once; a question with `after` is asked
-   * until it is answered correctly.
+   * True if the question currently accepts an answer. An opening question accepts only one. A question that
+   * is unlocked by an objective (its `after` field) accepts answers until one is correct.
    */
   #isOpen(question: Question): boolean {
     if (question.after === undefined) return this.#answersTo(question).length === 0;

@@ -14,7 +14,10 @@ import {
   type ParsedExerciseCondition,
 } from './moments.ts';
 
-/** The instruction for each action, for a specific node and for any node. */
+/**
+ * For each action, two instructions for the student: one that names a specific node, and one for when any
+ * node will do.
+ */
 const ACTION_INSTRUCTIONS: Readonly<
   Record<ExerciseAction, readonly [one: (node: string) => string, any: string]>
 > = {
@@ -49,7 +52,10 @@ const PANEL_INSTRUCTIONS: Readonly<Record<PanelAction, string>> = {
   answer: 'Next: answer the question.',
 };
 
-/** Returns the instruction for a moment that is completed in the exercise panel, or undefined for any other moment. */
+/**
+ * Returns the instruction for a checkpoint that the student completes in the exercise panel (by submitting an
+ * event or an answer), or undefined for any other checkpoint.
+ */
 export function describePanelAction({ did }: ObjectiveMoment): string | undefined {
   const action = PANEL_ACTIONS.find((one) => one === did);
   return action && PANEL_INSTRUCTIONS[action];
@@ -122,7 +128,7 @@ export function describeClusterStatus(
   { nodes }: Pick<ClusterState, 'nodes'>,
   { setup }: Pick<Exercise, 'setup'>,
 ): string {
-  // The setup is validated but kept in its raw form.
+  // The setup has been validated but is stored as raw YAML data, hence the cast.
   const { protocol = 'raft' } = (setup?.cluster ?? {}) as { protocol?: string };
   const leaders = nodes
     .filter(({ role, status }) => role === 'leader' && status === 'running')

@@ -32,12 +32,12 @@ const RENAMED: Readonly<Record<string, ExerciseAction>> = {
   'add-learner': 'add',
   'add-voter': 'promote',
 };
-/** Origins of commands that the lab issues automatically. These never count as the student's actions. */
+/** Origins of commands that Quorum Lab issues automatically. These never count as the student's actions. */
 const AUTOMATIC_ORIGINS: readonly string[] = ['lab', 'nemesis', 'fork'];
 
 /**
- * Returns the action that an operator event represents, or undefined if it is neither an action nor a
- * button's command. A rejection is recorded as a later event.
+ * Returns the exercise action that a recorded command represents, or undefined if it matches neither an
+ * action nor a button. The command may still turn out to be rejected, which is recorded as a later event.
  */
 export function actionOfEvent(event: OperatorEvent, offers: Offers): PerformedAction | undefined {
   if (AUTOMATIC_ORIGINS.includes(event.origin)) return undefined;
@@ -80,7 +80,7 @@ function faultIn(command: Fields): Fields | undefined {
   return command['kind'] === 'inject' ? (command['fault'] as Fields | undefined) : undefined;
 }
 
-/** Returns the nodes that are an end of every blocked link. */
+/** Returns the nodes that every blocked link starts or ends at, that is, the nodes being isolated. */
 function cutOff(links: unknown): NodeId[] {
   if (!Array.isArray(links)) return [];
   const ends = links.map((link) => String(link).split('>'));
@@ -102,7 +102,8 @@ function matchesCommand(step: Fields, command: Fields): boolean {
   const given = isOfOptions ? (command['options'] as Fields) : command;
   const fields = isOfOptions ? Object.keys(wanted) : ['key', 'value', 'from', 'to', 'node', OPTIONAL_FIELD];
   return fields.every((field) => {
-    // A target such as `leader` has been resolved to a node id in the command, so any node matches.
+    // A step may target a role such as `leader`, while the recorded command holds a node id. In that case,
+    // accept any node.
     const isOpen =
       wanted[field] === undefined ||
       (field === 'node' && !/^n[1-9]$/.test(String(wanted[field]))) ||

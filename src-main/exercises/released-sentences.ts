@@ -1,6 +1,7 @@
 /**
- * The sentences that `quorum-lab trace events` printed when `culprit:` could only be a phrase. Exercise files
- * contain prefixes of these sentences, so this copy must not change when the lab's texts are reworded.
+ * A frozen copy of the event descriptions that `quorum-lab trace events` printed in earlier releases. Older
+ * exercise files identify an event by quoting the start of its description in their `culprit` field, so these
+ * strings must never change.
  */
 import { isJoint } from '../consensus/members.ts';
 import type { Configuration } from '../consensus/replica.ts';
@@ -18,7 +19,10 @@ export interface ReleasedSentence {
   readonly tail?: string;
 }
 
-/** Returns the frozen description of an event. Covers the event kinds that the grader reads. */
+/**
+ * Returns the description that earlier releases printed for an event. Covers only the event kinds that the
+ * grader reads.
+ */
 export function releasedSentence(event: TraceEvent): ReleasedSentence {
   const sentence = ofLog(event) ?? ofElection(event) ?? ofNode(event) ?? ofLab(event);
   return typeof sentence === 'string' ? { head: sentence } : sentence;

@@ -99,7 +99,10 @@ const actions = {
     })
     .optional(),
   release: releaseForm.optional(),
-  /** While on, all clocks are frozen and messages are held until a `step` delivers them. */
+  /**
+   * Turns single-step mode on or off. While it is on, all clocks are frozen and messages are held until a
+   * `step` action delivers them.
+   */
   stepping: z.enum(['on', 'off'], 'expected on or off').optional(),
   /** Delivers this many held messages, starting with the oldest in the cluster. */
   step: z.int(errorWithLimits('a number of messages')).min(1).max(1_000).optional(),
@@ -123,25 +126,31 @@ const actions = {
     .optional(),
   wait: z.union([conditionSchema, waitRecord]).optional(),
   nemesis: nemesisSchema.optional(),
-  /** Declares a set of nodes healthy, so that the cluster must make progress and keep its leader. */
+  /**
+   * Starts a stable phase: declares a set of nodes healthy, after which the cluster is expected to make
+   * progress and keep its leader.
+   */
   stable: stableForm.optional(),
   expect: z.array(expectationSchema).min(1).max(20).optional(),
-  /** A caption to show in the recording. */
+  /** A caption to show when the run is played back. */
   say: z.string().trim().min(1).max(400).optional(),
   /** Marks the end of an exercise's setup. The student is in control from here. */
   handOver: z
     .strictObject({
       exercise: nameOfExercise,
       /**
-       * Set if the following steps are a scripted attempt from the exercise file instead of a student's
-       * actions. Names the attempt.
+       * The name of the scripted attempt (from the exercise file) that the following steps perform. Absent if
+       * a real student is in control.
        */
       played: z.string().trim().min(1).max(80).optional(),
-      /** The number of the setup variant in use, starting at 1. */
+      /**
+       * Which variant of the exercise is in use, that is, the position of the selected bug in its list,
+       * starting at 1.
+       */
       drawn: z.int().min(1).max(20).optional(),
     })
     .optional(),
-  /** Submits the event that breaks a rule, as a student would in an exercise. */
+  /** Submits the correct event in a find-the-bug exercise, as a student would. */
   point: z.literal('right', 'the only valid value is right').optional(),
   /** Answers an exercise question with the number of a choice, as a student would. */
   answer: z.strictObject({ question: nameOfExercise, choice: z.int().min(1).max(6) }).optional(),
@@ -166,12 +175,13 @@ const modifiers = {
     .enum(['auto', 'simple', 'joint', 'joint-explicit'], 'expected auto, simple, joint or joint-explicit')
     .optional(),
   /**
-   * If false, a membership change is sent to the leader once, the reply is ignored, and no nodes are stopped.
+   * If false, a membership change is sent to the leader only once, the step does not wait for the reply, and
+   * removed nodes are not stopped.
    */
   awaited: z.literal(false, 'the only valid value is false').optional(),
   /**
-   * Whether the step must (`expected`) or may (`allowed`) be rejected. Any other string requires a rejection
-   * message that contains it.
+   * `expected` means that the step must be rejected, and `allowed` that it may be. Any other string means
+   * that it must be rejected with a message containing that string.
    */
   refused: z.union([z.enum(['expected', 'allowed']), z.string().min(1)]).optional(),
 };
@@ -205,8 +215,9 @@ const blocks = {
       /** The interval between the starts of two rounds. A round that takes longer delays the next one. */
       every: durationRangeSchema.optional(),
       /**
-       * Runs once or, if the run has a duration (`quorum-lab run --for 10m`), until that has elapsed. The
-       * nemesis of the last round is shortened to fit.
+       * Makes the block a soak test. It repeats until the run's duration (`quorum-lab run --for 10m`) has
+       * elapsed, or runs once if no duration is given. In the last round, the period of random faults is
+       * shortened so that the run ends on time.
        */
       soak: z.literal(true, 'the only valid value is true').optional(),
       steps: block,

@@ -48,8 +48,8 @@ export function unsupportedNemesisReason(protocol: ProtocolId, kind: NemesisKind
 }
 
 /**
- * Returns the first step or expectation that the protocol does not support. Steps marked `refused` are not
- * checked.
+ * Returns the first step or expectation that the protocol does not support. Steps whose `refused` field
+ * anticipates a rejection are skipped.
  */
 export function findUnsupportedByProtocol(
   protocol: ProtocolId,
@@ -60,8 +60,8 @@ export function findUnsupportedByProtocol(
 
 /**
  * Returns the first step that real processes cannot perform on this operating system. The simulation has no
- * such limits. A nemesis with default weights is allowed: if it picks a pause, the rejection is recorded and
- * it picks again.
+ * such limits. A nemesis (random fault injector) with default weights is accepted even where pausing is
+ * unsupported: if it picks a pause, the rejection is recorded and it picks another fault.
  */
 export function findUnsupportedByPlatform(
   steps: readonly ScenarioStep[],
@@ -81,7 +81,8 @@ export function findUnsupportedByPlatform(
     }
     if ((step.nemesis?.weights?.pause ?? 0) > 0)
       return { path: ['nemesis', 'weights', 'pause'], message: noPause };
-    // A running node is paused while its disk is copied.
+    // Copying the disk of a running node requires pausing the node, so without pause support the node must
+    // already be down.
     if (step.copyDisk === undefined || takenDown.has(step.copyDisk)) return undefined;
     return {
       path: ['copyDisk'],

@@ -29,8 +29,8 @@ export interface StepValidationError {
 }
 
 /**
- * Returns an error for the first step that cannot run or expectation that refers to something undefined.
- * Returns undefined if all are valid.
+ * Returns an error for the first step that cannot run, or for the first expectation that refers to an
+ * undefined name. Returns undefined if all are valid.
  */
 export function validateSteps(
   nodes: number,
@@ -134,7 +134,8 @@ class StepValidator {
       const flaw = this.walk(steps, [...path, 'parallel', at]);
       if (flaw !== undefined) return flaw;
     }
-    // The number of iterations and the order of parallel steps are not known until run time.
+    // The number of iterations and the order of parallel steps are not known until run time, so a membership
+    // change inside a block makes the membership unknown.
     const within = [...(repeat?.steps ?? []), ...(parallel ?? []).flat()];
     if (within.some((each) => changesMembership(each) || each.replace !== undefined))
       this.#configuration = undefined;
@@ -265,8 +266,8 @@ class StepValidator {
   }
 
   /**
-   * Removes nodes from the cluster. With an explicit joint change, they remain until the joint configuration
-   * is left.
+   * Removes nodes from the tracked cluster. With the `joint-explicit` transition, they remain members until a
+   * later step leaves the joint configuration.
    */
   #depart(names: readonly string[], transition: ScenarioStep['transition']): void {
     if (transition === 'joint-explicit') {
@@ -327,8 +328,8 @@ function changesOf({ add = [], promote = [], demote = [], remove = [] }: Scenari
 }
 
 /**
- * Returns the field to report a rejected membership change at: the one that contains a node named in the
- * message, or else the last one present.
+ * Returns the step field that the error for a rejected membership change should point to: the field that
+ * lists a node mentioned in the error message or, failing that, the step's last membership field.
  */
 function fieldOf(step: ScenarioStep, refusal: string): string {
   const given = MEMBERSHIP_FIELDS.filter((change) => step[change] !== undefined);

@@ -16,9 +16,12 @@ import {
 import type { FaultNames } from './fault-names.ts';
 import { EventFoldCache } from './event-fold-cache.ts';
 
-/** The baseline from which event conditions are counted. */
+/**
+ * The starting position for conditions that wait for something to happen. Only later events and
+ * acknowledgements count.
+ */
 export interface ConditionBaseline {
-  /** A position in the live state's event list. */
+  /** An index into the list of events recorded so far. */
   readonly position: number;
   readonly acknowledged: number;
 }
@@ -28,8 +31,9 @@ export function currentBaseline(live: ClusterObserver): ConditionBaseline {
 }
 
 /**
- * Adjusts the baseline to the `wait` event, if the recording has its operation count. The snapshot available
- * when the wait started is older than the wait.
+ * Returns the baseline with its count of acknowledged operations corrected to the count at the `wait` event,
+ * if that is known. Cluster snapshots arrive with a delay, so the count that was read when the wait started
+ * may be too low.
  */
 export function baselineAtWait(
   since: ConditionBaseline,
@@ -144,7 +148,10 @@ export class ConditionEvaluator {
     }
   }
 
-  /** `node` is resolved on every call, because a target such as `leader` can change. */
+  /**
+   * True if a matching event has occurred since the baseline. The caller resolves `node` again for every
+   * call, because a target such as `leader` can refer to different nodes over time.
+   */
   #happened(condition: EventCondition, { position }: ConditionBaseline, node: string | undefined): boolean {
     const sources = this.#happenings.nodes(condition, position, (event) =>
       shows(event, condition) ? event.source : undefined,
@@ -167,7 +174,10 @@ export class ConditionEvaluator {
     return chosen.length > 0 && chosen.every(is);
   }
 
-  /** Tests the named node, all running nodes (`everywhere`), or any node if `where` is undefined. */
+  /**
+   * Tests the predicate `is` on the nodes that `where` selects: one named node, all running nodes
+   * (`everywhere`), or at least one node (undefined).
+   */
   #some(nodes: readonly NodeState[], where: string | undefined, is: (node: NodeState) => boolean): boolean {
     if (where === undefined) return nodes.some(is);
     if (where !== 'everywhere') return this.#all(nodes, where, is);
@@ -227,8 +237,8 @@ const STATUS: Record<'up' | 'down' | 'paused', readonly NodeState['status'][]> =
 };
 
 /**
- * True if the entry at `index` has reached this stage on the node. A Paxos log can have gaps, so the last
- * index is not enough.
+ * True if the entry at `index` has reached this stage on the node. A Paxos log can have gaps, so comparing
+ * `index` with the last log index is not enough.
  */
 function has(
   node: NodeState,

@@ -2,8 +2,9 @@
 import type { NodeState } from '../../trace/model/state.ts';
 
 /**
- * True if a basic Paxos cluster is ready for writes: every active node is a connected proposer. In a fork,
- * some nodes may start down, paused or as learners with a new disk, so a majority is enough.
+ * True if a basic Paxos cluster is ready for writes: every active node is a connected proposer. Only a
+ * majority has to be active, because in a forked run some nodes may start out down, paused, or as learners
+ * with an empty disk.
  */
 export function canAllPropose(nodes: readonly NodeState[]): boolean {
   const present = nodes.filter((node) => !startsInactive(node) && node.role !== 'learner');
@@ -18,7 +19,7 @@ export function areAllConnected(nodes: readonly NodeState[]): boolean {
   return nodes.every((node) => startsInactive(node) || isConnected(node, nodes));
 }
 
-/** In a fork, a node may be down or paused from the start. */
+/** True if the node is down or paused, which in a forked run can be the case from the start. */
 function startsInactive({ status }: NodeState): boolean {
   return status === 'killed' || status === 'paused';
 }

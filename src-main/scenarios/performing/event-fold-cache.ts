@@ -1,6 +1,6 @@
 /**
- * Incrementally folds the events since a wait started. Each event is visited once per condition, because the
- * grader evaluates conditions after every event.
+ * Caches a running summary (a fold) of the events since a wait started. The exercise grader evaluates its
+ * conditions after every event, and without the cache it would rescan all earlier events each time.
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
@@ -22,8 +22,9 @@ export class EventFoldCache {
   }
 
   /**
-   * Folds the events from position `from` onwards with `take`. A given condition must always be passed with
-   * the same `begin` and `take`.
+   * Reduces the events from position `from` onwards to one value: `begin` creates the initial value and
+   * `take` updates it for each event. The result is cached per condition, so always pass the same two
+   * functions for a given condition.
    */
   fold<T>(condition: object, from: number, begin: () => T, take: (value: T, event: TraceEvent) => void): T {
     let known = this.#folded.get(condition);

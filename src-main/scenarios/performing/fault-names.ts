@@ -1,13 +1,13 @@
-/** Maps the names that steps give to faults (`as: cut`) to fault ids. */
+/** Maps the names that steps give to faults (with the `as` field) to fault ids. */
 import { RejectedError } from '../../trace/model/rejected-error.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
 export class FaultNames {
   readonly #cluster: ControllableCluster;
-  /** The faults that were most recently given each name. */
+  /** For each name, the ids of the faults that most recently received it. */
   readonly #ids = new Map<string, readonly FaultId[]>();
-  /** All faults that have ever had each name. */
+  /** For each name, the ids of all faults that have ever had it. */
   readonly #ever = new Map<string, FaultId[]>();
 
   constructor(cluster: ControllableCluster) {
@@ -30,7 +30,9 @@ export class FaultNames {
     return name === 'all' ? this.#cluster.faults.length === 0 : this.acting(name).length === 0;
   }
 
-  /** All faults that have ever had each name, for evaluating expectations after the run. */
+  /**
+   * For each name, the ids of all faults that have ever had it. Used to evaluate expectations after the run.
+   */
   get every(): Readonly<Record<string, readonly FaultId[]>> {
     return Object.fromEntries(this.#ever);
   }

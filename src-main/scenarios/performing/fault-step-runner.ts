@@ -47,7 +47,6 @@ export class FaultStepRunner {
   async begin(draft: UnresolvedFault, forMs: number | undefined, name: string | undefined): Promise<void> {
     const ids: FaultId[] = [];
     for (const fault of await this.faultsOf(draft)) {
-      // A paused process can still be killed, and killing a node that is already down has no effect.
       const { fault: id } = await this.#ask(commandOf(fault, forMs));
       if (id !== undefined) ids.push(id);
     }
@@ -177,7 +176,10 @@ export class FaultStepRunner {
     return ['links', resolveLinks(shape.links, nodes, (target) => this.#cast.now(target))];
   }
 
-  /** Returns one delay fault for each ordered pair of regions that contain nodes. */
+  /**
+   * Simulates geographic latency: returns one delay fault for each ordered pair of regions that contain
+   * nodes.
+   */
   #between(regions: Readonly<Record<NodeId, string>>): Fault[] {
     const links = new Map<string, Fault & { type: 'delay' }>();
     for (const [from, fromRegion] of Object.entries(regions))
@@ -207,8 +209,8 @@ export class FaultStepRunner {
 }
 
 /**
- * Converts a fault into a command. An untimed kill, stop or pause has a dedicated command; other faults use
- * `inject`.
+ * Converts a fault into a command. A kill, stop or pause without a duration has its own command; all other
+ * faults use `inject`.
  */
 function commandOf(fault: Fault, forMs: number | undefined): Command {
   const { type } = fault;

@@ -32,7 +32,7 @@ export class MembershipChurn {
     this.#ask = ask;
   }
 
-  /** The voters that can be changed now. Empty while another change is in progress. */
+  /** The voters that can be demoted or replaced right now. Empty while a membership change is in progress. */
   get exchangeable(): readonly NodeId[] {
     const configuration = committedConfiguration(this.#live.latest);
     if (this.#inProgress !== undefined || configuration === undefined || isJoint(configuration)) return [];
@@ -52,8 +52,8 @@ export class MembershipChurn {
   }
 
   /**
-   * Starts demoting and re-promoting the voter, or replacing it with `successor`. Use {@link settled} to wait
-   * for the result.
+   * Starts replacing the voter with `successor` or, if there is no successor, demoting it and promoting it
+   * again. Use {@link settled} to wait for the result.
    */
   begin(voter: NodeId, successor: NodeId | undefined, timeout: ChangeTimeout): void {
     const ask = this.#asking(timeout);
@@ -80,7 +80,7 @@ export class MembershipChurn {
 
   #track(exchange: Promise<void>): void {
     this.#inProgress = exchange;
-    // A failure is reported by `settled`.
+    // Ignore a rejection here, because `settled` awaits the same promise and reports it.
     this.#inProgress.then(
       () => {
         this.#inProgress = undefined;

@@ -1,4 +1,7 @@
-/** Generates random nemesis actions, limited to what the protocol is supposed to tolerate. */
+/**
+ * Generates random actions for the nemesis (the fault injector), limited to faults that the protocol is
+ * supposed to tolerate.
+ */
 import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';

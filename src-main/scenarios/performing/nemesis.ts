@@ -1,6 +1,6 @@
 /**
- * Runs a random nemesis: a period of overlapping faults, followed by a stable phase in which liveness can be
- * checked.
+ * Runs the nemesis, a Jepsen-style random fault injector: a period of overlapping faults, followed by a
+ * stable phase in which liveness can be checked.
  */
 import { isQuorum, votersOf } from '../../consensus/members.ts';
 import { RejectedError } from '../../trace/model/rejected-error.ts';
@@ -160,14 +160,18 @@ export class Nemesis {
     }
   }
 
-  /** Extends the stall deadline, conservatively assuming that every backward step hits the same clock. */
+  /**
+   * Extends the time until which a clock that was set back may be stalled. To be safe, assumes that all
+   * backward jumps hit the same clock and add up.
+   */
   #noteStep(byMs: number): void {
     if (byMs < 0) this.#stalledUntilMs = Math.max(this.#stalledUntilMs, this.#live.clock.nowMs()) - byMs;
   }
 
   #canBegin(drawn: NemesisAction): boolean {
     if (drawn.kind === 'membership') return true;
-    // Healing another fault on this node would restart it, which is impossible without its disk.
+    // Do not destroy the disk of a node that has another active fault. Healing that fault would restart the
+    // node, which is impossible without its disk.
     if (drawn.kind === 'lost-disk' && faultsOnNode(this.#cluster.faults, drawn.node).length > 0) return false;
     if (drawn.kind !== 'fault') return this.#isUp(drawn.node);
     const { fault } = drawn;
@@ -190,8 +194,8 @@ export class Nemesis {
   }
 
   /**
-   * Returns the state for generating the next action. A node is expendable only if a quorum keeps running
-   * without it.
+   * Returns the cluster state from which the next action is chosen. A node is listed as `expendable` only if
+   * a quorum keeps running without it.
    */
   #view(active: readonly InjectedFault[]): NemesisView {
     const nodes = this.#cluster.nodes.map(({ id }) => id);

@@ -37,7 +37,10 @@ const ROUND_MS_MIN = 1;
 export interface StepsOutcome {
   /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
-  /** True if the run was stopped before its last step, or before all live expectations were evaluated. */
+  /**
+   * True if the run was stopped before its last step, or before all expectations that need a running cluster
+   * were evaluated.
+   */
   readonly interrupted: boolean;
   /** Results of the expectations that were evaluated while the cluster was running. */
   readonly met: readonly ExpectationResult[];
@@ -101,10 +104,11 @@ class StepSequencer {
       failure = error.message;
     }
     const isLeft = failure === null && isOpenEnded(scenario.steps);
-    // Mark the end of the steps, so that shutdown is excluded from all metrics.
+    // Record an `end` event, so that the shutdown that follows is excluded from all metrics.
     if (!isLeft && this.#play.signal?.reason !== REPLACED_BY_FORK) this.#record({ kind: 'end' });
     const overMs = this.#recordedMs;
-    // Evaluate the final expectations even if a step failed, since they still describe the cluster.
+    // Evaluate the final expectations even if a step failed, since their results still give useful
+    // information about the cluster.
     if (!this.#isOver) await this.#expectAtEnd();
     const left = this.#isOver ? listUnevaluated(scenario, this.#evaluated, this.#cluster.protocol) : [];
     const interrupted = this.#isOver && (!this.#hasEnded || left.length > 0);
@@ -140,8 +144,9 @@ class StepSequencer {
           this.#hasEnded = true;
           return true;
         }
-        // A step that only observes, or starts a call without waiting, keeps the baseline, because the
-        // previous action may still be taking effect.
+        // Normally a step's conditions count only events from now on. A step that only observes, or that
+        // starts a client call without waiting, also counts events since the previous action, which may still
+        // be taking effect.
         if (!onlyObserves(step) && !isUnawaitedCall(step)) since = currentBaseline(this.#live);
         if (await this.#step(step, place, since)) return true;
       } catch (error) {
@@ -165,7 +170,7 @@ class StepSequencer {
     if (step.after !== undefined) await pause(this.#live.clock, this.#pickDelay(step.after), signal);
   }
 
-  /** Picks a delay in milliseconds. A fixed delay consumes no random number. */
+  /** Picks a random delay in milliseconds. A fixed delay does not advance the random number generator. */
   #pickDelay({ min, max, unit }: StepDelay): number {
     const drawn = min === max ? min : min + this.#random() * (max - min);
     return unit === 'ms' ? drawn : drawn * this.#actor.options.heartbeatMs;
@@ -273,7 +278,7 @@ class StepSequencer {
     return this.#live.clock.nowMs();
   }
 
-  /** The latest time that the recording has reached. */
+  /** The time up to which the run's events have been recorded, in milliseconds. */
   get #recordedMs(): number {
     return (this.#live.latest?.atNs ?? 0) / 1e6;
   }

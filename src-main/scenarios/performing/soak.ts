@@ -32,7 +32,10 @@ export class SoakRounds {
     return steps;
   }
 
-  /** If no further round would fit, makes this round's nemesis last for the remaining time. */
+  /**
+   * Returns the step unchanged unless this is the last round that fits, in which case its random faults
+   * (`nemesis`) last for all the remaining time.
+   */
   #within(step: ScenarioStep, leftMs: number): ScenarioStep {
     const { nemesis } = step;
     if (nemesis === undefined) return step;
@@ -42,7 +45,7 @@ export class SoakRounds {
   }
 }
 
-/** True if the steps contain a soak block, which then controls how the run's duration is used. */
+/** True if the steps contain a soak block, which repeats until the run's duration has elapsed. */
 export function isSoak(steps: readonly ScenarioStep[]): boolean {
   return steps.some(({ repeat }) => repeat?.soak === true);
 }

@@ -1,4 +1,7 @@
-/** Records a stable phase, which the `liveness` rule uses to check the run. */
+/**
+ * Records a stable phase: a period in which a majority is healthy, so the `liveness` rule requires the
+ * cluster to make progress.
+ */
 import type { StablePhaseSpec } from '../language/step.ts';
 import type { TargetResolver } from './target-resolver.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
@@ -6,8 +9,8 @@ import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
 
 /**
- * Resolves when the phase's guarantees have been observed or are overdue. Injects no faults: any unhealthy
- * nodes are the result of earlier steps.
+ * Resolves when the cluster has made the progress that the stable phase requires, or when the deadline for it
+ * has passed. Injects no faults: any unhealthy nodes are the result of earlier steps.
  */
 export async function runStablePhase(
   { healthy, commitWithin: boundMs, noLeaderChange: calmMs }: StablePhaseSpec,
@@ -32,8 +35,8 @@ async function waitForNewCommit(
   live: ClusterObserver,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  // The recording lags behind the run, so the commit index at the start of the phase is only known a little
-  // later.
+  // Cluster snapshots arrive with a delay, so take the starting commit index from the first snapshot made
+  // after the phase began.
   let before: number | undefined;
   await live.until(
     ({ atNs, state }) => {

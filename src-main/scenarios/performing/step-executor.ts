@@ -106,9 +106,9 @@ export class StepExecutor {
   }
 
   /**
-   * Waits for a condition, and rejects with `CommandTimeoutError` on timeout. Events count from `position`, and
-   * operations from the start of the wait. Because the recording lags behind the run, the wait itself is
-   * recorded and only later snapshots are tested.
+   * Waits for a condition, and rejects with `CommandTimeoutError` on timeout. Events are counted from
+   * `position`, and operations from the start of the wait. Cluster snapshots arrive with a delay, so this
+   * records a `wait` event and tests only snapshots made after it.
    */
   async waitForCondition(
     condition: ParsedCondition,
@@ -217,8 +217,8 @@ export class StepExecutor {
   }
 
   /**
-   * Sends all of a step's membership fields as a single change. Other multi-node steps record one operator
-   * event per node.
+   * Sends all of a step's membership fields as one atomic change. This differs from other steps that target
+   * several nodes, which send one command per node.
    */
   async #changeMembership(step: ScenarioStep): Promise<void> {
     const { add = [], promote = [], transition = 'auto' } = step;

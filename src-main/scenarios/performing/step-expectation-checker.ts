@@ -18,7 +18,7 @@ import { pause } from '../../control/control-clock.ts';
 
 /** The default timeout for expectations that have no time limit of their own. */
 const DEFAULT_TIMEOUT_MS = 10_000;
-/** The longest time to wait for a recording that lags behind the run. */
+/** The longest time to wait for the recorded events to catch up with the running cluster. */
 const BEHIND_MS_MAX = 60_000;
 
 /** What was recorded during an interval. */
@@ -239,24 +239,25 @@ export class StepExpectationChecker {
   }
 
   /**
-   * Waits for `forMs` and resolves once that interval has been recorded. The recording lags behind the run,
-   * so both ends must be awaited. Resolves to undefined if the recording does not catch up.
+   * Waits for `forMs` and returns what was recorded in that interval. Events are recorded with a delay, so
+   * this waits for the recording to reach first the start and then the end of the interval. Resolves to
+   * undefined if the recording does not catch up.
    */
   async #observeInterval(forMs: number, text: string): Promise<ObservedInterval | undefined> {
     const begun = await this.#recorded(this.#cluster.nowNs, text);
     if (begun === undefined) return undefined;
     const endNs = begun.atNs + forMs * 1e6;
     await this.#pause((endNs - this.#cluster.nowNs) / 1e6);
-    // Timers may fire a little early.
+    // Timers may fire a little early, so cap the end of the interval at the current time.
     const untilNs = Math.min(endNs, this.#cluster.nowNs);
     const ended = await this.#recorded(untilNs, text);
     return ended && { untilNs, writes: ended.writes - begun.writes };
   }
 
   /**
-   * Returns the first result of `look` within the next `forMs` and the time until it appeared, even if the
-   * recording delivers it late. `look` also receives the nodes elected so far. Resolves to undefined if the
-   * recording does not catch up.
+   * Calls `look` on the cluster snapshots of the next `forMs` milliseconds, including snapshots that arrive
+   * late. Returns its first defined result and how long that took to appear. `look` also receives the nodes
+   * elected so far. Resolves to undefined if the snapshots do not catch up with the run.
    */
   async #findWithin<T>(
     forMs: number,
@@ -278,7 +279,7 @@ export class StepExpectationChecker {
     const none = { found: undefined, afterMs: forMs };
     const soon = await this.#live.until(find, forMs, this.#signal);
     if (soon !== undefined || this.#isEnding()) return soon ?? none;
-    // Timers may fire a little early.
+    // Timers may fire a little early, so cap the end of the interval at the current time.
     const untilNs = Math.min(endNs, this.#cluster.nowNs);
     const late = await this.#awaitRecording(
       text,
@@ -306,7 +307,10 @@ export class StepExpectationChecker {
     return seen ?? (this.#isEnding() && latest !== undefined ? counts(latest) : undefined);
   }
 
-  /** Returns the first result of `look` while the recording catches up with the run. */
+  /**
+   * Calls `look` on each new cluster snapshot and resolves to its first defined result, or to undefined on
+   * timeout.
+   */
   #awaitRecording<T>(text: string, look: (seen: ObservedSnapshot) => T | undefined): Promise<T | undefined> {
     // Record an event so that the recording advances even if the cluster is idle.
     this.#cluster.recordOperator({ kind: 'wait', until: text }, 'scenario');
@@ -328,7 +332,10 @@ export class StepExpectationChecker {
   }
 }
 
-/** Fails an expectation that could not be observed. An unknown result never counts as a pass. */
+/**
+ * Returns a failed result for an expectation that could not be evaluated because recording fell too far
+ * behind. An unknown result never counts as a pass.
+ */
 function notRecorded(text: string): ExpectationResult {
   const measured = `unknown: the recording is more than ${BEHIND_MS_MAX / 1000} s behind the run`;
   return { text, met: false, measured };
@@ -340,8 +347,8 @@ function lastTerm({ log, snapshot }: NodeState): Term | undefined {
 }
 
 /**
- * Compares two logs. Hashes are compared only if both are known, because a restarted node reports its hash
- * with its first append.
+ * True if two nodes have the same log. Log hashes are compared only if both are known: a restarted node does
+ * not report its hash until its first append.
  */
 function isSameLog(one: NodeState, other: NodeState): boolean {
   const sameHash = one.lastHash === 0 || other.lastHash === 0 || one.lastHash === other.lastHash;

@@ -10,8 +10,8 @@ export interface StepRunConfig {
   /** The seed for all random choices. */
   readonly seed: number;
   /**
-   * Returns a random stream for a purpose. Lets a fork switch to a new seed. Defaults to streams derived from
-   * `seed`.
+   * Returns a random number generator for the given purpose. A fork sets this to switch to a new seed. By
+   * default, generators are derived from `seed`.
    */
   readonly stream?: (purpose: string, number: number) => () => number;
   /** Set if the cluster is already running, so the first step starts immediately. */
@@ -27,7 +27,7 @@ export interface StepRunConfig {
  */
 export const REPLACED_BY_FORK = 'taken over';
 
-/** Returns the scenario's random stream for the given purpose. */
+/** Returns the scenario's seeded random number generator for the given purpose. */
 export function randomStreamFor(
   { seed, stream }: StepRunConfig,
   purpose: string,

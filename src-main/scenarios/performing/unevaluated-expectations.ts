@@ -11,9 +11,9 @@ export function unevaluatedResult(text: string): ExpectationResult {
 }
 
 /**
- * Returns a result for each expectation that has not been evaluated.
+ * Returns a failed result for each expectation that has not been evaluated.
  *
- * @param judged The steps and expectations that were evaluated.
+ * @param evaluated The steps and expectations that were evaluated.
  */
 export function listUnevaluated(
   { steps, expect }: Scenario,
