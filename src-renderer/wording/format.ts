@@ -8,6 +8,14 @@ export function formatCount(value: number): string {
   return plain.format(value);
 }
 
+/** Formats a measured value of any unit with three significant digits: `0.662`, `8.05`, `14.2`, `1,204`. */
+export function formatMeasurement(value: number): string {
+  const size = Math.abs(Number(value.toPrecision(3)));
+  if (size < 0.0005) return '0';
+  if (size >= 100) return formatCount(Math.round(value));
+  return value.toFixed(size >= 10 ? 1 : size >= 1 ? 2 : 3);
+}
+
 /** Formats a count with a singular or plural noun: `1 node`, `5 nodes`. */
 export function pluralize(value: number, one: string, many = `${one}s`): string {
   return `${formatCount(value)} ${value === 1 ? one : many}`;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Chart, ChartConfiguration, Plugin, Scale } from 'chart.js';
 import { ref } from 'vue';
-import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
+import { formatMeasurement } from '../../wording/format.ts';
 import type { BoxPlotStats } from './box-plot.ts';
 import { tooltipStyle, useChartStyle } from './chart-style.ts';
 import type { ChartStyle } from './chart-style.ts';
@@ -104,8 +104,8 @@ function configuration(): ChartConfiguration<'bar'> {
               if (!row) return '';
               const read = (part: 'quarter' | 'median' | 'threeQuarters'): string =>
                 row.box[part] === Infinity
-                  ? `at least ${formatMillisecondsValue(row.least[part])}`
-                  : formatMillisecondsValue(row.box[part]);
+                  ? `at least ${formatMeasurement(row.least[part])}`
+                  : formatMeasurement(row.box[part]);
               return `median ${read('median')} ${props.unit}, quartiles ${read('quarter')} and ${read('threeQuarters')}`;
             },
             footer: ([item]) => {

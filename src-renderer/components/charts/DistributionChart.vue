@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { ref } from 'vue';
-import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
+import { formatMeasurement } from '../../wording/format.ts';
 import { tooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 import { curveLabelsPlugin } from './curve-labels.ts';
@@ -111,7 +111,7 @@ function configuration(): ChartConfiguration<'line'> {
             title: ([item]) => item?.dataset.label ?? '',
             label: (item) => {
               const share = `${(item.parsed.y ?? 0).toFixed(1)} %`;
-              const value = `${formatMillisecondsValue(item.parsed.x ?? 0)} ${props.unit}`;
+              const value = `${formatMeasurement(item.parsed.x ?? 0)} ${props.unit}`;
               return isFunction ? `${share} are at most ${value}` : `${share} around ${value}`;
             },
           },

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Chart, ChartConfiguration } from 'chart.js';
 import { computed, ref, shallowRef } from 'vue';
-import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
+import { formatMeasurement } from '../../wording/format.ts';
 import type { Brush, PlotBounds } from './brush.ts';
 import { brushToRect, brushFromCorners, isInBrush } from './brush.ts';
 import { tooltipStyle, useChartStyle } from './chart-style.ts';
@@ -88,7 +88,7 @@ function configuration(): ChartConfiguration<'scatter'> {
             title: ([item]) => `trial ${item?.parsed.x ?? ''}`,
             label: (item) => {
               const dot = props.dots[item.dataIndex];
-              return `${dot?.open ? 'timed out after ' : ''}${formatMillisecondsValue(dot?.value ?? 0)} ${props.unit}`;
+              return `${dot?.open ? 'timed out after ' : ''}${formatMeasurement(dot?.value ?? 0)} ${props.unit}`;
             },
             footer: () => 'Click to open the trace, or drag to select',
           },

@@ -1,5 +1,6 @@
 /** The data behind a chart, for its table view and for CSV export. */
-import { formatCsvRow, formatMillisecondsValue } from '../../../src-main/api/index.ts';
+import { formatCsvRow } from '../../../src-main/api/index.ts';
+import { formatMeasurement } from '../../wording/format.ts';
 
 export interface TableColumn {
   readonly name: string;
@@ -20,7 +21,7 @@ export interface ChartTable {
 
 export function formatCell(cell: string | number | null, column: TableColumn | undefined): string {
   if (cell === null) return '–';
-  return typeof cell === 'string' ? cell : (column?.read ?? formatMillisecondsValue)(cell);
+  return typeof cell === 'string' ? cell : (column?.read ?? formatMeasurement)(cell);
 }
 
 export function tableToCsv({ columns, rows }: ChartTable): string {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
+import { formatMeasurement } from '../../wording/format.ts';
 import ConfidenceNote from './ConfidenceNote.vue';
 import ExperimentProgress from './ExperimentProgress.vue';
 import { useExperimentsStore } from './experiments-store.ts';
@@ -29,7 +29,7 @@ const rows = computed(() =>
   store.points.map((point) => {
     const quantiles = point.figures[store.measure]?.quantiles;
     const read = (value: number | null | undefined): string =>
-      value === null || value === undefined ? '–' : formatMillisecondsValue(value);
+      value === null || value === undefined ? '–' : formatMeasurement(value);
     const share = point.rates[rate.value ?? ''];
     return {
       point: point.point,

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { formatCount, pluralize } from '../../wording/format.ts';
+import { formatCount, pluralize, formatMeasurement } from '../../wording/format.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName } from './points.ts';
 
@@ -75,7 +74,7 @@ function sumOf(parts: Readonly<Record<string, number | null>>): string {
       <li v-for="row in listed" :key="row.trial" class="flex min-h-7 items-center gap-2">
         <span class="mono w-18 text-t2">trial {{ row.trial }}</span>
         <span class="mono w-20 text-right"
-          >{{ row.open ? '> ' : '' }}{{ row.value === null ? '–' : formatMillisecondsValue(row.value) }}
+          >{{ row.open ? '> ' : '' }}{{ row.value === null ? '–' : formatMeasurement(row.value) }}
           {{ store.unit }}</span
         >
         <span class="min-w-0 flex-1 truncate text-t2">{{ sumOf(row.parts) }}</span>

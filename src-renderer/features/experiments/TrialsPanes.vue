@@ -1,12 +1,11 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
-import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import ChartFrame from '../../components/charts/ChartFrame.vue';
 import PhasesChart from '../../components/charts/PhasesChart.vue';
 import TrialsChart from '../../components/charts/TrialsChart.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { formatCount } from '../../wording/format.ts';
+import { formatCount, formatMeasurement } from '../../wording/format.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { usePointColours } from './point-colours.ts';
 import { pointName, pointTitle, formatMeasureValue, idToHeading } from './points.ts';
@@ -41,7 +40,7 @@ const bars = computed(() =>
     return {
       name: String(trial),
       title: `trial ${trial}`,
-      sum: `${`${formatMillisecondsValue(value ?? 0)} ${store.unit}`.trim()}${votes > 0 ? `, ${votes} split` : ''}`,
+      sum: `${`${formatMeasurement(value ?? 0)} ${store.unit}`.trim()}${votes > 0 ? `, ${votes} split` : ''}`,
       detectionMs: parts['detection'] ?? 0,
       campaignMs: parts['campaign'] ?? 0,
       firstCommitMs: parts['firstCommit'] ?? null,

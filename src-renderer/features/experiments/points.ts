@@ -1,9 +1,8 @@
 /** Helpers for displaying and selecting an experiment's grid points and trials. */
 import type { PointOutcome, PointTrials } from '../../../src-main/api/index.ts';
-import { formatMillisecondsValue } from '../../../src-main/api/index.ts';
 import { isInBrush } from '../../components/charts/brush.ts';
 import type { Brush } from '../../components/charts/brush.ts';
-import { formatCount } from '../../wording/format.ts';
+import { formatCount, formatMeasurement } from '../../wording/format.ts';
 
 /** Returns a point's parameter values as a name, such as `150-300`. */
 export function pointName({ labels }: Pick<PointOutcome, 'labels'>): string {
@@ -27,7 +26,7 @@ export function idToHeading(id: string): string {
 
 /** Formats integers exactly and other numbers to three digits. */
 export function formatMeasureValue(value: number): string {
-  return Number.isInteger(value) ? formatCount(value) : formatMillisecondsValue(value);
+  return Number.isInteger(value) ? formatCount(value) : formatMeasurement(value);
 }
 
 /** Formats a p-value: `0.032`, `< 0.001`. */
