@@ -54,7 +54,10 @@ function resetLeaderState(paxos: PaxosState): void {
   paxos.openBytes = 0;
 }
 
-/** Proposes entries by accepting them locally. The leader's own acceptance counts once it is on disk. */
+/**
+ * Makes the candidate the leader of its ballot and proposes the given entries (`open`), one for each slot
+ * that is not known to be chosen.
+ */
 export function propose(paxos: PaxosState, entries: readonly Entry[]): void {
   if (entries.length === 0) return;
   const { id, promise: ballot, round, options } = paxos;
@@ -112,8 +115,8 @@ function isPaused({ options }: PaxosState, { inFlight }: PeerProgress): boolean 
 }
 
 /**
- * Sends an Accept. It may go out before the leader's own write, because the leader counts its acceptance only
- * once it is durable.
+ * Sends an Accept. The leader need not wait for its own disk write first, because it counts its own
+ * acceptance only once that write is durable.
  */
 function sendAccept(paxos: PaxosState, peer: PeerProgress, entries: readonly Entry[], weight: number): void {
   const { id, promise: term, log, round, options, now } = paxos;
@@ -198,8 +201,8 @@ export function handleAccepted(paxos: PaxosState, { from: acceptor, term: ballot
   }
   for (const range of slots) countAccepted(paxos, range, ballot, acceptor);
   extendChosenPrefix(paxos);
-  // An acceptor never accepts a slot that it has compacted, so the leader has to catch up on that slot like
-  // any other node.
+  // The acceptor has compacted some proposed slots, so it will never acknowledge them. They are already
+  // chosen, so the leader fetches their values through catch-up.
   if (chosenTo > paxos.log.chosenTo) requestCatchUp(paxos, acceptor);
   if (peer !== undefined && paxos.role === 'leader') sendUndecidedSlots(paxos, peer, peer.next);
 }
@@ -218,8 +221,8 @@ function noteHeard(paxos: PaxosState, peer: PeerProgress, round: number): void {
 }
 
 /**
- * Called when the leader's chosen prefix advances past `from`. Moves the window forward and resumes waiting
- * reads.
+ * Called on the leader when more slots after index `from` are chosen. Resumes waiting reads, and proposes
+ * queued commands now that fewer slots are in flight.
  */
 export function onPrefixAdvanced(paxos: PaxosState, from: LogIndex): void {
   releaseChosenBytes(paxos, from);
@@ -227,7 +230,10 @@ export function onPrefixAdvanced(paxos: PaxosState, from: LogIndex): void {
   proposeQueuedCommands(paxos);
 }
 
-/** Like {@link onPrefixAdvanced}, but for a prefix that advanced because a snapshot was installed. */
+/**
+ * Called on the leader when an installed snapshot has advanced the last chosen slot. Resumes waiting reads
+ * and commands, as {@link onPrefixAdvanced} does.
+ */
 export function onSnapshotInstalled(paxos: PaxosState): void {
   paxos.nextSlot = Math.max(paxos.nextSlot, paxos.log.chosenTo + 1);
   recomputePendingBytes(paxos);

@@ -1,6 +1,7 @@
 /**
- * The state that both Paxos variants share: the slot log, learning and catch-up. It does not define which
- * nodes may propose or which slots a promise covers.
+ * The state that basic Paxos and Multi-Paxos share: the log of slots, and the state for learning chosen
+ * values and catching up. Each variant defines for itself which nodes may propose and which slots a promise
+ * covers.
  */
 import type { EffectBuffer } from '../effect-buffer.ts';
 import type { LogOptions } from '../log-options.ts';
@@ -21,10 +22,13 @@ import type { PaxosMessage } from './messages.ts';
 import type { Quorums } from './options.ts';
 import type { Slot, SlotLog } from './slots.ts';
 
-/** A write that the host has not yet reported as durable. */
+/** A disk write that has been requested but is not yet confirmed as durable. */
 export interface PendingPersist {
   readonly id: PersistId;
-  /** The slots in this write. A slot that was rewritten since then is a different object. */
+  /**
+   * The slots in this write. Rewriting a slot creates a new object, so an identity comparison shows whether a
+   * slot here is still current.
+   */
   readonly slots: readonly Slot[];
   /** The node's own ballot if this write contains one, and otherwise 0. */
   readonly ownBallot: Term;
@@ -56,7 +60,10 @@ export type LearnerOptions = Pick<
 export interface LearnerRules {
   /** Returns the last slot that the log keeps when a snapshot at `index` is saved or installed. */
   lastKeptBySnapshot(learner: LearnerState, index: LogIndex): LogIndex;
-  /** True if the replica's disk is the one that the configuration expects, or if either id is unknown. */
+  /**
+   * True if the replica's disk id matches the one recorded in the cluster configuration, or if either id is
+   * unknown.
+   */
   isOwnDisk(disk: StorageId | undefined, known: StorageId | undefined): boolean;
 }
 
@@ -72,7 +79,7 @@ export interface LearnerState {
   readonly quorums: Quorums;
   /** Callbacks that notify the proposer of learned values. */
   readonly proposer: {
-    /** Called when the chosen prefix advances past `from`. */
+    /** Called when the chosen prefix of the log grows. `from` is its previous last slot. */
     learned(from: LogIndex): void;
     /** Called when catch-up delivers a value that was accepted in `ballot`. */
     taught(ballot: Term, reason: string): void;
@@ -92,21 +99,21 @@ export interface LearnerState {
   /** The highest ballot that this node has seen. */
   seen: Term;
   /**
-   * The last entry that was given to the host to apply, or that is covered by a snapshot that the host must
-   * restore.
+   * The index of the last entry that was passed to the state machine, either to apply or as part of a
+   * snapshot to restore.
    */
   handedOut: LogIndex;
-  /** The last entry that the host reported as applied. */
+  /** The index of the last entry that the state machine is known to have applied. */
   applied: LogIndex;
   /** True while the state machine is restoring a snapshot. No entries are applied until it finishes. */
   restoring: boolean;
   readonly pendingPersists: PendingPersist[];
   lastPersistId: PersistId;
-  /** The slots written in this step. */
+  /** The slots written while handling the current input. */
   written: Slot[];
-  /** True if this step changed the promise. */
+  /** True if the promised ballot changed while handling the current input, so it must be persisted. */
   promiseChanged: boolean;
-  /** The slots marked as chosen since the prefix was last extended. */
+  /** The slots marked as chosen since the last call to `extendChosenPrefix`. */
   freshlyChosen: Slot[];
   /** The target and time of the last catch-up request. */
   asked: { readonly of: NodeId; at: Milliseconds } | null;
@@ -120,8 +127,9 @@ export interface LearnerState {
 }
 
 /**
- * True if the node may promise, accept and propose, which requires a voter with the expected disk. A node
- * with a different disk has lost its promises and can only learn.
+ * True if the node may promise, accept and propose. It must be a voter, and its disk id must match the one
+ * recorded in the configuration. A node whose disk was replaced has lost its promises and can only learn
+ * chosen values.
  */
 export function mayVote({ id, storageId, rules, configuration }: LearnerState): boolean {
   return isVoter(configuration, id) && rules.isOwnDisk(storageId, configuration.storage[id]);

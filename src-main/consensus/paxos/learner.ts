@@ -55,8 +55,8 @@ export function mayStoreSlot({ log, options }: LearnerState, index: LogIndex): b
 }
 
 /**
- * Requests missing chosen values from one node at a time. It asks `first`, which is known to have them, and
- * then the other nodes in turn if no reply arrives.
+ * Requests missing chosen values from one node at a time. It starts with the given node (`first`), which is
+ * known to have them. If no reply arrives, it tries the other nodes one by one.
  */
 export function requestCatchUp(learner: LearnerState, first: NodeId): void {
   const { asked, now, options, id, log, promise } = learner;

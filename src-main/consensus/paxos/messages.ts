@@ -11,7 +11,7 @@ export interface AcceptedEntry extends Entry {
   readonly ballot: Term;
 }
 
-/** An inclusive range of slots. */
+/** An inclusive range of log slots. */
 export type SlotRange = readonly [first: LogIndex, last: LogIndex];
 
 /** Phase 1a: requests a promise for all slots from `from` onwards, or only up to `to` if it is set. */
@@ -26,13 +26,16 @@ export interface PromiseBody {
   readonly from: LogIndex;
   /** In slot order. An omitted slot was never accepted or has been compacted. */
   readonly entries: readonly AcceptedEntry[];
-  /** Every slot up to this one is chosen. This confirms only the entries in the same message. */
+  /**
+   * All slots up to this one are chosen. The receiver may apply this only to the entries in this message, not
+   * to those in earlier parts of the promise.
+   */
   readonly chosenTo: LogIndex;
   /** Set if more values remain. The proposer requests the next part from this slot. */
   readonly next?: LogIndex;
 }
 
-/** Phase 2a. */
+/** Phase 2a: asks an acceptor to accept values. */
 export interface AcceptBody {
   /** In slot order. */
   readonly entries: readonly Entry[];
@@ -41,12 +44,13 @@ export interface AcceptBody {
   readonly round: number;
 }
 
-/** Phase 2b. */
+/** Phase 2b: acknowledges the slots that an acceptor has accepted. */
 export interface AcceptedBody {
   readonly slots: readonly SlotRange[];
   readonly round: number;
   /**
-   * The end of the sender's chosen prefix. Set if slots were omitted because the sender has compacted them.
+   * The slot up to which the sender knows all values to be chosen. Set only if it left slots out of this
+   * reply because it has compacted them.
    */
   readonly chosenTo?: LogIndex;
 }
@@ -54,7 +58,7 @@ export interface AcceptedBody {
 export interface RejectBody {
   /** The type of the rejected message. */
   readonly what: string;
-  /** The sender's promise. */
+  /** The highest ballot that the sender has promised. */
   readonly promised: Term;
   readonly reason: string;
 }
@@ -237,7 +241,8 @@ function validatePromise(fields: Fields): string | undefined {
 /**
  * Validates the entries of a message.
  *
- * @param chosenTo No slot may be more than `SLOTS_AHEAD_MAX` past this one.
+ * @param chosenTo The last slot of the chosen prefix. An entry more than `SLOTS_AHEAD_MAX` slots beyond it is
+ *   invalid.
  * @param ballot The ballot in which all entries are proposed. If absent, each entry carries its own.
  */
 function validateEntries(
@@ -302,7 +307,7 @@ export function isNonNegativeInteger(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
 
-/** Merges slots in ascending order into ranges. */
+/** Merges a sorted list of slot numbers into ranges of consecutive slots. */
 export function toSlotRanges(slots: readonly LogIndex[]): SlotRange[] {
   const ranges: [LogIndex, LogIndex][] = [];
   for (const slot of slots) {

@@ -1,4 +1,4 @@
-/** Operator commands for Multi-Paxos, including those that it does not support. */
+/** Handles operator commands for Multi-Paxos, and lists the commands that it does not support. */
 import type { OperatorInput } from '../replica.ts';
 import { mergeOptionChanges } from '../protocol-definition.ts';
 import { campaignOnRequest, checkLeaderLease } from './candidate.ts';

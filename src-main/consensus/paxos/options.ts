@@ -14,8 +14,8 @@ import type { OptionSchema } from '../option-schema.ts';
 import { mergeOptionChanges, type OptionUpdates, type Timers } from '../protocol-definition.ts';
 
 /**
- * The number of voters that must promise before a leader may propose, and that must accept before a value is
- * chosen. 0 means a majority.
+ * The quorum sizes of the two Paxos phases. `prepare` voters must promise before a leader may propose, and
+ * `accept` voters must accept before a value is chosen. 0 means a majority.
  */
 export interface Quorums {
   readonly prepare: number;
@@ -82,8 +82,8 @@ export function resolvePaxosOptions(given: PaxosOptionsInput, voters?: number): 
 }
 
 /**
- * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
- * starts with the option's name.
+ * Returns an error message if the options are invalid or unsafe in combination, or undefined if they are
+ * valid. The message starts with the option's name.
  */
 export function validatePaxosOptions(options: PaxosOptions, voters = 0): string | undefined {
   const { windowSlots, learning, quorums } = options;
@@ -106,10 +106,10 @@ export function resolveQuorumSizes(voters: number, { prepare, accept }: Quorums)
 }
 
 /**
- * Returns why the quorum sizes are invalid or unsafe, or undefined if they are valid.
+ * Returns an error message if the quorum sizes are invalid or unsafe, or undefined if they are valid.
  *
- * @param voters 0 if no voters are known, which skips the overlap check. A node that knows no voters only
- *   learns.
+ * @param voters The number of voters. If it is 0 (unknown), quorum overlap is not checked. That is safe,
+ *   because a node that knows no voters never proposes or accepts.
  */
 export function validateQuorums(voters: number, quorums: Quorums): string | undefined {
   for (const phase of ['prepare', 'accept'] as const)
@@ -132,9 +132,10 @@ export function validateQuorumChange({ quorums }: WithQuorums, changed: WithQuor
 }
 
 /**
- * Returns why a proposer with the options `after` could miss a value chosen with the options `before`, or
- * undefined if it cannot. As long as the prepare quorum never shrinks, it overlaps every earlier accept
- * quorum, even if the cluster is restarted from its disks several times.
+ * Checks that disks written with the old options (`before`) can be reused with the new options (`after`).
+ * Returns an error message if a proposer could then miss a value that was already chosen, and otherwise
+ * undefined. As long as the prepare quorum never shrinks, it overlaps all earlier accept quorums, even across
+ * several restarts.
  */
 export function validatePaxosDiskReuse(
   before: WithQuorums,
@@ -151,8 +152,8 @@ export function validatePaxosDiskReuse(
 export type PaxosOptionChanges = OptionUpdates<PaxosOptions>;
 
 /**
- * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
- * option's name.
+ * Returns an error message if the changes cannot be made at runtime, or undefined if they can. The message
+ * starts with the option's name.
  */
 export function validatePaxosChanges(options: PaxosOptions, changes: PaxosOptionChanges): string | undefined {
   const changed = mergeOptionChanges(options, changes);

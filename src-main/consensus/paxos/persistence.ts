@@ -15,7 +15,7 @@ import { proposerOf } from './ballots.ts';
 import type { Slot } from './slots.ts';
 import type { LearnerState } from './learner-state.ts';
 
-/** Stores a value in its slot in memory and adds it to this step's write. */
+/** Stores a value in its slot in memory and queues it to be written to disk. */
 export function writeSlot(learner: LearnerState, entry: Entry, ballot: Term, chosen: boolean): void {
   const slot: Slot = { entry, ballot, chosen, durable: false };
   learner.log.put(slot);
@@ -42,8 +42,8 @@ function contentOf({ id, data }: Entry): { readonly id?: string; readonly data: 
 }
 
 /**
- * Calls `call` for each run of consecutive slots that have the same `term` and, if present, the same
- * `ballot`.
+ * Invokes the callback once for each group of consecutive slots that have the same `term` and, if present,
+ * the same `ballot`.
  */
 export function forEachSlotRun<E extends Entry & { readonly ballot?: Term }>(
   entries: readonly E[],
@@ -78,7 +78,8 @@ export function installSnapshotMetadata(learner: LearnerState): void {
   invariant(snapshot !== null, 'a snapshot exists when its metadata is installed');
   const { index } = snapshot;
   out.deletes.push({ space: 'log', from: log.start.index + 1, to: index });
-  // Deletes are executed before puts, so pending puts would recreate the deleted slots.
+  // Drop queued writes to the deleted slots. Deletes are executed before puts, so those writes would recreate
+  // the slots.
   out.puts = out.puts.filter(({ space, key }) => space !== 'log' || key > index);
   log.restartAt(snapshot);
   putSnapshot(learner);
@@ -88,7 +89,10 @@ function putSnapshot({ snapshot, log, out }: LearnerState): void {
   out.puts.push({ space: 'snapshot', key: 0, value: { ...snapshot, start: log.start } });
 }
 
-/** Discards acceptances after slot `kept`. This removes anything only under a planted bug. */
+/**
+ * Discards the accepted values after slot `kept`. In a correct replica there are none: only a deliberately
+ * injected bug causes any to be dropped.
+ */
 export function dropSlotsAfter(learner: LearnerState, kept: LogIndex): void {
   const { log, out } = learner;
   if (kept >= log.lastIndex) return;
@@ -96,7 +100,10 @@ export function dropSlotsAfter(learner: LearnerState, kept: LogIndex): void {
   log.dropSlotsAfter(kept);
 }
 
-/** Returns the write that this step requests, if any. */
+/**
+ * Returns the disk write that results from handling the current input, or undefined if nothing needs to be
+ * written.
+ */
 export function takePersist(learner: LearnerState): PersistRequest | undefined {
   const { out, promise, promiseChanged, written } = learner;
   if (!promiseChanged && out.deletes.length === 0 && out.puts.length === 0) return undefined;
@@ -111,9 +118,9 @@ export function takePersist(learner: LearnerState): PersistRequest | undefined {
   return { id: learner.lastPersistId, ...takeRows(out) };
 }
 
-/** The state that became durable with a write and all earlier writes. */
+/** The state that became durable when a disk write, and all writes before it, completed. */
 export interface Persisted {
-  /** The slots that have not been rewritten since. */
+  /** The slots that are now durable, excluding any that were overwritten after the write was requested. */
   readonly slots: readonly Slot[];
   /** The node's own latest ballot in these writes, or 0 if there is none. */
   readonly ownBallot: Term;

@@ -1,6 +1,7 @@
 /**
- * Planted bugs, modelled on bugs that real systems had or nearly had. Each replaces one rule. They prove that
- * the checks can fail, and they are used in exercises. A bug is off unless it is requested by name.
+ * Deliberately injected ("planted") bugs, modelled on bugs that real systems had or nearly had. Each replaces
+ * one protocol rule. They show that the safety checks detect violations, and they are used in exercises. A
+ * bug is off unless it is enabled by name.
  */
 import { checkLeaderBallot, buildPromiseBody } from './acceptor.ts';
 import { countOwnPromise } from './candidate.ts';
@@ -17,8 +18,8 @@ const MUTATIONS = {
   /** The Promise is sent before it is on disk. */
   'promise-not-durable': { sendPromise: (paxos, message) => paxos.out.send.push(message) },
   /**
-   * A candidate keeps its new ballot only in memory. phxpaxos #145 asks about this case, which phxpaxos
-   * guards against.
+   * A candidate keeps its new ballot only in memory, so it can reuse the ballot after a restart. phxpaxos
+   * issue #145 discusses this case, although phxpaxos does not have the bug.
    */
   'ballot-reused': { persistOwnBallot: countOwnPromise },
   /** The proposer adopts the first reported value instead of the one with the highest ballot (OCons #21). */
@@ -43,7 +44,10 @@ const MUTATIONS = {
   },
   /** Every accepted value up to the leader's chosen index is treated as chosen, regardless of its ballot. */
   'learns-by-index': { isChosenValue: () => true },
-  /** A gap below the chosen index is applied as a no-op (similar to oxia #1239). */
+  /**
+   * A slot that is chosen but missing from the local log is applied as a no-op instead of being fetched
+   * (similar to oxia #1239).
+   */
   'gap-applied-over': {
     fillGap(paxos, index) {
       writeSlot(paxos, { index, term: paxos.promise, kind: 'no-op', data: '' }, paxos.promise, false);

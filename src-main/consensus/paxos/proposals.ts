@@ -1,4 +1,7 @@
-/** Assigns client commands to slots, up to the window size, or rejects them with a reason. */
+/**
+ * Assigns client commands to log slots, keeping at most `windowSlots` slots in flight, or rejects the
+ * commands with a reason.
+ */
 import { estimateEntrySize } from '../entry-size.ts';
 import type { Entry, LogIndex, Proposal } from '../replica.ts';
 import { propose, sendNewSlots } from './leader.ts';
@@ -20,7 +23,7 @@ export function handleProposals(paxos: PaxosState, proposals: readonly Proposal[
   proposeQueuedCommands(paxos);
 }
 
-/** Proposes queued commands in the next free slots of the window. */
+/** Proposes as many queued commands as the limit on slots in flight (`windowSlots`) allows. */
 export function proposeQueuedCommands(paxos: PaxosState): void {
   const { log, options, waiting, promise: term } = paxos;
   const free = log.chosenTo + options.windowSlots + 1 - paxos.nextSlot;
@@ -46,19 +49,20 @@ function withinLimit(paxos: PaxosState, proposals: readonly Proposal[]): number 
   return proposals.length;
 }
 
-/** Subtracts the entries chosen after slot `from` from the leader's pending size. */
+/** Subtracts the entries chosen after slot `from` from the leader's count of uncommitted bytes. */
 export function releaseChosenBytes(paxos: PaxosState, from: LogIndex): void {
   if (paxos.openBytes === 0) return;
   for (let index = from + 1; index <= paxos.log.chosenTo; index++) {
     const { entry } = paxos.log.at(index)!;
-    // Entries from earlier ballots were never counted.
+    // Subtract only this leader's own commands, because entries from earlier ballots were never added to the
+    // count.
     if (entry.term === paxos.promise && entry.kind === 'command') paxos.openBytes -= estimateEntrySize(entry);
   }
 }
 
 /**
- * Recomputes the leader's pending size. This is needed after a snapshot, which does not list the entries that
- * it covers.
+ * Recomputes the leader's count of uncommitted bytes after a snapshot is installed. A snapshot does not list
+ * the entries that it covers, so their sizes cannot simply be subtracted.
  */
 export function recomputePendingBytes(paxos: PaxosState): void {
   const { log, promise, waiting } = paxos;

@@ -1,7 +1,8 @@
 /**
- * Linearizable reads that do not use a log slot (Raft dissertation §6.4). A read needs either a heartbeat
- * round that starts after it arrives, or the lease from the last confirmed round. An accept quorum is enough
- * for both, because every later leader's prepare quorum overlaps it.
+ * Linearizable reads that do not use a log slot (Raft dissertation §6.4). The leader must confirm that it
+ * still leads, either with a round of heartbeats sent after the read arrives, or with a lease from an earlier
+ * round. Replies from an accept quorum are enough, because it overlaps the prepare quorum of any later
+ * leader.
  */
 import { reasonFields, type Reason } from '../reasons.ts';
 import { leaseDurationMs } from '../log-options.ts';
@@ -13,7 +14,7 @@ import { recordRejection } from './learner-state.ts';
 import { redirectReason, type PaxosState, type PendingReads, type ReadBatch } from './state.ts';
 
 const FORWARDED_MAX = 1024;
-/** The range from which a replica picks its first ReadIndex request id. */
+/** A replica picks its first ReadIndex request id at random below this bound. */
 const READ_CONTEXTS = 2 ** 48;
 /**
  * The maximum number of unconfirmed heartbeat rounds to remember. Older rounds can no longer extend the
@@ -34,7 +35,8 @@ export function handleReads(paxos: PaxosState, reads: readonly ReadRequest[]): v
 
 /** Handles a read request on the leader. */
 function processLeaderRead(paxos: PaxosState, request: ReadBatch): void {
-  // Slots that were undecided when this leader took over may already be chosen and acknowledged to a client.
+  // Defer the read until the slots inherited from earlier leaders are known to be chosen, because a client
+  // may already have been told that a write in one of them succeeded.
   if (paxos.log.chosenTo < paxos.recoverTo) {
     paxos.earlyReads.push(request);
     recordReadRequested(paxos, request, 0);
@@ -46,7 +48,7 @@ function processLeaderRead(paxos: PaxosState, request: ReadBatch): void {
     confirm(paxos, { ...request, round: paxos.confirmedRound, atIndex });
     return;
   }
-  // Reads that arrive while a round is in flight share the next round.
+  // Reads that arrive while a round of heartbeats is in flight are batched and confirmed by the next round.
   const isFirst = paxos.pendingReads.length === 0;
   paxos.pendingReads.push({ ...request, round: paxos.round + 1, atIndex });
   recordReadRequested(paxos, request, paxos.round + 1);
@@ -72,7 +74,10 @@ function confirm(paxos: PaxosState, { mode, ids, asker, atIndex, round }: Pendin
   if (asker !== undefined) answer(paxos, asker, { index: atIndex });
 }
 
-/** Resumes the reads that were waiting for recovery, if the chosen prefix has reached `recoverTo`. */
+/**
+ * Resumes the reads that a new leader deferred, once all slots that it inherited from earlier leaders (up to
+ * `recoverTo`) are chosen.
+ */
 export function resumeDeferredReads(paxos: PaxosState): void {
   if (paxos.earlyReads.length === 0 || paxos.log.chosenTo < paxos.recoverTo) return;
   for (const request of paxos.earlyReads.splice(0)) processLeaderRead(paxos, request);
@@ -151,8 +156,8 @@ function forward(paxos: PaxosState, request: ReadBatch): void {
 }
 
 /**
- * Returns the next ReadIndex request id. Each incarnation starts at a random id, so that a late reply to an
- * earlier incarnation cannot match a new request.
+ * Returns the next ReadIndex request id. After each restart the ids begin at a random number, so that a late
+ * reply to a request from before the restart cannot match a new request.
  */
 function nextContext(paxos: PaxosState): number {
   if (paxos.lastReadContext === 0) paxos.lastReadContext = Math.floor(paxos.random() * READ_CONTEXTS);

@@ -104,8 +104,8 @@ function dispatch(paxos: PaxosState, input: Input): void {
 }
 
 /**
- * Handles a timeout. It does nothing before the deadline, which happens if the host's timer fired early or
- * the deadline moved.
+ * Handles a timeout input. An input that arrives before the deadline has no effect. That can happen if the
+ * timer fired early or the deadline has since moved.
  */
 function onTimeout(paxos: PaxosState): void {
   if (paxos.deadline === undefined || paxos.now < paxos.deadline) return;
@@ -128,8 +128,8 @@ function onPersisted(paxos: PaxosState, id: number): void {
 }
 
 /**
- * Handles a state machine response. A candidate may be waiting for the snapshot, and a leader for the slots
- * that it covers.
+ * Handles a response from the state machine. If a received snapshot has now been stored, a candidate or
+ * leader that was waiting for it can continue.
  */
 function onMachine(paxos: PaxosState, answer: StateMachineResponse): void {
   if (!handleMachineResponse(paxos, answer)) return;

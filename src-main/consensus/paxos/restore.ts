@@ -1,4 +1,4 @@
-/** Reads and validates the rows that an earlier incarnation wrote (see `persistence.ts`). */
+/** Reads and validates the state that a replica persisted before it restarted (see `persistence.ts`). */
 import { readConfiguration } from '../configuration.ts';
 import type { Entry, LogIndex, Row, Term } from '../replica.ts';
 import type { LogStart } from '../status.ts';

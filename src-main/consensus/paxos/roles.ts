@@ -1,4 +1,4 @@
-/** Role changes in Multi-Paxos, and the promise changes that cause them. */
+/** Role changes in Multi-Paxos, most of which happen when a node promises a higher ballot. */
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, Role, Term } from '../replica.ts';
 import { invariant } from '../invariant.ts';
@@ -31,8 +31,8 @@ export function followLeader(paxos: PaxosState, leader: NodeId, ballot: Term, re
 }
 
 /**
- * Raises the promise to the ballot of a value received through catch-up, because lower ballots can no longer
- * propose anything.
+ * Raises the promise to the ballot of a chosen value that arrived through catch-up. A quorum has already
+ * moved on to that ballot, so a lower one can no longer succeed.
  */
 export function observeChosenBallot(paxos: PaxosState, ballot: Term, reason: string): void {
   if (ballot <= paxos.promise) return;
@@ -93,8 +93,8 @@ function isProposing({ role }: PaxosState): boolean {
 }
 
 /**
- * Replies to a former leader's clients. Commands that were proposed but not seen as chosen have an unknown
- * outcome. Queued commands were never proposed, so they are redirected.
+ * Replies to all waiting clients when a leader steps down. A command that was proposed but is not known to be
+ * chosen gets an unknown outcome. A command that was still queued is redirected.
  */
 function abandonProposals(paxos: PaxosState, reason: string): void {
   const { log, id, promise } = paxos;

@@ -27,8 +27,8 @@ export interface PaxosRules extends LearnerRules {
   /** Returns the reported value that must be proposed in a slot, or undefined if any value is safe. */
   safeValue(reported: readonly AcceptedEntry[]): AcceptedEntry | undefined;
   /**
-   * True if the locally stored value is the one that the leader of `ballot` means when it announces the slot
-   * as chosen.
+   * True if the locally stored value is certain to be the chosen one, given that the leader of `ballot` has
+   * announced this slot as chosen.
    */
   isChosenValue(slot: Slot, ballot: Term): boolean;
   /**
@@ -48,7 +48,8 @@ export const CORRECT_LEARNER_RULES: LearnerRules = {
 export const CORRECT_RULES: PaxosRules = {
   ...CORRECT_LEARNER_RULES,
   allowsBallot: checkLeaderBallot,
-  // Otherwise, a node that missed a Prepare would accept a delayed Accept from the previous leader.
+  // Accepting a value must also raise the promise. Otherwise, a node that missed the Prepare could later
+  // accept a delayed Accept from the previous leader.
   raisePromise,
   // An acceptor persists its response before sending it (Paxos Made Simple §2.5).
   sendPromise: sendWhenDurable,

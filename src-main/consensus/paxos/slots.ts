@@ -16,13 +16,14 @@ export interface Slot {
    */
   readonly ballot: Term;
   chosen: boolean;
-  /** True once the host has reported the slot as durable. */
+  /** True once the slot is confirmed to be on disk. */
   durable: boolean;
 }
 
 /**
- * How far the log may extend past the chosen prefix. Leader windows are smaller, so a node that lags further
- * must catch up before it accepts.
+ * The maximum number of slots by which the log may extend past its chosen prefix. A leader keeps fewer slots
+ * than this in flight, so only a badly lagging node reaches the limit. That node must catch up before it
+ * accepts more values.
  */
 export const SLOTS_AHEAD_MAX = 1_000_000;
 
@@ -34,9 +35,9 @@ export function toAcceptedEntry({ entry, ballot }: Slot): AcceptedEntry {
 const EMPTY: LogStart = { index: 0, term: 0, hash: EMPTY_LOG_HASH };
 
 /**
- * The in-memory Paxos log. It is 1-based and may have gaps. Only the chosen prefix, the chosen slots before
- * the first gap, is applied and has chain hashes. The hashes exclude the accepting ballot, so they match on
- * all nodes.
+ * The in-memory Paxos log. It is 1-based and may have gaps. Only the chosen prefix (the unbroken run of
+ * chosen slots at the start) is applied and has chain hashes. The hashes do not include the ballot in which a
+ * value was accepted, so they are the same on all nodes.
  */
 export class SlotLog implements LogView {
   #start: LogStart = EMPTY;
@@ -113,8 +114,8 @@ export class SlotLog implements LogView {
   }
 
   /**
-   * Moves the start of the log to a snapshot. Later slots are kept, because other nodes rely on those
-   * acceptances.
+   * Moves the start of the log forward to a snapshot's last slot. Later slots are kept, because other nodes
+   * rely on this acceptor to remember the values that it accepted.
    */
   restartAt({ index, term, hash }: LogStart): void {
     const gone = index - this.#start.index;
@@ -124,7 +125,7 @@ export class SlotLog implements LogView {
     this.#runs = undefined;
   }
 
-  /** Discards the slots after `kept`. Only a planted bug does this. */
+  /** Discards the slots after index `kept`. Only a deliberately injected bug needs this. */
   dropSlotsAfter(kept: LogIndex): void {
     this.#slots.length = Math.min(this.#slots.length, kept - this.#start.index);
     this.#runs = undefined;

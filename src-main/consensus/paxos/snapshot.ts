@@ -45,7 +45,8 @@ export function snapshotOnRequest(learner: LearnerState): void {
 }
 
 function save(learner: LearnerState): void {
-  // The state machine may be about to restore a snapshot from another node.
+  // Skip if a save is already in progress, or if the state machine is not past the start of the log. The
+  // latter happens when it is about to restore a snapshot from another node.
   if (learner.savingSnapshot > 0 || learner.applied <= learner.log.start.index) return;
   learner.savingSnapshot = learner.applied;
   learner.out.machine.push({ kind: 'save-snapshot', index: learner.applied });
@@ -84,7 +85,8 @@ export function handleInstallSnapshot(learner: LearnerState, { from, body }: Ins
   const incoming = startOrResumeTransfer(learner, { index, term, hash, configuration, ballot }, total);
   incoming.from = from;
   if (incoming.keeping) return false;
-  // The transfer counts as a pending catch-up request, so no other node is asked.
+  // Treat the snapshot transfer as a pending catch-up request, so that this node does not also request the
+  // same slots from another peer.
   learner.asked = { of: from, at: learner.now };
   if (appendChunk(incoming, offset, data)) recordReceiving(learner, incoming);
   if (incoming.received < total) {

@@ -15,7 +15,9 @@ export interface AcceptorReport {
   readonly entries: Map<LogIndex, AcceptedEntry>;
   /** The highest slot that the acceptor reported as chosen. */
   chosenTo: LogIndex;
-  /** The slot at which the next part must start, or null once the report is complete. */
+  /**
+   * The slot at which the next part of a multi-part promise must start, or null once all parts have arrived.
+   */
   next: LogIndex | null;
 }
 
@@ -85,8 +87,8 @@ export interface PaxosState extends LearnerState {
   promise: Term;
   leader: NodeId | null;
   /**
-   * When the node last heard from a leader. After a restart, this is the latest time that it could have (Raft
-   * dissertation §6.4.1).
+   * When the node last heard from a leader. With lease reads, a restarted node conservatively sets this to
+   * its start time (Raft dissertation §6.4.1).
    */
   leaderHeardAt: Milliseconds;
   /** The acceptances counted for slots after the chosen prefix. */
@@ -119,7 +121,7 @@ export interface PaxosState extends LearnerState {
   confirmedRound: number;
   confirmedAt: Milliseconds;
   leaseHeld: boolean;
-  /** Commands that wait for a free slot in the window. */
+  /** Commands that are queued because the maximum number of slots (`windowSlots`) is already in flight. */
   readonly waiting: Proposal[];
   /** The size in characters of all commands that are not yet chosen, including those in `waiting`. */
   openBytes: number;
@@ -131,7 +133,10 @@ export interface PaxosState extends LearnerState {
   lastReadContext: number;
 }
 
-/** Describes the known leader, as the reason why this node cannot handle a request. */
+/**
+ * Returns text that names the current leader or says that none is known. It explains to a client or operator
+ * why this node cannot handle a request.
+ */
 export function describeKnownLeader({ leader, promise }: PaxosState): string {
   return leader === null
     ? promise === 0

@@ -47,8 +47,8 @@ export function handleAppendEntries(raft: RaftState, message: AppendEntries): vo
  */
 export function followLeader(raft: RaftState, { type, from, term }: Message): boolean {
   if (raft.leader !== null && raft.leader !== from) {
-    // Election Safety (§5.2) rules this out, but a peer that violates the protocol must not crash this
-    // replica.
+    // Two leaders in one term would violate Election Safety (§5.2). Reject the message instead of asserting,
+    // because a faulty peer must not crash this replica.
     recordRejection(raft, type, from, `${raft.leader} is the leader of term ${raft.term}`);
     return false;
   }

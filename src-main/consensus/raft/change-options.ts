@@ -8,8 +8,8 @@ import { validateRaftOptions, type RaftOptions } from './options.ts';
 export type RaftOptionChanges = OptionUpdates<RaftOptions>;
 
 /**
- * Returns why the changes cannot be made at runtime, or undefined if they can. The message starts with the
- * option's name.
+ * Returns an error message if the changes cannot be made at runtime, or undefined if they can. The message
+ * starts with the option's name.
  */
 export function validateRaftChanges(options: RaftOptions, changes: RaftOptionChanges): string | undefined {
   const changed = mergeOptionChanges(options, changes);

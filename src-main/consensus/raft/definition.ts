@@ -11,7 +11,7 @@ export const RAFT: Protocol<RaftOptions, RaftBug> = {
   create: createRaft,
   options: {
     forms: RAFT_OPTION_SCHEMAS,
-    // The timer values from §9.3.
+    // The timer values from §9.3 of the Raft paper.
     defaults: { ...RAFT_DEFAULTS, electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 75 },
     resolve: resolveRaftOptions,
     flaw: validateRaftOptions,

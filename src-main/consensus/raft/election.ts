@@ -105,8 +105,8 @@ export function checkLeaderStickiness(raft: RaftState, message: RequestVote | Pr
 }
 
 /**
- * True if a leader was heard from within the minimum election timeout. During that time, the leader's lease
- * may depend on this replica.
+ * True if this replica has heard from a leader within the minimum election timeout. During that time it must
+ * not support another candidate, because the leader's lease may rely on that.
  */
 export function heardLeaderRecently(raft: RaftState): boolean {
   return raft.now - raft.leaderHeardAt < raft.options.electionTimeoutMs.min;
@@ -138,13 +138,17 @@ function checkVoteRequest(raft: RaftState, message: RequestVote): string | Reaso
  * vote until it is added again.
  */
 function checkVoterDisk(raft: RaftState, { disk }: RequestVoteBody): string | undefined {
-  // Prefer the disk that the candidate expects, because the local configuration may be out of date.
+  // Compare with the disk id that the candidate sent, if any, because this node's own configuration may be
+  // out of date.
   const known = disk ?? activeConfiguration(raft).storage[raft.id];
   if (raft.rules.isOwnDisk(raft.storageId, known)) return undefined;
   return `the configuration expects ${raft.id} to have disk ${known}, but it has disk ${raft.storageId}`;
 }
 
-/** Applies the election restriction (§5.4.1), and then priorities as in tikv/raft-rs. */
+/**
+ * Returns the reason to deny a vote, if any. It checks that the candidate's log is up to date (§5.4.1), and
+ * then compares election priorities as tikv/raft-rs does.
+ */
 function checkCandidateLog(raft: RaftState, body: RequestVoteBody): string | Reason | undefined {
   const { lastLogIndex, lastLogTerm, priority = 0 } = body;
   const { lastIndex, lastTerm } = raft.log;
@@ -231,8 +235,8 @@ export function handlePreVoteReply(raft: RaftState, message: PreVoteReply): void
 }
 
 /**
- * Counts one vote per voter. The candidate wins with a majority of the voters, or of both halves of a joint
- * configuration (§5.2, §6).
+ * Counts one vote per voter. The candidate wins with a majority of the voters. In a joint configuration, it
+ * needs a majority of both the old and the new voters (§5.2, §6).
  */
 export function countVote(raft: RaftState, voter: NodeId, granted: boolean): void {
   const pre = raft.role === 'pre-candidate';

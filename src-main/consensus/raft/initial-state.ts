@@ -48,8 +48,8 @@ export function createRaftState(config: RaftConfig): RaftState {
     durableIndex: log.lastIndex,
     pendingPersists: [],
     lastPersistId: 0,
-    // A leader's lease may depend on a reply that this replica sent before it restarted (dissertation
-    // §6.4.1).
+    // With lease reads, assume after a restart that a leader was just heard from: its lease may rely on a
+    // reply that this replica sent before the restart (Raft dissertation §6.4.1).
     leaderHeardAt: options.reads === 'lease' && term > 0 ? now : -Infinity,
     votes: new Map(),
     campaignTransfer: false,

@@ -151,8 +151,9 @@ function dropPeer(raft: RaftState, peer: NodeId): void {
 }
 
 /**
- * Returns the first heartbeat round whose replies count for a newly added peer. A re-added node may have a
- * new disk while acknowledgements from the old one are still in flight, so only later rounds are trusted.
+ * Returns the first heartbeat round from which the leader trusts a newly added peer's replies. A node that
+ * was removed and added again may have a new disk, while acknowledgements for data on its old disk are still
+ * in flight. Replies to earlier rounds must therefore be ignored.
  */
 function firstRoundOf(raft: RaftState, peer: NodeId): number {
   const parted = raft.droppedInRound.get(peer);
@@ -191,8 +192,9 @@ export function onConfigurationsCommitted(raft: RaftState, from: LogIndex): void
 }
 
 /**
- * Runs on the leader once the active configuration is committed. It drops removed members, and then leaves a
- * joint configuration, or steps down if it is no longer a voter.
+ * Runs on the leader once the active configuration is committed. It stops replicating to removed members. It
+ * then proposes to end joint consensus if the configuration is joint, or steps down if it is no longer a
+ * voter.
  */
 export function settleCommittedConfiguration(raft: RaftState): void {
   if (raft.role !== 'leader') return;

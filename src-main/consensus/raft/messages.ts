@@ -25,7 +25,8 @@ export interface RequestVoteBody {
   /** The candidate's priority. Defaults to 0. */
   readonly priority?: number;
   /**
-   * The disk that the candidate's configuration expects the voter to have. If absent, any disk is allowed.
+   * The voter's disk id, as recorded in the candidate's configuration. A voter with a different disk denies
+   * the vote. If absent, any disk is allowed.
    */
   readonly disk?: StorageId;
 }
@@ -61,7 +62,7 @@ export interface AppendEntriesReplyBody {
   readonly conflictIndex?: LogIndex;
   /** The term that the follower has at `prevLogIndex` instead of `prevLogTerm`. */
   readonly conflictTerm?: Term;
-  /** The disk that this reply refers to. */
+  /** The id of the follower's disk, which lets the leader detect that the disk was replaced. */
   readonly disk?: StorageId;
   /** A human-readable reason for a rejection. */
   readonly reason?: string;
@@ -91,7 +92,7 @@ export interface InstallSnapshotReplyBody {
   /** True if the follower's log or snapshot durably holds everything up to `lastIndex`. */
   readonly installed: boolean;
   readonly round: number;
-  /** The disk that this reply refers to. */
+  /** The id of the follower's disk, which lets the leader detect that the disk was replaced. */
   readonly disk?: StorageId;
   /** A human-readable reason for a rejection. */
   readonly reason?: string;

@@ -41,8 +41,8 @@ function campaignOnRequest(raft: RaftState): void {
     recordRejection(raft, 'campaign', raft.id, refusal);
     return;
   }
-  // Drop leader stickiness, so that a quorum of nodes given this command can elect a new leader (as in
-  // etcd-io/raft).
+  // Forget when the leader was last heard from, which turns off leader stickiness here. If a quorum of nodes
+  // receive this command, they can then elect a new leader (as in etcd-io/raft).
   raft.leaderHeardAt = -Infinity;
   campaign(raft, 'an operator requested an election');
 }

@@ -2,7 +2,7 @@
 import { validateLogOptions, LOG_DEFAULTS, withoutUndefined, type LogOptions } from '../log-options.ts';
 import type { NodeId } from '../replica.ts';
 
-/** The complete options of a Raft replica. A profile resolves to these. */
+/** The complete options of a Raft replica, with all defaults filled in. */
 export interface RaftOptions extends LogOptions {
   /**
    * If true, a new leader immediately appends a no-op entry in its term, so that earlier entries can commit
@@ -56,8 +56,8 @@ export function resolveRaftOptions(given: RaftOptionsInput): RaftOptions {
 }
 
 /**
- * Returns why the options are invalid or unsafe in combination, or undefined if they are valid. The message
- * starts with the option's name.
+ * Returns an error message if the options are invalid or unsafe in combination, or undefined if they are
+ * valid. The message starts with the option's name.
  */
 export function validateRaftOptions(options: RaftOptions): string | undefined {
   return validateLogOptions(options) ?? validatePriorities(options);

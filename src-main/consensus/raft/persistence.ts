@@ -19,7 +19,7 @@ import { takeRows } from '../effect-buffer.ts';
 import { rollBackConfigurations } from './membership.ts';
 import type { RaftState } from './state.ts';
 
-/** Appends an entry to the in-memory log and adds it to this step's write. */
+/** Appends an entry to the in-memory log and queues it to be written to disk. */
 export function appendEntry(raft: RaftState, entry: Entry): void {
   const hash = raft.log.append(entry);
   const { term, kind, data, id } = entry;
@@ -54,7 +54,10 @@ export function truncateLog(raft: RaftState, first: LogIndex, reason: string): v
   rollBackConfigurations(raft, first);
 }
 
-/** Silently discards the entries after `kept`. Only a planted bug does this. */
+/**
+ * Discards the entries after index `kept` without recording it in the trace. Only a deliberately injected bug
+ * needs this.
+ */
 export function dropEntriesAfter(raft: RaftState, kept: LogIndex): void {
   cutFrom(raft, kept + 1);
 }
@@ -92,7 +95,7 @@ export function replaceLog(raft: RaftState, mark: SnapshotMetadata): void {
   raft.log.restartAt(mark);
   raft.durableIndex = 0;
   for (const pending of raft.pendingPersists) pending.durableTo = 0;
-  // Entries appended earlier in this step are discarded too.
+  // Also drop the entries that were queued for writing, because the snapshot replaces them.
   raft.out.puts.length = 0;
   putSnapshot(raft);
 }
@@ -103,7 +106,10 @@ function putSnapshot(raft: RaftState): void {
   raft.out.puts.push({ space: 'snapshot', key: 0, value: { ...snapshot, start: raft.log.start } });
 }
 
-/** Returns the write that this step requests, if any. */
+/**
+ * Returns the disk write that results from handling the current input, or undefined if nothing needs to be
+ * written.
+ */
 export function takePersist(raft: RaftState): PersistRequest | undefined {
   const { metaChanged, out } = raft;
   if (!metaChanged && out.deletes.length === 0 && out.puts.length === 0) return undefined;

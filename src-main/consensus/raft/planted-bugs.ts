@@ -1,6 +1,7 @@
 /**
- * Planted bugs, modelled on bugs in real systems. Each replaces one rule. They prove that the checks can
- * fail, and they are used in exercises. A bug is off unless it is requested by name.
+ * Deliberately injected ("planted") bugs, modelled on bugs in real systems. Each replaces one protocol rule.
+ * They show that the safety checks detect violations, and they are used in exercises. A bug is off unless it
+ * is enabled by name.
  */
 import { CORRECT_RULES, type RaftRules } from './rules.ts';
 
@@ -43,7 +44,10 @@ const MUTATIONS = {
    * A PreVote for an old term gets no reply, so its sender never learns the newer term (etcd #8243, #8501).
    */
   'prevote-deadlock': { answersOldPreVote: () => false },
-  /** A leader stays in office without a quorum, and followers ignore leader stickiness (cockroach #92088). */
+  /**
+   * A leader does not step down when it loses its quorum, and followers ignore leader stickiness (cockroach
+   * #92088).
+   */
   'no-check-quorum': { checksQuorum: () => false },
   /** Saving a snapshot also removes newer entries that are not known to be committed (camunda #6092). */
   'snapshot-drops-log': {

@@ -27,7 +27,10 @@ export interface ReplicationProgress {
   heardAt: Milliseconds;
   /** The latest heartbeat round that the follower acknowledged. */
   answeredRound: number;
-  /** Replies to earlier rounds are ignored, because they may refer to a disk that was replaced. */
+  /**
+   * The first heartbeat round whose replies count. Earlier replies may acknowledge data on a disk that has
+   * since been replaced.
+   */
   readonly sinceRound: number;
   /** The snapshot that is being sent to the follower. */
   sending: OutgoingSnapshot | null;

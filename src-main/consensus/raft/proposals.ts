@@ -5,7 +5,7 @@ import { appendEntry, recordAppended } from './persistence.ts';
 import { sendPending } from './replication.ts';
 import { redirectReason, recordRejection, type RaftState } from './state.ts';
 
-/** Appends all proposals of one turn and sends them to each follower, within its flow control window. */
+/** Appends a batch of proposals to the log and sends them to each follower, as far as flow control allows. */
 export function propose(raft: RaftState, proposals: readonly Proposal[]): void {
   if (proposals.length === 0) return;
   if (raft.role !== 'leader') {
@@ -55,12 +55,12 @@ function withinLimit(raft: RaftState, proposals: readonly Proposal[]): readonly 
   return proposals;
 }
 
-/** Subtracts the entries committed after `from` from the leader's uncommitted size. */
+/** Subtracts the entries committed after index `from` from the leader's count of uncommitted bytes. */
 export function releaseCommittedBytes(raft: RaftState, from: LogIndex): void {
   if (raft.uncommittedBytes === 0) return;
   for (let index = from + 1; index <= raft.commitIndex; index++) {
     const entry = raft.log.entryAt(index);
-    // Entries from earlier terms and the protocol's own entries were never counted.
+    // Subtract only client commands from this term. Other entries were never added to the count.
     if (entry.term === raft.term && entry.kind === 'command')
       raft.uncommittedBytes -= estimateEntrySize(entry);
   }
