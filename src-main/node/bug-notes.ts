@@ -1,6 +1,6 @@
 /**
- * A description of each planted bug, for the manual. The original bug reports are cited next to each
- * mutation.
+ * A description of each deliberately injected ("planted") bug, for the manual. The original bug reports are
+ * cited in each protocol's `planted-bugs.ts`.
  */
 import type { RuleId } from '../checks/model/rule-book.ts';
 import type { PlantedBug } from './planted-bugs.ts';
@@ -9,7 +9,10 @@ export interface BugNote {
   readonly mistake: string;
   /** The real system that had this bug or a similar one. */
   readonly seen?: string;
-  /** Other rules that random schedules show it violating, in addition to the rule in its scenario. */
+  /**
+   * Further rules that this bug violates in randomized simulations, besides the rule that its demonstration
+   * scenario violates.
+   */
   readonly alsoBreaks?: readonly RuleId[];
 }
 

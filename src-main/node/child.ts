@@ -1,14 +1,14 @@
 /**
- * Lifecycle handling for node and load processes. In addition to what every forked process does, they save
- * their recorded events before they exit.
+ * Shutdown and error handling for the node processes and the load generator process. Unlike other child
+ * processes, these save their recorded trace events before they exit.
  */
 import { connectToLab } from '../runtime/forked.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 
 export interface ChildShutdownHooks {
   /**
-   * Called when the lab has exited or sent a termination signal. It must finish quickly, and the process
-   * exits when it returns.
+   * Called when the parent process has exited or sent a termination signal. It must finish quickly, and the
+   * process exits when it returns.
    */
   end(reason: string): void;
   /** Called after a fatal error, to save the recorded events. */
@@ -22,11 +22,14 @@ interface Failed {
 
 export interface ParentChannel<Message> {
   say(message: Message): void;
-  /** Reports the error to the lab and exits with code 1. */
+  /** Reports the error to the parent process and exits with code 1. */
   fail(error: unknown): void;
 }
 
-/** Connects this process to the lab. An uncaught error is reported to the lab and ends the process. */
+/**
+ * Connects this process to its parent, the supervisor. An uncaught error is reported to the parent and ends
+ * the process.
+ */
 export function connectToParent<Message extends { readonly kind: string }>(
   hooks: ChildShutdownHooks,
 ): ParentChannel<Message> {
@@ -38,7 +41,7 @@ export function connectToParent<Message extends { readonly kind: string }>(
     try {
       hooks.rescue();
     } catch {
-      // The lab needs the original error, not a follow-up failure to save.
+      // Ignore a failure to save the events, so that the original error is the one reported.
     }
     leave({ kind: 'failed', error: getErrorMessage(error) }, 1);
   };

@@ -7,9 +7,9 @@ import type { Clock } from './host/ports.ts';
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
 /**
- * The monotonic clock of a node process, and the timer that drives its turn loop. A turn runs after the I/O
- * poll, so messages that arrived together are processed together, and a heartbeat waiting in a socket is seen
- * before the election timer that it resets.
+ * The monotonic clock of a node process, and the timer that drives its main loop. Each iteration ("turn")
+ * runs after Node.js has polled for I/O. Messages that arrived together are therefore processed together, and
+ * a heartbeat waiting in a socket resets the election timer before that timer can fire.
  */
 export class ProcessClock implements Clock {
   readonly #turn: () => void;
@@ -64,9 +64,7 @@ export class ProcessClock implements Clock {
     });
   }
 
-  /**
-   * Stops the clock permanently, so that late input cannot start a turn on a node that has stopped or failed.
-   */
+  /** Stops the clock permanently, so that late input cannot wake a node that has stopped or failed. */
   stop(): void {
     this.#stopped = true;
     clearTimeout(this.#timer);

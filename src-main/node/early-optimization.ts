@@ -1,9 +1,12 @@
 import { setFlagsFromString } from 'node:v8';
 
 const SAMPLE_INTERVAL_MS = 100;
-/** Operations per sampling interval that count as busy, which is 300 per second. */
+/** A process counts as busy if it handles this many operations in one sampling interval (300 per second). */
 const BUSY_OPERATIONS = 30;
-/** The number of consecutive busy samples required. A node that is only catching up is busy for just one. */
+/**
+ * The number of consecutive busy samples required. One is not enough, because a node that is merely catching
+ * up is also busy for one sample.
+ */
 const BUSY_SAMPLES = 2;
 
 /**
@@ -18,8 +21,8 @@ export function enableEarlyOptimization(): void {
 }
 
 /**
- * Calls `act` once, when the operation rate becomes high. In an idle cluster, optimizing early would cost a
- * third of all CPU time with no benefit.
+ * Calls `act` once, as soon as the operation rate becomes high. It is used to turn on early JIT optimization
+ * only under load: in an idle cluster, that would cost a third of all CPU time with no benefit.
  *
  * @param operations Returns the number of operations that this process has handled so far.
  */

@@ -3,8 +3,8 @@ const DELETIONS_MIN = 512;
 
 /**
  * An insertion-ordered map for thousands of short-lived entries. Once a plain Map is in V8's old generation,
- * its discarded hash tables and their contents survive until a full garbage collection, which cost the
- * clients a fifth of their time. This class avoids that by periodically moving to a new Map.
+ * its discarded hash tables and their contents survive until a full garbage collection. That overhead took
+ * 20% of the load generator's time. This class avoids it by periodically copying its entries to a new Map.
  */
 export class HighChurnMap<K, V> {
   #entries = new Map<K, V>();

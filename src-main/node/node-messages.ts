@@ -1,4 +1,7 @@
-/** The IPC messages between the lab and the node and load processes (`serialization: 'advanced'`). */
+/**
+ * The IPC messages that the supervisor exchanges with the node processes and the load generator process. They
+ * use Node.js `serialization: 'advanced'`.
+ */
 import type {
   ChainHash,
   Configuration,
@@ -13,7 +16,7 @@ import type { EventId, MessageId, Nanoseconds } from '../trace/model/events.ts';
 import type { InjectedFault } from '../trace/model/faults/fault.ts';
 import type { PlantedBug } from './planted-bugs.ts';
 
-/** The name under which the load process connects to the nodes. */
+/** The name that the load generator process uses to identify itself to the nodes. */
 export const LOAD_PROCESS_NAME = 'load';
 
 export interface PeerAddress {
@@ -40,7 +43,7 @@ export interface NodeStartMessage {
    * is created if missing.
    */
   folder: string;
-  /** The id that the disk must have. A new disk is assigned this id. */
+  /** The expected id of the node's disk. An empty disk is initialized with this id. */
   storageId: string;
   /**
    * A file outside the data folder that records the last write, so that the node can detect a disk that was
@@ -48,13 +51,16 @@ export interface NodeStartMessage {
    */
   witness?: string;
   /**
-   * True if an empty disk is expected, because the node has never run or has a new disk with a new id.
-   * Otherwise, only the first incarnation may find an empty disk, since a node that loses its data but keeps
-   * its id has forgotten its votes.
+   * True if the disk is expected to be empty, because the node has never run or has a new disk with a new id.
+   * Otherwise, an empty disk after a restart is an error: a node that loses its data but keeps its id has
+   * forgotten its votes.
    */
   emptyDisk?: boolean;
   spoolFolder: string;
-  /** The size at which the spool starts a new part. By default, it has only one part. */
+  /**
+   * The size in bytes at which the spool (the node's trace event file) rolls over to a new file. By default,
+   * it never does.
+   */
   spoolPartBytes?: number | undefined;
   /** If true, nothing is recorded. Used to measure the cost of recording. */
   untraced?: boolean;
@@ -64,9 +70,9 @@ export interface NodeStartMessage {
   secret: Uint8Array;
   protocol: ProtocolId;
   options: ProtocolOptions;
-  /** The seed of the node's random stream. It differs for each node and incarnation. */
+  /** The seed of the node's random number generator. It differs for each node and each restart. */
   seed: number;
-  /** The planted bug to enable, if any. */
+  /** The bug to inject deliberately, if any. */
   bug?: PlantedBug;
   /**
    * If set, the `ready` message includes the chain hash at this index, provided that the log has the entry.
@@ -75,18 +81,24 @@ export interface NodeStartMessage {
   /** The faults that affect this node or its inbound links. */
   faults?: readonly InjectedFault[];
 }
-/** Selects held messages: by id, the oldest one, or all of them. */
+/** Selects among the messages that a fault is holding back: by id, the oldest one, or all of them. */
 export type HeldMessageSelector = readonly MessageId[] | 'next' | 'all';
-/** What to do with a held message. `twice` delivers it and keeps a copy on hold. */
+/**
+ * What to do with a message that a fault is holding back. `twice` delivers it and keeps holding a copy, so
+ * that it can be delivered again.
+ */
 export type ReleaseAction = 'deliver' | 'drop' | 'twice';
 
 export type MessageToNode =
   | NodeStartMessage
   /** Replaces the node's active faults. The node replies with `faults-set` once they are in effect. */
   | { kind: 'faults'; version: number; faults: readonly InjectedFault[] }
-  /** Releases held messages. The node replies with `released`. */
+  /** Delivers or drops messages that a fault is holding back. The node replies with `released`. */
   | { kind: 'release'; request: number; which: HeldMessageSelector; how: ReleaseAction; cause: EventId }
-  /** Asks when the oldest held message arrived. The node replies with `oldest-held`. */
+  /**
+   * Asks for the arrival time of the oldest message that a fault is holding back. The node replies with
+   * `oldest-held`.
+   */
   | { kind: 'oldest-held'; request: number }
   | { kind: 'stop' }
   | { kind: 'operator'; command: OperatorInput; cause: string }
@@ -104,22 +116,22 @@ export type MessageFromNode =
   | { kind: 'failed'; error: string };
 
 /**
- * A client call. If `only` is set, it is sent only to the specified node and is not retried elsewhere after a
- * rejection.
+ * A key-value request from a client. If the `only` flag is set, the request goes to the specified node and is
+ * never retried on another one.
  */
 export type ClientCall = KeyCall & { only?: boolean };
 type KeyCall =
   | { call: 'put'; key: string; value: string }
   /**
-   * If `stale` is set, the get reads the contacted node's local state, however old. Otherwise, it uses the
-   * `read` mode, or the cluster's default.
+   * A read. With the `stale` flag, it returns the contacted node's local value, which may be out of date.
+   * Otherwise, it uses the mode given in `read`, or the cluster's default mode.
    */
   | { call: 'get'; key: string; stale?: boolean; read?: 'log' | ReadMode }
   | { call: 'delete'; key: string }
-  /** Without `expected`, the key must not exist. */
+  /** Compare-and-set. If `expected` is omitted, it succeeds only if the key does not exist. */
   | { call: 'cas'; key: string; expected?: string; value: string };
 
-/** The first message sent to the load process, which hosts all clients of a run. */
+/** The first message sent to the load generator process, which runs all the clients. */
 export interface LoadStartMessage {
   kind: 'start';
   runId: string;
@@ -161,8 +173,8 @@ export type MessageToLoad =
       readRatio: number;
     }
   /**
-   * Runs one console operation. It is sent to `node` first. A stale read, or a call with `only`, is sent to
-   * no other node.
+   * Runs a single operation that a user or scenario requested. The operation is sent to `node` first. Stale
+   * reads and calls with the `only` flag are never retried on another node.
    */
   | { kind: 'call'; id: number; call: ClientCall; node?: NodeId; cause: string }
   /** Freezes or resumes the clients' clock, together with the nodes' clocks. */
@@ -182,9 +194,9 @@ export interface CallResult {
   tookMs: number;
   error: string | null;
 }
-/** Metrics for the workload operations that completed within a time window. */
+/** Metrics for the workload operations that completed during a measurement period. */
 export interface WorkloadMetrics {
-  /** The actual length of the window. */
+  /** The actual length of the measurement period. */
   ms: number;
   acknowledged: number;
   /** The number of operations that failed or have an unknown outcome. */

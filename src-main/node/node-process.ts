@@ -47,9 +47,9 @@ export class NodeProcess {
   readonly #hash: ChainHash | undefined;
 
   /**
-   * Opens the disk and records its contents.
+   * Opens the node's disk and records a summary of its contents in the trace.
    *
-   * @param running The protocol named in `start`.
+   * @param running The implementation of the protocol that the start message names.
    * @throws Error that names the file, the location and the remedy if the disk cannot be used.
    */
   constructor(start: NodeStartMessage, running: AnyProtocol) {
@@ -101,7 +101,7 @@ export class NodeProcess {
       ...world,
       record: (payload, cause) => {
         this.#recorder.record(payload, 0, cause);
-        // Schedule a turn, so that the event is flushed even if the node is otherwise idle.
+        // Wake the main loop, so that the recorded event is flushed even if the node is otherwise idle.
         this.#clock.soon();
       },
     });
@@ -165,7 +165,8 @@ export class NodeProcess {
 
   /** Replaces the faults on this node and its inbound links. They are in effect when this returns. */
   setFaults(faults: readonly InjectedFault[]): void {
-    // Record the change first, because lifting a fault delivers the messages that it held.
+    // Record the change before applying it. Removing a fault delivers the messages that it held back, and
+    // those deliveries must follow the change in the trace.
     this.#recordFaults(faults);
     this.#applyFaults(faults);
     this.#recorder.flush();
@@ -189,12 +190,12 @@ export class NodeProcess {
     if (resumes) this.#clock.soon();
   }
 
-  /** Releases held messages and returns how many were released. */
+  /** Delivers or drops messages that a fault is holding back, and returns their number. */
   release(which: HeldMessageSelector, how: ReleaseAction, cause: EventId): number {
     return this.#doors.release(which, how, cause);
   }
 
-  /** The arrival time of the oldest held message, or undefined if none is held. */
+  /** The arrival time of the oldest message that a fault is holding back, or undefined if there is none. */
   get heldSinceNs(): Nanoseconds | undefined {
     return this.#doors.heldSinceNs;
   }

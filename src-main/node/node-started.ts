@@ -3,7 +3,7 @@ import type { InspectableReplica } from '../consensus/status.ts';
 import type { EventPayload } from '../trace/model/events.ts';
 import type { DurableFacts } from './host/ports.ts';
 
-/** Builds the `node-started` event, which describes what an incarnation found on its disk. */
+/** Builds the `node-started` trace event, which describes what the node found on its disk at startup. */
 export function createNodeStartedEvent(
   pid: number,
   { log, status }: InspectableReplica,

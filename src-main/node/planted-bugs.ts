@@ -1,6 +1,6 @@
 /**
- * All bugs that can be planted in a node. Each changes either a protocol rule or how the node uses its state
- * machine.
+ * All bugs that can be deliberately injected ("planted") in a node. Each changes either a protocol rule or
+ * how the node uses its state machine.
  */
 import { PROTOCOLS, type ProtocolBug, type ProtocolId } from '../consensus/protocols.ts';
 

@@ -1,8 +1,9 @@
 import { crc32 } from 'node:zlib';
 
 /**
- * Derives a 32-bit seed that differs for each run, process and incarnation, regardless of the size of the
- * run's seed. Two nodes with the same seed would pick the same election timeouts and split every vote.
+ * Derives a 32-bit seed from the run's seed, which may be of any size. The result differs for each process
+ * and each restart, because two nodes with the same seed would pick the same election timeouts and split
+ * every vote.
  */
 export function deriveStreamSeed(runSeed: number, process: string, incarnation: number): number {
   return crc32(`${runSeed}/${process}/${incarnation}`);

@@ -1,7 +1,7 @@
 /**
- * Linearizable reads that do not use a log entry (dissertation §6.4). A read needs either a heartbeat round
- * that starts after it arrives (ReadIndex), or the lease from the last confirmed round (§6.4.1). A follower
- * gets the read index from the leader.
+ * Linearizable reads that do not use a log entry (Raft dissertation §6.4). The leader must confirm that it
+ * still leads, either with a round of heartbeats sent after the read arrives (ReadIndex), or with a lease
+ * from an earlier round (§6.4.1). A follower gets the read index from the leader.
  */
 import { reasonFields, type Reason } from '../reasons.ts';
 import type { NodeId, ReadRequest } from '../replica.ts';
@@ -20,7 +20,7 @@ import {
 } from './state.ts';
 
 const FORWARDED_MAX = 1024;
-/** The range from which a replica picks its first ReadIndex request id. */
+/** A replica picks its first ReadIndex request id at random below this bound. */
 const READ_CONTEXTS = 2 ** 48;
 /**
  * The maximum number of unconfirmed heartbeat rounds to remember. Older rounds can no longer extend the
@@ -54,7 +54,7 @@ function processLeaderRead(raft: RaftState, request: ReadBatch): void {
     confirm(raft, { ...request, round: raft.confirmedRound, atIndex });
     return;
   }
-  // Reads that arrive while a round is in flight share the next round.
+  // Reads that arrive while a round of heartbeats is in flight are batched and confirmed by the next round.
   const isFirst = raft.pendingReads.length === 0;
   raft.pendingReads.push({ ...request, round: raft.round + 1, atIndex });
   recordReadRequested(raft, request, raft.round + 1);
@@ -144,8 +144,8 @@ function forward(raft: RaftState, request: ReadBatch): void {
 }
 
 /**
- * Returns the next ReadIndex request id. Each incarnation starts at a random id, so that a late reply to an
- * earlier incarnation cannot match a new request.
+ * Returns the next ReadIndex request id. After each restart the ids begin at a random number, so that a late
+ * reply to a request from before the restart cannot match a new request.
  */
 function nextContext(raft: RaftState): number {
   if (raft.lastReadContext === 0) raft.lastReadContext = Math.floor(raft.random() * READ_CONTEXTS);

@@ -128,8 +128,8 @@ function dispatch(raft: RaftState, input: Input): void {
 }
 
 /**
- * Handles a timeout. It does nothing before the deadline, which happens if the host's timer fired early or
- * the deadline moved.
+ * Handles a timeout input. An input that arrives before the deadline has no effect. That can happen if the
+ * timer fired early or the deadline has since moved.
  */
 function onTimeout(raft: RaftState): void {
   if (raft.deadline === undefined || raft.now < raft.deadline) return;
@@ -199,7 +199,10 @@ function receive(raft: RaftState, unread: Message): void {
   handle(raft, message);
 }
 
-/** True for a PreVote or a granted PreVote, whose term has not been entered yet (dissertation §9.6). */
+/**
+ * True for a PreVote request or a reply that grants one. These messages carry a future term that no node has
+ * entered yet (Raft dissertation §9.6).
+ */
 function hasProspectiveTerm(message: RaftMessage): boolean {
   return message.type === 'PreVote' || (message.type === 'PreVoteReply' && message.body.granted);
 }

@@ -83,7 +83,8 @@ export function onHeartbeatTimeout(raft: RaftState): void {
   beginRound(raft);
   for (const progress of raft.progress.values()) {
     sendHeartbeat(raft, progress);
-    // The last entry sent has been compacted, so a heartbeat can no longer check whether it arrived.
+    // The follower's next entry has been compacted, so a heartbeat cannot detect whether it is missing. Send
+    // a snapshot instead.
     if (progress.state !== 'snapshot' && progress.next <= raft.log.start.index) sendSnapshot(raft, progress);
     else resumeSnapshot(raft, progress);
   }
@@ -230,7 +231,7 @@ export function sendPending(raft: RaftState, progress: ReplicationProgress): boo
   return sent;
 }
 
-/** The size of the last batch that `endOfBatch` measured. */
+/** The estimated size of the most recent batch of entries. `endOfBatch` sets it as a second return value. */
 let batchWeight = 0;
 
 function endOfBatch(raft: RaftState, first: LogIndex): LogIndex {
@@ -254,8 +255,8 @@ export function sendHeartbeat(raft: RaftState, progress: ReplicationProgress): v
 }
 
 /**
- * Sends an AppendEntries. It may go out before the leader's own write, because the leader counts its copy
- * only once it is durable.
+ * Sends an AppendEntries. The leader need not wait for its own disk write first, because it counts its own
+ * copy towards the quorum only once that write is durable.
  */
 function sendAppendEntries(
   raft: RaftState,

@@ -1,4 +1,4 @@
-/** Reads and validates the rows that an earlier incarnation wrote (see `persistence.ts`). */
+/** Reads and validates the state that a replica persisted before it restarted (see `persistence.ts`). */
 import type { ChainHash, Entry, NodeId, Row, SnapshotMetadata, Term } from '../replica.ts';
 import { readConfiguration } from '../configuration.ts';
 import type { LogStart } from '../status.ts';

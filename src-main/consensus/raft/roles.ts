@@ -12,8 +12,8 @@ export function enterTerm(raft: RaftState, term: Term, reason: string): void {
   raft.out.transitions.push({ kind: 'term', from: raft.term, to: term, reason });
   raft.term = term;
   raft.votedFor = null;
-  // Heartbeat rounds restart in each term, so a round from the old term must not be acknowledged in the new
-  // one.
+  // Heartbeat round numbers restart in each term. Reset the number stored with an incoming snapshot, so that
+  // its reply cannot acknowledge a round of the new term by mistake.
   if (raft.incoming !== null) raft.incoming.round = 0;
   raft.metaChanged = true;
 }

@@ -18,7 +18,7 @@ export interface RaftRules {
    * Returns the position in the message of the first entry that is missing from the log or conflicts with it.
    */
   firstNew(raft: RaftState, message: AppendEntries): number;
-  /** Returns why the leader cannot change the membership yet, or undefined if it can. */
+  /** Returns the reason why the leader cannot change the membership yet, or undefined if it can. */
   checkMembershipChange(raft: RaftState): string | undefined;
   /**
    * If true, a configuration becomes active when it is appended. Otherwise, it becomes active when it is
@@ -33,7 +33,10 @@ export interface RaftRules {
   lastKeptBySnapshot(raft: RaftState, index: LogIndex): LogIndex;
   /** True if a new read has to wait for a new heartbeat round. */
   readNeedsRound(raft: RaftState): boolean;
-  /** True if the replica's disk is the one that the configuration expects, or if either id is unknown. */
+  /**
+   * True if the replica's disk id matches the one recorded in the cluster configuration, or if either id is
+   * unknown.
+   */
   isOwnDisk(disk: StorageId | undefined, known: StorageId | undefined): boolean;
 }
 

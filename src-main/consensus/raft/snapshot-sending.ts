@@ -47,7 +47,8 @@ export function handleChunk(
     return;
   }
   if (answer.kind === 'chunk-gone') {
-    // Only the host can make the image available again. The request is retried after a timeout.
+    // The snapshot file cannot be read, and the replica itself cannot repair that. The read is retried after
+    // a timeout.
     recordSnapshotStage(raft, progress, 'abandoned', `the snapshot at entry ${answer.index} cannot be read`);
     return;
   }

@@ -43,7 +43,8 @@ export function snapshotOnRequest(raft: RaftState): void {
 }
 
 function save(raft: RaftState): void {
-  // The state machine may be about to restore a snapshot from the leader.
+  // Skip if a save is already in progress, or if the state machine is not past the start of the log. The
+  // latter happens when it is about to restore a snapshot from the leader.
   if (raft.savingSnapshot > 0 || raft.applied <= raft.log.start.index) return;
   raft.savingSnapshot = raft.applied;
   raft.out.machine.push({ kind: 'save-snapshot', index: raft.applied });
@@ -138,7 +139,8 @@ export function handleSnapshotStored(raft: RaftState, index: LogIndex): void {
   const { incoming } = raft;
   if (incoming?.mark.index !== index || !incoming.keeping) return;
   raft.incoming = null;
-  // The replica has started an election in the meantime, based on its existing log.
+  // Do not install the snapshot if the replica started an election while it was being stored, because the
+  // votes were requested for the existing log.
   if (raft.role !== 'follower' && raft.role !== 'learner') return;
   const { mark, from, round, total } = incoming;
   const reply = { lastIndex: index, next: total, installed: true, round };

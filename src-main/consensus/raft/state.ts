@@ -26,7 +26,7 @@ import type { RaftOptions } from './options.ts';
 import type { ReplicationProgress } from './progress.ts';
 import type { RaftRules } from './rules.ts';
 
-/** A write that the host has not yet reported as durable. */
+/** A disk write that has been requested but is not yet confirmed as durable. */
 export interface PendingPersist {
   readonly id: PersistId;
   /** The log is durable up to this index once the write completes. Truncation lowers it. */
@@ -103,20 +103,20 @@ export interface RaftState {
   leader: NodeId | null;
   commitIndex: LogIndex;
   /**
-   * The last entry that was given to the host to apply, or that is covered by a snapshot that the host must
-   * restore.
+   * The index of the last entry that was passed to the state machine, either to apply or as part of a
+   * snapshot to restore.
    */
   handedOut: LogIndex;
-  /** The last entry that the host reported as applied. */
+  /** The index of the last entry that the state machine is known to have applied. */
   applied: LogIndex;
-  /** The last entry that the host reported as durable. */
+  /** The index of the last entry that is known to be on disk. */
   durableIndex: LogIndex;
   readonly pendingPersists: PendingPersist[];
   lastPersistId: PersistId;
 
   /**
-   * When the node last heard from a leader. After a restart, this is the latest time that it could have
-   * (dissertation §6.4.1).
+   * When the node last heard from a leader. With lease reads, a restarted node conservatively sets this to
+   * its start time (Raft dissertation §6.4.1).
    */
   leaderHeardAt: Milliseconds;
   /** The replies that a candidate or pre-candidate has received, in order of arrival. True means granted. */
@@ -141,11 +141,11 @@ export interface RaftState {
   confirmedAt: Milliseconds;
   leaseHeld: boolean;
   /**
-   * True once a leadership transfer has started in this term. The TimeoutNow may arrive late, so the lease is
-   * no longer safe.
+   * True once a leadership transfer has started in this term. The lease is then unsafe for the rest of the
+   * term, because a delayed TimeoutNow could make the target win an election at any time.
    */
   leaseForfeited: boolean;
-  /** For each member that the leader has dropped, the heartbeat round in which it did so. */
+  /** Maps each removed member to the heartbeat round in which the leader stopped replicating to it. */
   readonly droppedInRound: Map<NodeId, number>;
   uncommittedBytes: number;
   transfer: LeadershipTransfer | null;
@@ -161,7 +161,7 @@ export interface RaftState {
   savingSnapshot: LogIndex;
 
   readonly out: EffectBuffer;
-  /** True if this step changed the term or the vote. */
+  /** True if the term or the vote changed while handling the current input, so they must be persisted. */
   metaChanged: boolean;
 }
 
@@ -172,7 +172,7 @@ export function activeConfiguration(raft: RaftState): Configuration {
   return raft.configurations[raft.configurations.length - 1]!.configuration;
 }
 
-/** True if the node is a voter and has the disk that the configuration expects. */
+/** True if the node is a voter and its disk id matches the one recorded in the configuration. */
 export function mayVote(raft: RaftState): boolean {
   return hasVoteIn(raft, activeConfiguration(raft));
 }
@@ -196,7 +196,10 @@ function hasVoteIn(raft: RaftState, configuration: Configuration): boolean {
   );
 }
 
-/** Describes the known leader, as the reason why this node cannot handle a request. */
+/**
+ * Returns text that names the current leader or says that none is known. It explains to a client or operator
+ * why this node cannot handle a request.
+ */
 export function describeKnownLeader({ leader, term }: RaftState): string {
   return leader === null ? `no leader is known in term ${term}` : `${leader} is the leader of term ${term}`;
 }

@@ -84,8 +84,9 @@ export function handleTimeoutNow(raft: RaftState, message: TimeoutNow): void {
 }
 
 /**
- * Returns why the replica cannot start an election or forget its leader on an operator's request, or
- * undefined if it can. The leader's lease may depend on this replica (dissertation §6.4.1).
+ * Returns the reason why an operator command must not make this replica start an election or forget its
+ * leader, or undefined if it may. The leader's lease may rely on this replica's support (Raft dissertation
+ * §6.4.1).
  */
 export function checkLeaderLease(raft: RaftState): string | undefined {
   if (raft.options.reads !== 'lease' || !heardLeaderRecently(raft)) return undefined;

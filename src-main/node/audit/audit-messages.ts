@@ -1,4 +1,7 @@
-/** The messages between the lab and an audit process. */
+/**
+ * The messages between the supervisor and the audit process, which checks the nodes' disks against a run's
+ * trace.
+ */
 import type { Configuration, LogIndex, NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
@@ -48,7 +51,7 @@ export interface AuditResult {
   disks: DiskContents[];
 }
 
-/** Facts about a run that are read directly from its trace. */
+/** When writes were acknowledged and which terms had elections, as read from a run's trace. */
 export interface RunActivity {
   /** The acknowledgement time of each write, in order. Empty unless requested. */
   acknowledgedNs: Nanoseconds[];

@@ -1,8 +1,8 @@
 /**
- * Checks that the disks contain every write that was acknowledged to a client, independently of the code that
- * acknowledged it. A write is lost unless a quorum of the last configuration stores it at the acknowledged
- * index. A disk stores it either as a log entry or, after compaction, as part of a state that matches the
- * committed entries.
+ * Checks that every write acknowledged to a client is really on disk, without relying on the code that
+ * acknowledged it. A write counts as lost unless a quorum of the final configuration stores it. A node stores
+ * a write if its log has it at the acknowledged index or, after compaction, if its key-value state matches
+ * the committed entries.
  */
 import { createVoterConfiguration } from '../../consensus/configuration.ts';
 import { KeyValueStore } from '../../consensus/kv/store.ts';
@@ -45,7 +45,7 @@ export function auditDiskFolders(traceFile: string, disks: readonly string[]): A
   return auditDisks(traceFile, disks.map(readDisk));
 }
 
-/** Like {@link audit}, for disks that have already been read. */
+/** Like {@link auditDiskFolders}, but for disks that have already been read. */
 export function auditDisks(traceFile: string, read: readonly AuditedDisk[]): AuditResult {
   const trace = openDatabase(traceFile, { readonly: true });
   try {

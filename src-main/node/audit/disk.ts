@@ -37,7 +37,7 @@ export function readDisk(folder: string): AuditedDisk {
   return createAuditedDisk(path.basename(folder), log, state);
 }
 
-/** Builds the audit view of a disk from its log and state. */
+/** Combines a node's log and key-value state into the object that the audit checks. */
 export function createAuditedDisk(node: NodeId, log: LogContents, state: StateContents): AuditedDisk {
   const compacted = log.start.index;
   const held: (Omit<Entry, 'index'> | undefined)[] = [];

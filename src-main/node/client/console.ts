@@ -6,7 +6,10 @@ import type { OperationCompletion } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 import type { ClientSession } from './session.ts';
 
-/** Runs individual operations from the UI, the CLI or a scenario, alongside the workload. */
+/**
+ * Runs single key-value operations that the UI, the CLI or a scenario requests, separately from the generated
+ * workload.
+ */
 export class ClientConsole {
   readonly #session: ClientSession;
   readonly #clock: ClientClock;

@@ -5,7 +5,10 @@ import type { ClientOperation } from './operation.ts';
 import type { ClientClock } from './ports.ts';
 
 export interface OperationSender {
-  /** Sends the operation to the node and waits for its reply before doing anything else with it. */
+  /**
+   * Sends the operation to the node. The operation then waits for that node's reply and is not sent elsewhere
+   * in the meantime.
+   */
   ask(operation: ClientOperation, node: NodeConnection): void;
   /** Sends the operation to the node without waiting for a reply. */
   send(operation: ClientOperation, node: NodeConnection): void;
@@ -15,8 +18,8 @@ export interface OperationSender {
 const probeMs = { min: 10, max: 50 };
 
 /**
- * Tracks the leader on behalf of the clients. While no leader is known, operations are parked here. One at a
- * time probes the nodes in turn, and the others wait for the result.
+ * Tracks the leader on behalf of the clients. While no leader is known, operations are parked (queued) here.
+ * One of them is sent to each node in turn to find the leader, and the rest wait for the result.
  */
 export class LeaderSearch {
   readonly #clock: ClientClock;
@@ -40,7 +43,7 @@ export class LeaderSearch {
     return this.#leader;
   }
 
-  /** Parks the operation until a leader is found. */
+  /** Queues the operation until a leader is found. */
   park(operation: ClientOperation): void {
     operation.hops = 0;
     operation.waiting = false;
@@ -49,8 +52,8 @@ export class LeaderSearch {
   }
 
   /**
-   * Sets the leader and sends it all parked operations, except those that it already has and may still
-   * answer.
+   * Sets the leader and sends it all queued operations, except those that were already sent to it and may
+   * still get a reply.
    */
   found(node: NodeConnection): void {
     this.#leader = node;
@@ -71,7 +74,7 @@ export class LeaderSearch {
     if (this.#leader === node) this.#leader = undefined;
   }
 
-  /** Probes immediately, because a node has just become reachable. */
+  /** Restarts the search for the leader immediately. Called when a node has just become reachable. */
   wake(): void {
     this.#schedule(0);
   }
@@ -98,8 +101,8 @@ export class LeaderSearch {
   }
 
   /**
-   * Probes the next node. An unresponsive node is probed without waiting, because it may have only lost a
-   * reply or may be down.
+   * Sends a queued operation to the next node to see whether it is the leader. If that node has been
+   * unresponsive, the search does not wait for its reply, because it may be down.
    */
   #askNext(): void {
     const node = this.#ring.nextOpen();

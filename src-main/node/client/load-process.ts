@@ -21,12 +21,15 @@ import { Workload } from './workload.ts';
 import type { WorkloadSettings } from './workload.ts';
 
 /**
- * Each incarnation numbers its operations in a separate range of this size, so that ids are unique within a
- * run.
+ * After each restart, the load generator numbers its operations in a new range of this size, so that ids are
+ * unique within a run.
  */
 const numbersPerIncarnation = 1e9;
 
-/** Hosts all clients of a run: the workload and the console. */
+/**
+ * Runs all clients of the cluster: the generated workload, and the single operations that users or scenarios
+ * request.
+ */
 export class LoadProcess {
   readonly #recorder: Spool;
   readonly #clock = new FreezableClock(new ProcessClock());
@@ -96,7 +99,7 @@ export class LoadProcess {
     }, ms);
   }
 
-  /** Runs one console operation. */
+  /** Runs a single operation that a user or scenario requested. */
   call(call: ClientCall, node: NodeId | undefined, cause: EventId, done: (result: CallResult) => void): void {
     this.#console.call(call, node, cause, done);
   }

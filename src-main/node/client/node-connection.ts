@@ -16,11 +16,11 @@ export interface NodeConnectionEvents {
   answered(line: NodeConnection, operation: ClientOperation, answer: ClientReply, tookMs: Milliseconds): void;
 }
 
-/** One unanswered attempt to send an operation. */
+/** A request that was sent to the node and has not been answered yet. */
 interface Attempt {
   readonly operation: ClientOperation;
   readonly sentMs: Milliseconds;
-  /** The time at which the reply is overdue and another node is tried as well. */
+  /** The time at which the reply becomes overdue. The operation is then also sent to another node. */
   lateMs: Milliseconds;
   /** True once the reply is overdue. */
   late: boolean;
@@ -42,7 +42,7 @@ export class NodeConnection {
   #staged: ClientOperation[] = [];
   readonly #inFlight = new HighChurnMap<OperationId, Attempt>();
   #silent = false;
-  /** The latest send time of any answered operation. */
+  /** The send time of the most recently sent operation that has been answered. */
   #answeredSentMs: Milliseconds = -Infinity;
 
   /** @param retryTimeoutFor Returns how long the node may take to answer an operation. */
@@ -143,8 +143,9 @@ export class NodeConnection {
   }
 
   /**
-   * Resumes waiting for the reply to an operation that was sent to this node. Returns false if it is not in
-   * flight, or if a later operation was already answered, which means that the request or its reply was lost.
+   * Resumes waiting for the reply to an operation that was sent to this node. Returns false if the operation
+   * is not in flight. It also returns false if an operation sent after it has been answered, because then
+   * this request or its reply was lost.
    */
   waitsFor(operation: ClientOperation): boolean {
     const attempt = this.#inFlight.get(operation.id);

@@ -9,7 +9,8 @@ export interface ArrivalClock {
 /**
  * Schedules the operations of an open-loop workload at a fixed rate, regardless of earlier responses, like
  * wrk2 (`-R`) and YCSB (`-target`). An idle client takes the most overdue call. If all clients are busy,
- * calls queue up without limit. None is dropped, because the queueing delay is how a stall affects clients.
+ * calls queue up without limit. None is dropped, because the measured latency must include the time that
+ * calls spend waiting during a stall.
  */
 export class OpenLoopScheduler {
   readonly #clock: ArrivalClock;

@@ -20,7 +20,7 @@ export interface OperationCompletion {
   readonly read: ClientReadMode;
 }
 
-/** A client call at the time it was invoked. */
+/** A client call, with the details that are fixed when it is invoked. */
 interface Invocation extends ClientRequest {
   readonly call: ClientCall;
   /** The node to try first. */
@@ -40,11 +40,14 @@ export interface ClientOperation extends Invocation {
   lates: number;
   /** The node that was tried last. */
   asked: NodeId | null;
-  /** True while the operation is waiting for a reply from that node, and false while it is parked. */
+  /**
+   * True while the operation is waiting for a reply from the node in `asked`, and false while it is queued
+   * until a leader is found.
+   */
   waiting: boolean;
   /** True once the operation has completed. */
   ended: boolean;
-  /** The number of redirects followed since the operation was last parked. */
+  /** The number of redirects followed since the operation last had to wait for a leader to be found. */
   hops: number;
   /** The reason for the most recent rejection. */
   refusal: string;
@@ -146,7 +149,7 @@ export function completePayload(
     kind: 'complete',
     operation: id,
     outcome,
-    // The value of a put is already in its `invoke` event.
+    // Omit the value for a put, because its `invoke` event already records it.
     ...(call.call === 'put' || outcome === 'unknown' ? undefined : { value }),
     ...(index === null ? undefined : { index }),
     ...(read === 'log' ? undefined : { read }),

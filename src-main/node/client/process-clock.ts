@@ -5,7 +5,7 @@ import type { ClientClock } from './ports.ts';
 
 const nowNs = (): Nanoseconds => Math.round(performance.now() * 1e6);
 
-/** The real-time clock of a load process. */
+/** The real-time clock of the load generator process. */
 export class ProcessClock implements ClientClock {
   readonly #dueTimes = new TaskScheduler(nowNs);
 

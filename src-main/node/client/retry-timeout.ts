@@ -12,8 +12,8 @@ const factor = 3;
 const fractionMax = 1 / 4;
 
 /**
- * Returns the retry timeout bounds for operations that time out after `timeoutMs`. Below `min`, a pause of
- * the local machine would look like an unresponsive node.
+ * Returns the retry timeout bounds for operations that time out after `timeoutMs`. The lower bound prevents a
+ * brief pause of the local machine from being mistaken for an unresponsive node.
  */
 export function retryTimeoutBoundsFor(timeoutMs: Milliseconds): RetryTimeoutBounds {
   const max = Math.max(20, timeoutMs * fractionMax);
@@ -46,7 +46,8 @@ export class RetryTimeout {
   }
 
   /**
-   * Returns the timeout for an operation whose reply was overdue `lates` times before. It doubles each time.
+   * Returns the retry timeout for an operation. The timeout doubles with each earlier attempt whose reply was
+   * overdue (`lates`).
    */
   ms(lates: number): Milliseconds {
     const { min, max, first } = this.#bounds;

@@ -38,8 +38,8 @@ export interface SessionOptions {
    */
   readonly retries: boolean;
   /**
-   * With `retries`, how long to wait for a reply before also trying another node. Defaults to a fraction of
-   * the timeout.
+   * Bounds on how long to wait for a reply before also trying another node. Used only if `retries` is on. The
+   * default is derived from `timeoutMs`.
    */
   readonly patience?: RetryTimeoutBounds;
   /** Returns a uniform random number in [0, 1). */
@@ -49,23 +49,25 @@ export interface SessionOptions {
 const hopsMax = 3;
 const sweepMsMin = 20;
 /**
- * No election takes longer than this. A longer timeout is meant for interactive use, so it is shortened when
- * the run ends.
+ * An operation timeout above this value is longer than any election, so it is assumed to be meant for
+ * interactive use. Such a timeout is shortened when the run ends, so that shutdown does not wait for it.
  */
 const interactiveTimeoutMs = 20_000;
-/** The shortened timeout, which is just long enough for replies that are already in flight. */
+/** The operation timeout during shutdown. It is just long enough for replies that are already in flight. */
 const shutdownTimeoutMs = 1_000;
-/** How many times per minimum retry timeout the session checks for overdue replies. */
+/**
+ * How often the session checks for overdue replies, as the number of checks within the minimum retry timeout.
+ */
 const sweepsPerRetryTimeout = 7.5;
 
 /**
- * The clients' access to the cluster, both real and simulated. It keeps one connection per node, shared by
- * all clients.
+ * Sends client operations to a real or simulated cluster. It keeps one connection per node, shared by all
+ * clients.
  *
  * It finds the leader by following redirects, and retries operations that were definitely not applied. While
- * no leader is known, operations wait and one at a time probes the nodes. An operation that was sent but not
- * answered ends as unknown when its connection breaks or it times out. With `retries`, it is instead retried
- * on other nodes until the timeout, even if the reply is merely overdue.
+ * no leader is known, one operation probes the nodes and the others wait. An operation that was sent but not
+ * answered ends with an unknown outcome when its connection breaks or it times out. If the `retries` option
+ * is on, it is instead retried on other nodes until the timeout, even if the reply is merely overdue.
  */
 export class ClientSession {
   readonly #clock: ClientClock;
@@ -239,7 +241,7 @@ export class ClientSession {
     this.#clock.soon(() => this.#flush());
   }
 
-  /** Flushes the recorded events first, and then sends one frame per node. */
+  /** Flushes the recorded trace events, and then sends the pending requests to each node in one batch. */
   #flush(): void {
     this.#isFlushing = false;
     this.#recorder.flush();
@@ -285,8 +287,9 @@ export class ClientSession {
   }
 
   /**
-   * Updates the known leader after a reply. Only a leader answers operations that go through the log. A
-   * follower may serve other reads, so such a reply counts only if no leader is known.
+   * Updates the known leader after a successful reply. A reply to an operation that goes through the log
+   * identifies the leader. Followers can also serve other kinds of reads, so a reply to one of those is used
+   * as a hint only if no leader is known.
    */
   #servedBy(node: NodeConnection, { read }: ClientOperation): void {
     if (read === 'log' || (read !== 'stale' && this.#search.leader === undefined)) this.#search.found(node);
@@ -349,7 +352,7 @@ export class ClientSession {
     if (expired) this.#search.dropEnded();
   }
 
-  /** Parks operations whose replies are overdue, so that one of them probes the other nodes. */
+  /** Hands operations whose replies are overdue to the leader search, which tries the other nodes. */
   #retryOverdue(nowMs: Milliseconds): void {
     for (const node of this.#ring.lines) {
       for (const operation of node.takeLate(nowMs)) {
@@ -394,9 +397,7 @@ export class ClientSession {
   }
 }
 
-/**
- * True if the operation is waiting for this node's reply, and is neither parked nor waiting for another node.
- */
+/** True if the operation is currently waiting for a reply from this node. */
 function isCurrent({ asked, waiting }: ClientOperation, { id }: NodeConnection): boolean {
   return waiting && asked === id;
 }

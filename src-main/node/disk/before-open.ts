@@ -5,12 +5,12 @@ import { scanWal } from './wal-scan.ts';
 import type { WalScan } from './wal-scan.ts';
 
 /**
- * Checks a database's files before SQLite opens them, because SQLite would treat corruption in the
+ * Checks a database's files before SQLite opens them, because SQLite would silently treat corruption in the
  * write-ahead log as the end of the log.
  *
- * @param claim What the synced mark says was synced, or undefined if it says nothing.
- * @returns An error for data missing from the write-ahead log. The caller throws it unless the main file has
- *   the data, which happens if another program ran a checkpoint.
+ * @param claim The node's separate record of how much data it had synced, or undefined if there is none.
+ * @returns An error if data is missing from the write-ahead log. The caller throws it unless the data is in
+ *   the main database file, which happens if another program ran a checkpoint.
  * @throws DamagedDiskError if synced commits are missing or unreadable.
  */
 export function checkBeforeOpen(

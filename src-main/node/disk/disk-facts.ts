@@ -13,10 +13,11 @@ export interface DiskFacts extends DurableFacts {
   copy(): DurableFacts;
 }
 
-/** Creates the tracker that understands each protocol's rows. */
+/** For each protocol, a factory for the object that summarizes the contents of a node's disk. */
 export const DISK_FACTS_FACTORIES: Readonly<Record<ProtocolId, () => DiskFacts>> = {
   raft: () => new RaftDiskFacts(),
-  // Paxos stores its promise where Raft stores the vote, and the relevant rows have the same names.
+  // Paxos can reuse the Raft implementation: it stores its promise in the row where Raft stores the term and
+  // vote, and the other relevant rows have the same names.
   paxos: () => new RaftDiskFacts(),
   'basic-paxos': () => new RaftDiskFacts(),
 };

@@ -8,7 +8,10 @@ export interface DiskFaults {
   readonly checkpointsOff: boolean;
   /** The number of bytes that can still be written, or undefined for no injected limit. */
   readonly bytesLeft: number | undefined;
-  /** Called when a committed write is about to count as synced. Returns what happens to it. */
+  /**
+   * Called after a write commits, just before it would count as synced. Returns whether the fsync succeeds,
+   * fails or is interrupted by a power loss.
+   */
   committed(): 'synced' | 'sync-failed' | 'power-lost';
 }
 
@@ -32,7 +35,10 @@ export class InjectedDiskFaults implements DiskFaults {
   bytesLeft: number | undefined;
   #countdowns: readonly Countdown[] = [];
 
-  /** Replaces the active faults. Countdowns of faults that remain active continue. */
+  /**
+   * Replaces the active faults. A fault that triggers after a number of writes keeps its count if it remains
+   * active.
+   */
   set(faults: readonly InjectedFault[]): void {
     const of = <T extends DiskFault['type']>(type: T) =>
       faults.find(({ fault }) => fault.type === type)?.fault as
