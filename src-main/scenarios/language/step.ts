@@ -50,7 +50,7 @@ export type WaitFor = z.infer<typeof waitRecord>;
 
 const releaseForm = z
   .strictObject({
-    /** The node for which the messages are held. */
+    /** The destination node of the held messages. */
     on: singleTargetSchema,
     from: singleTargetSchema.optional(),
     messages: z.array(z.enum(MESSAGE_TYPES)).min(1).optional(),
