@@ -1,6 +1,6 @@
 /**
- * The results file that a student submits. It contains every graded attempt, a seat code and an optional
- * name, and nothing else about the student or the machine.
+ * The results file that a student submits. It contains every graded attempt, a random code that identifies
+ * the student's computer (the seat code) and an optional name. It holds no other personal or machine data.
  */
 import { z } from 'zod';
 import { readYaml } from '../scenarios/yaml-file.ts';

@@ -1,6 +1,6 @@
 /**
- * Verifies an exercise: the solution solves it, doing nothing and the decoys do not, and every action in the
- * solution is necessary.
+ * Verifies an exercise: its solution must solve it, every action in the solution must be necessary, and
+ * neither doing nothing nor the deliberately wrong solutions (decoys) may solve it.
  */
 import type { Engine } from '../scenarios/evaluate-scenario.ts';
 import type { Exercise } from './exercise.ts';
@@ -20,7 +20,10 @@ export interface ExerciseVerification {
   readonly ok: boolean;
   readonly solution: { readonly runs: number; readonly solved: number; readonly seconds: number };
   readonly nothing: { readonly runs: number; readonly met: readonly string[] };
-  /** How often the bonus steps met the bonus. Null if the exercise has no bonus. */
+  /**
+   * How many times the bonus script was run, and how many of those runs met the bonus objectives. Null if the
+   * exercise has none.
+   */
   readonly bonus: { readonly runs: number; readonly met: number } | null;
   readonly decoys: readonly {
     readonly name: string;
@@ -37,8 +40,8 @@ const NO_ACTS = ['say', 'wait', 'expect', 'let'];
 
 /**
  * Verifies an exercise with the given seeds. The solution is always recorded and graded from its trace, as in
- * `exercise run`. On real processes, so are the decoys and the bonus. All other runs are simulated without a
- * trace, if the exercise supports the simulation.
+ * `quorum-lab exercise run`. With the `process` engine, so are the wrong solutions and the bonus script. The
+ * remaining runs are simulated without a trace, if the exercise supports the simulation.
  */
 export async function verifyExercise(
   exercise: Exercise,
@@ -73,7 +76,7 @@ export async function verifyExercise(
     }
     if (failure !== null) problems.push(`The solution stops with seed ${seed}: ${failure}`);
   }
-  // Idle runs are long and vary little, so a quarter of the seeds is enough.
+  // Runs of the do-nothing script are long and vary little, so a quarter of the seeds is enough.
   const idleSeeds = seeds.slice(0, Math.ceil(seeds.length / 4));
   const { met: metWhenIdle } = await metWith(nothing, idleSeeds, gradeSimulated);
   if (metWhenIdle.length > 0)
@@ -84,7 +87,8 @@ export async function verifyExercise(
     const wrongly = met.filter((id) => unmet.includes(id));
     if (wrongly.length > 0)
       problems.push(`The decoy “${name}” meets objectives that it should not: ${wrongly.join(', ')}.`);
-    // A decoy that fails partway through proves nothing.
+    // A wrong solution (decoy) must run to its end. If it stops early, it does not show that the grader
+    // rejects it.
     if (failure !== null) problems.push(`The decoy “${name}” stops early: ${failure}`);
     decoys.push({ name, ok: wrongly.length === 0 && failure === null, met });
   }
@@ -139,8 +143,8 @@ async function metWith(
 }
 
 /**
- * Returns the steps that can be removed without failing. A step is necessary if the script fails without it
- * for any one seed, since other seeds may succeed by chance.
+ * Returns the steps that can be removed from a script without making it fail. A step counts as necessary if
+ * even one seed fails without it, since other seeds may succeed by chance.
  *
  * @param from The index of the first step to test.
  */

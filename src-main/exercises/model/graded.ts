@@ -15,13 +15,19 @@ export interface GradedObjective {
 
 export interface GradedQuestion {
   readonly id: string;
-  /** The number of the first choice made, starting at 1. Null if the question is unanswered. */
+  /**
+   * The student's first answer, as the position of the choice starting at 1. Null if the question is
+   * unanswered.
+   */
   readonly answer: number | null;
   /** The number of answers given. */
   readonly answers: number;
   /** True if the question is waiting for an answer. */
   readonly isOpen: boolean;
-  /** The number of the correct choice, once it is known and may be shown. */
+  /**
+   * The position of the correct choice, starting at 1. Null until it is known and may be shown to the
+   * student.
+   */
   readonly truth: number | null;
   readonly right: boolean | null;
 }

@@ -1,4 +1,7 @@
-/** Builds a group's results table, with one row per student and exercise that combines all attempts. */
+/**
+ * Builds the results table for a class of students. There is one row per student and exercise, combining all
+ * of the student's attempts.
+ */
 import { formatCsvRow, type CsvCell } from '../../trace/model/csv.ts';
 import type { GradedObjective, GradedRun } from './graded.ts';
 import type { ObjectiveResult, ResultRow, Student } from './results.ts';
@@ -18,8 +21,8 @@ export function resultRows(students: readonly Student[]): ResultRow[] {
 }
 
 /**
- * Returns warnings for the teacher: seat codes used by several students, and runs submitted from several
- * seats.
+ * Returns warnings for the teacher: several students share a seat code (the random id of a computer), or the
+ * same run was submitted under several seat codes.
  */
 export function resultWarnings(students: readonly Student[]): string[] {
   return [...sharedSeats(students), ...sharedRuns(students)];
@@ -48,12 +51,14 @@ function sharedRuns(students: readonly Student[]): string[] {
 }
 
 /**
- * Merges the files that one student submitted, and sorts the students by seat and name. A seat code alone does not identify a student:
- * machines that were cloned from one image have the same code.
+ * Merges the results files that belong to the same student, and sorts the students by seat code and name. The
+ * seat code (the random id of a computer) is not enough to identify a student, because computers cloned from
+ * one disk image share it.
  */
 export function distinctStudents(files: readonly Student[]): Student[] {
   const students: Student[] = [];
-  // Named files come first, so that a file without a name can join its owner whatever the order of the files.
+  // Process files with a student name first, so that an anonymous file can be matched to its student
+  // regardless of the input order.
   for (const file of [...files.filter(isNamed), ...files.filter((one) => !isNamed(one))]) {
     const known = students.find((student) => isSameStudent(student, file));
     if (known === undefined) students.push(merged(file, file));
@@ -71,8 +76,8 @@ function isNamed(student: Student): boolean {
 }
 
 /**
- * True if the file belongs to this student. Without a name, the runs decide: a student's later file contains
- * every run of the earlier one.
+ * True if the results file belongs to this student. An anonymous file is matched by its runs, because a
+ * student's later file contains all the runs of their earlier one.
  */
 function isSameStudent(known: Student, file: Student): boolean {
   if (known.seat !== file.seat) return false;
@@ -100,7 +105,8 @@ function rowOf({ seat, name, lab }: Student, attempts: readonly GradedRun[]): Re
     (found, one) => (found === undefined || isFurther(one, found) ? one : found),
     undefined,
   );
-  // Only the first answered attempt counts, since the student knows the answer afterwards.
+  // Score the questions from the first attempt in which any was answered, since the student knows the answers
+  // afterwards.
   const guessed = own.find(({ questions }) => questions.some(({ answer }) => answer !== null));
   const [any] = attempts;
   const { exercise = '', objectives = [], bonus = [], runId = '' } = best ?? any ?? {};

@@ -32,21 +32,34 @@ const claimMetricSchema = z
     measure: measureName,
     /** The statistic to compute over the trials of a grid point. */
     take: z.enum(['median', 'p10', 'p90', 'max', 'min', 'mean']).default('median'),
-    /** An alternative to `take`: the percentage of trials whose value is within these bounds. */
+    /**
+     * Reports the percentage of trials whose value is within these bounds, instead of the statistic chosen by
+     * the `take` field.
+     */
     shareWithin: bounds.optional(),
     /** Defaults to the measure's unit. */
     unit: z.string().max(30).optional(),
     /** Restricts the metric to grid points with these parameter values. */
     at: points.optional(),
-    /** Reports the ratio to the grid point that has these parameter values instead. */
+    /**
+     * Reports the metric as a ratio to a baseline. The baseline is the grid point (parameter combination)
+     * that has these parameter values.
+     */
     timesThat: points.optional(),
     /**
-     * Reports one value for all grid points: the exponent k, where the metric grows as (parameter - less)^k.
+     * Reports how the metric scales with a parameter: the single exponent k such that it grows as
+     * (`parameter` - `less`)^k.
      */
     exponentOver: z.strictObject({ parameter: z.string(), less: z.number().default(0) }).optional(),
-    /** The value or range that the claim requires. Without it, the metric is only reported. */
+    /**
+     * The value or range that the metric must have for the claim to hold. If absent, the metric is reported
+     * but not checked.
+     */
     is: z.union([amount, bounds]).optional(),
-    /** If the requirement is missed, the verdict is "holds only when" with this condition. */
+    /**
+     * If the metric is outside its required range, the claim gets the verdict "holds only when", followed by
+     * this text, instead of failing.
+     */
     elseOnlyWhen: z.string().max(300).optional(),
   })
   .refine(({ is, elseOnlyWhen }) => elseOnlyWhen === undefined || is !== undefined, {

@@ -22,8 +22,8 @@ export interface ClaimExperimentTrials {
 }
 
 /**
- * An estimate with its 95% confidence interval. NaN means unknown, and Infinity means that it falls among
- * trials that timed out.
+ * An estimate with its 95% confidence interval. NaN means unknown. Infinity means that the statistic cannot
+ * be determined because it depends on trials that timed out.
  */
 interface Estimate {
   readonly value: number;
@@ -33,7 +33,10 @@ interface Estimate {
   readonly high: number;
 }
 
-/** Computes one value per grid point, or a single value for all points if the metric is an exponent. */
+/**
+ * Computes a metric for each grid point (parameter combination). A metric that is a growth exponent yields a
+ * single value for the whole grid.
+ */
 export function computeClaimMetrics(
   form: ClaimMetricSpec,
   points: readonly ExperimentPoint[],
@@ -58,7 +61,7 @@ export function computeClaimMetrics(
     const wanted = { ...point.labels, ...form.timesThat };
     const at = points.findIndex(({ labels }) => matchesLabels(labels, wanted));
     const other = points[at];
-    // Skip the baseline point, which would be compared with itself.
+    // Skip the baseline grid point, which would be compared with itself.
     if (other === undefined || other === point) return [];
     const times = ratioOf(own, estimateOf(form, part.trials[at] ?? [], other));
     return [figureOf(form, part, times, trials, point)];
@@ -95,7 +98,7 @@ function figureOf(
 
 /**
  * True if the estimate is within the required bounds. Null if nothing was measured, or if trials timed out
- * before reaching the bound.
+ * too early to decide.
  */
 function isMet({ value, least }: Estimate, { atLeast, atMost }: RequiredBounds): boolean | null {
   if (Number.isNaN(value)) return null;

@@ -1,4 +1,7 @@
-/** Computes a claim's verdict from the results of its experiments. */
+/**
+ * Computes whether a claim (a testable statement about Raft or Paxos) holds, from the results of its
+ * experiments.
+ */
 import type { ClaimMetric, ClaimReport, ClaimVerdict } from '../model/claim.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { findClaimExperiment, type ClaimFile, type ClaimMetricSpec } from './claim-file.ts';
@@ -28,8 +31,8 @@ export function evaluateClaim(
 }
 
 /**
- * Returns a trial's failures, including unmet scenario expectations. A trial that timed out is a censored
- * value, not a failure.
+ * Returns a trial's failures, including unmet scenario expectations. A timeout is not a failure: it gives a
+ * lower bound for the measured value.
  */
 function failuresOf({ failure, unmet, readings }: TrialResult): readonly string[] {
   const isOpen = Object.values(readings).some((reading) => typeof reading === 'object' && reading !== null);

@@ -1,4 +1,4 @@
-/** Generates the JSON Schema for claims, which editors use for completion and validation. */
+/** Generates the JSON Schema for claim files, which editors use for completion and validation. */
 import { z } from 'zod';
 import { overrideGridValueSchema } from '../trials/json-schema.ts';
 import { claimFields, type ClaimMetricSpec } from './claim-file.ts';

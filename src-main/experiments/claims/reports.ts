@@ -1,4 +1,7 @@
-/** Reads and writes claim reports, which are stored next to the results they were computed from. */
+/**
+ * Reads and writes claim reports, each of which says whether a statement about Raft or Paxos was confirmed. A
+ * report is stored next to the experiment results it was computed from.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Engine } from '../../scenarios/evaluate-scenario.ts';
@@ -59,7 +62,8 @@ export function listClaimReports(experiments: string): ListedClaim[] {
     const listed = { ...claim, comment, needsProcesses: needsProcesses(claimed) };
     for (const folder of folders) {
       const report = readReport(path.join(root, folder), claim.id);
-      // Stored reports are shown with the claim's current wording, from `listed`.
+      // Override the title and description stored in the report with the current ones from the claim file
+      // (`listed`).
       if (report === undefined) continue;
       const traceTitles = report.traces.map((trace) => titleOfTrace(claimed, trace));
       return { ...report, ...listed, traceTitles };

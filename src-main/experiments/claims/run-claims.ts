@@ -1,4 +1,7 @@
-/** Runs the experiments of each claim in turn and writes its report. */
+/**
+ * Tests claims (statements about Raft and Paxos) one at a time, by running each claim's experiments and
+ * writing its report.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -29,7 +32,10 @@ export interface ClaimsRun {
   readonly progress?: (at: string, progress: ExperimentProgress) => void;
 }
 
-/** Switches every experiment that supports `engine` to it. The others keep the engine in their file. */
+/**
+ * Returns the claims with their experiments switched to `engine`. Experiments that do not support it keep the
+ * engine in their file.
+ */
 export function withClaimsEngine(claims: readonly ClaimFile[], engine: Engine): ClaimFile[] {
   return claims.map((claim) => ({
     ...claim,
@@ -111,8 +117,9 @@ function partFolder(folder: string, id: string, part: string): string {
 const ASKED = 'asked.sha256';
 
 /**
- * Returns the newest folder under `root` with an interrupted run of exactly these claims, or creates a new
- * folder named with a timestamp.
+ * Returns the output folder for testing these claims. To allow resuming, this is the newest folder under
+ * `root` that holds an interrupted run of exactly the same claims. If there is none, creates a folder named
+ * with a timestamp.
  */
 export function folderForClaims(root: string, claims: readonly ClaimFile[]): string {
   const asked = createHash('sha256');

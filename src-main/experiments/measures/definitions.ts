@@ -1,4 +1,7 @@
-/** The definition of each measure, used to generate the table in the manual. */
+/**
+ * The definition of each measure (a quantity that experiments can report), used to generate the table in the
+ * manual.
+ */
 export const MEASURE_DEFINITIONS = {
   leaderless: 'the time from when a leader could last commit until the next commit by any node',
   election:

@@ -1,4 +1,7 @@
-/** Measures each phase of a leader failover. The phases match those of the trace's elections. */
+/**
+ * Measures each phase of a leader failover, using the same phase boundaries as the elections table in a
+ * trace.
+ */
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import { ELECTION_KINDS, ElectionDetector } from '../../trace/model/elections.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
@@ -20,7 +23,7 @@ const NOTHING = {
 export class ElectionGauge implements Gauge {
   readonly kinds = ELECTION_KINDS;
   readonly #detector: ElectionDetector;
-  /** The candidates of each term. `#won` holds the terms that had a winner. */
+  /** The nodes that were candidates in each term. */
   readonly #candidates = new Map<Term, Set<NodeId>>();
   readonly #won = new Set<Term>();
   readonly #faultsNs: Nanoseconds[] = [];
@@ -49,8 +52,8 @@ export class ElectionGauge implements Gauge {
     const periods = this.#detector.leaderless();
     const lastLossNs = periods.at(-1)?.fromNs ?? 0;
     const faultNs = this.#faultsNs.findLast((atNs) => atNs <= lastLossNs) ?? 0;
-    // Use the first period after the fault. The new leader may also be lost later, but that is a separate
-    // period.
+    // Measure the first leaderless period after the fault. If the new leader is also lost later, that period
+    // is not included.
     const period = periods.find(({ fromNs }) => fromNs >= faultNs);
     if (period === undefined) return NOTHING;
     const { fromNs, toNs } = period;

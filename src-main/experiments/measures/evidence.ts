@@ -1,6 +1,6 @@
 /**
- * Lists what each measure needs from a trial's trace. If the trace does not record it, the measure has no
- * value.
+ * Lists the kinds of data that each measure needs from a trial's trace. If the trace lacks that data, the
+ * measure has no value.
  */
 import { certaintyFromNeeds, MEASURE_NEEDS, type MeasureRequirements } from '../../trace/model/certainty.ts';
 import type { Coverage } from '../../trace/model/coverage.ts';
@@ -54,7 +54,10 @@ const EVIDENCE: Readonly<Record<MeasureId, MeasureRequirements>> = {
   redirections: { all: ['clients', 'messages'] },
 };
 
-/** Adjusts a reading to what the trace's coverage supports: unchanged, a lower bound, or null. */
+/**
+ * Adjusts a measured value for data that is missing from the trace (`coverage`). Returns the value unchanged,
+ * as a lower bound, or as null if it cannot be trusted.
+ */
 export function supportedReading(id: MeasureId, reading: MeasureReading, coverage: Coverage): MeasureReading {
   const certainty = certaintyFromNeeds(EVIDENCE[id], coverage);
   if (certainty === 'unknown') return null;

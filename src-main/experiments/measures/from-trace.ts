@@ -4,9 +4,9 @@ import type { MeasureReading } from './gauge.ts';
 import { MEASURE_QUERIES, MEASURE_VIEWS } from './sql.ts';
 
 /**
- * Returns the requested measures, with null for any that the trial has no value for. If a measured period
- * lasted until the end of the trial, the SQL returns null and a lower bound in the `…AtLeast` column. Throws
- * if no query defines one of the measures.
+ * Returns the requested measures, with null for any that the trial has no value for. If the trial ended
+ * before a measured duration was complete, the query gives a lower bound in the `…AtLeast` column instead.
+ * Throws if no query defines one of the measures.
  */
 export function readMeasuresFromTrace(
   trace: SqliteDatabase,

@@ -8,7 +8,7 @@ export type MeasureReading = number | { readonly atLeast: number } | null;
 
 /** Computes measures incrementally from a trial's events, which must be fed in order. */
 export interface Gauge {
-  /** The event kinds that the gauge needs. */
+  /** The event kinds that must be passed to `feed`. */
   readonly kinds: ReadonlySet<EventKind>;
   feed(event: TraceEvent): void;
   /** Returns the readings, keyed by measure id. `endNs` is the time at which the trial ended. */

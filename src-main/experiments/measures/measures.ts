@@ -1,4 +1,7 @@
-/** The registry of all measures. Their definitions are in `definitions.ts` and their queries in `sql.ts`. */
+/**
+ * The registry of all measures, the quantities that experiments can report. Their definitions are in
+ * `definitions.ts` and their queries in `sql.ts`.
+ */
 import { parseRecordedCommand } from '../../trace/model/parse-recorded-command.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
@@ -32,8 +35,8 @@ export interface Measure {
   /** Set if the measure requires a protocol that elects a leader. */
   readonly needsLeader?: true;
   /**
-   * Computes the measure while the trial runs. Without a gauge, the trial is recorded and its trace is
-   * queried with SQL.
+   * A class that computes the measure from the events while the trial runs. If absent, the trial is recorded
+   * and the measure is computed from its trace with SQL.
    */
   readonly gauge?: new (quorums: Quorums) => Gauge;
 }

@@ -1,6 +1,7 @@
 /**
- * Checks, before anything runs, that a scenario does what a measure needs. Each function returns the reason
- * if it does not.
+ * Checks, before an experiment runs, that its scenario can produce each requested measure. For example,
+ * failover time needs a step that disrupts the leader. Each function returns the reason if the scenario is
+ * unsuitable, and undefined otherwise.
  */
 import { withLeaderDefaults } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
@@ -81,7 +82,7 @@ export function needsWrites(scenario: Scenario): string | undefined {
   return needsOperations(scenario) ?? (calls || workload.readRatio < 1 ? undefined : 'its clients only read');
 }
 
-/** Requires a step that lets a failed or lagging node recover. */
+/** Returns an error message unless the scenario has a step that lets a failed or lagging node recover. */
 export function needsRecovery({ steps }: Scenario): string | undefined {
   const returns = flattenSteps(steps).some(
     (step) =>

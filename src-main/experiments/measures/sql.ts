@@ -22,9 +22,10 @@ CREATE TEMP VIEW caused AS SELECT source, incarnation, seq, at_ns, kind,
 FROM event;`;
 
 /**
- * Each query returns measures as columns named by id, plus an `…AtLeast` column for a period that lasted
- * until the end of the trial. Single-row tables that are joined with many rows are MATERIALIZED, because
- * SQLite would otherwise recompute them for each row.
+ * The queries that compute the measures. Each result column is named after a measure id. A matching
+ * `…AtLeast` column gives a lower bound for a duration that was incomplete when the trial ended. Single-row
+ * tables that are joined with many rows are MATERIALIZED, because SQLite would otherwise recompute them for
+ * each row.
  */
 export const MEASURE_QUERIES: readonly string[] = [
   `SELECT (to_ns - lost_ns) / 1e6 AS leaderless, (end_ns - lost_ns) / 1e6 AS leaderlessAtLeast FROM decisive, trial_time`,

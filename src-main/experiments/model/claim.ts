@@ -1,14 +1,19 @@
-/** Types for claims and their test results, shared by the window, the lab and the CLI. */
+/**
+ * Types for claims (testable statements about Raft and Paxos) and their test results, shared by the UI, the
+ * supervisor and the CLI.
+ */
 import type { NoiseMetrics } from './results.ts';
 
 /**
- * A claim's verdict. `holds only when`: it holds under the condition in `when`. `waits`: part of it needs a
- * feature that the lab lacks, and the rest is reported. `unknown`: it has not been measured or the data is
- * insufficient, which never counts as a pass.
+ * The result of testing a claim.
+ *
+ * - `holds only when`: the claim is true only under the condition in the report's `when` field.
+ * - `waits`: part of the claim cannot be tested because Quorum Lab lacks a feature. The rest is reported.
+ * - `unknown`: the claim has not been measured, or the data is insufficient. This never counts as a pass.
  */
 export type ClaimVerdict = 'holds' | 'does not hold' | 'holds only when' | 'waits' | 'unknown';
 
-/** Introduces the claims wherever they are listed. */
+/** The introductory text shown above every list of claims. It says where the statements come from. */
 export const CLAIMS_SOURCE =
   'These claims are quoted from an introductory article on Paxos and Raft, not from any vendor’s documentation. Quorum Lab tests each one on its own implementations.';
 
@@ -17,9 +22,9 @@ export interface Claim {
   /** The name of the claim's file, such as `quorum`. */
   readonly id: string;
   readonly title: string;
-  /** The statement, quoted from the article. */
+  /** The statement, quoted from the source article. */
   readonly says: string;
-  /** The heading in the article under which the statement appears. */
+  /** The heading in the source article under which the statement appears. */
   readonly where: string;
   /** A description of how the claim is tested. */
   readonly how: string;
@@ -33,9 +38,15 @@ export interface Claim {
 export interface ClaimMetric {
   /** The metric's label, such as `Downtime, median`. */
   readonly text: string;
-  /** The grid point, such as `nodes 5`. Empty if there is only one point or the metric covers all of them. */
+  /**
+   * The parameter values at which the metric was measured, such as `nodes 5`. Empty if the experiment has
+   * only one parameter combination or the metric covers all of them.
+   */
   readonly at: string;
-  /** Null if no trial produced a value, or if the value falls among trials that timed out. */
+  /**
+   * Null if no trial produced a value, or if the statistic cannot be determined because too many trials timed
+   * out.
+   */
   readonly value: number | null;
   /** The unit, such as `ms`, `messages` or `%`. Empty for a plain number. */
   readonly unit: string;
@@ -47,7 +58,7 @@ export interface ClaimMetric {
   /** The requirement, such as `at most 1500 ms`. Null if the metric is only reported. */
   readonly wanted: string | null;
   readonly met: boolean | null;
-  /** Machine noise during the trials. Null in virtual time. */
+  /** Interference from the host machine during the trials, such as late timers. Null for simulated trials. */
   readonly noise: NoiseMetrics | null;
   /** A warning if noise makes the value unreliable. */
   readonly warning: string | null;
@@ -55,9 +66,12 @@ export interface ClaimMetric {
 
 export interface ClaimReport extends Claim {
   readonly verdict: ClaimVerdict;
-  /** The condition for `holds only when`, or the reason for `does not hold` and `unknown`. Otherwise null. */
+  /**
+   * For the verdict `holds only when`, the condition. For `does not hold` and `unknown`, the reason.
+   * Otherwise null.
+   */
   readonly when: string | null;
-  /** A note on where the article is wrong or incomplete, if any. */
+  /** A note on where the source article is wrong or incomplete, if any. */
   readonly comment: string | null;
   readonly measured: readonly ClaimMetric[];
   /** The command that measures the claim again. */

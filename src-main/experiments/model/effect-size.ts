@@ -1,4 +1,4 @@
-/** Formats the difference between two grid points, for the window and the CLI. */
+/** Formats the difference between the results of two experiment configurations, for the UI and the CLI. */
 import type { Comparison } from './results.ts';
 
 /**

@@ -1,5 +1,6 @@
 /**
- * Types for the experiment data that the lab sends to windows: available experiments, progress and results.
+ * Types for the experiment data that the supervisor sends to the UI: available experiments, progress and
+ * results.
  */
 
 /** The experiment's name and start time, such as `election-latency/2026-03-01T09-12-44`. */
@@ -17,7 +18,7 @@ export interface MeasureSummary {
   readonly unit: string;
 }
 
-/** The maximum length of an experiment file sent by a window. */
+/** The maximum length, in characters, of an experiment file submitted from the UI. */
 export const EXPERIMENT_CHARS_MAX = 100 * 1024;
 
 /** Describes a built-in or user-supplied experiment. */
@@ -45,22 +46,24 @@ export interface ResultsSummary {
   /** An ISO 8601 timestamp. */
   readonly startedAt: string;
   /**
-   * `running` means running in this or another lab process. `refused` means that the file cannot be read; see
-   * `error`.
+   * `running` also covers experiments that another Quorum Lab process is running. `refused` means that the
+   * results file cannot be read; see `error`.
    */
   readonly state: 'running' | 'interrupted' | 'complete' | 'refused';
   readonly done: number;
-  /** The total number of trials, or null if a stopping rule decides it. */
+  /** The total number of trials, or null if trials continue until the results are precise enough. */
   readonly wanted: number | null;
   readonly bytes: number;
   readonly error: string | null;
 }
 
-/** The experiment that this lab is currently running. */
+/** The experiment that this Quorum Lab instance is currently running. */
 export interface RunningExperiment {
   readonly id: ResultsId;
   readonly done: number;
-  /** The total number of trials. It can grow if the experiment has a stopping rule. */
+  /**
+   * The planned number of trials. It can grow if the experiment runs until its results are precise enough.
+   */
   readonly wanted: number;
   /** Null until the first trial has finished. */
   readonly secondsLeft: number | null;
@@ -74,16 +77,20 @@ export interface ConfidenceInterval {
 }
 
 /**
- * Compares the values at one grid point with those at the reference point. Each p-value assumes independent
- * samples. In the simulation it is an upper bound, because trial n uses the same seed at every point.
+ * A statistical comparison of the values at one grid point (parameter combination) with those at the
+ * reference grid point. The p-values assume independent samples. Simulated trial n uses the same seed at
+ * every grid point, so in the simulation they are upper bounds.
  */
 export interface Comparison {
-  /** The median at this point and at the reference point. Null if it falls among trials that timed out. */
+  /**
+   * The medians at this grid point and at the reference grid point. Null if too many trials timed out to
+   * determine the median.
+   */
   readonly median: number | null;
   readonly referenceMedian: number | null;
   /**
-   * The probability that a random trial here has a larger value than one at the reference point, with ties
-   * counting half. 0.5 means no difference.
+   * The probability that a random trial at this grid point has a larger value than one at the reference grid
+   * point, with ties counting half. 0.5 means no difference.
    */
   readonly larger: number;
   /** The p-value of the Mann–Whitney test. */
@@ -95,8 +102,8 @@ export interface Comparison {
 }
 
 /**
- * Statistics for one measure at one grid point. A value is null if it falls among trials that timed out or if
- * no trial produced one.
+ * Statistics for one measure at one grid point. A statistic is null if no trial produced a value, or if too
+ * many trials timed out to determine it.
  */
 export interface MeasureStatistics {
   /** The requested quantiles, keyed `p10`, `p50` and so on. */
@@ -108,7 +115,10 @@ export interface MeasureStatistics {
   /** The 95% confidence interval of the median. */
   readonly medianFrom: number | null;
   readonly medianTo: number | null;
-  /** Null at the reference point, if either point has no values, or until the experiment is complete. */
+  /**
+   * The comparison with the reference grid point. Null for the reference itself, if either side has no
+   * values, or until the experiment is complete.
+   */
   readonly comparison: Comparison | null;
 }
 
@@ -127,8 +137,8 @@ export interface NoiseMetrics {
 }
 
 /**
- * The name of the rate that holds the closed-form prediction of `splitVoteRate`, and the assumptions behind
- * it.
+ * The key under which the predicted split-vote rate is reported next to the measured `splitVoteRate`, and a
+ * description of the prediction's assumptions.
  */
 export const EXPECTED_SPLIT_RATE = {
   rate: 'splitVoteRateExpected',
@@ -157,8 +167,8 @@ export interface PointOutcome {
   /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
   readonly rates: Readonly<Record<string, number>>;
   /**
-   * The relative precision that the stopping rule required for the median, if the trial limit was reached
-   * first. Otherwise null.
+   * Set if the trial limit was reached before the median was known precisely enough. The value is the
+   * requested relative precision, such as 0.05. Otherwise null.
    */
   readonly medianNotWithin: number | null;
   readonly ksDistance: number | null;
@@ -171,14 +181,14 @@ export interface ResultsOutcome extends ResultsSummary {
   readonly seed: number;
   /** The requested quantiles, in percent. */
   readonly quantiles: readonly number[];
-  /** The first one is the primary measure. */
+  /** The reported measures. The first one is the primary measure. */
   readonly measures: readonly MeasureSummary[];
   /** The grid points that have trials. */
   readonly points: readonly PointOutcome[];
-  /** The index of the point that the others are compared with. Null if there is only one point. */
+  /** The index of the grid point that the others are compared with. Null if there is only one. */
   readonly reference: number | null;
   readonly published: { readonly title: string; readonly source: string } | null;
-  /** The path of the results file on the lab's machine, for use with other tools. */
+  /** The path of the results file on the machine that runs the supervisor, for use with other tools. */
   readonly file: string;
 }
 
@@ -202,7 +212,7 @@ export interface TimeoutRange {
   readonly minMs: number;
   readonly maxMs: number;
 }
-/** The limits on the election timeouts that can be compared. */
+/** The smallest and largest election timeouts that a user may enter when comparing timeout ranges. */
 export const TIMEOUT_MS = { min: 2, max: 10_000 } as const;
 
 /** Latency curves from a publication, for comparison with measured results. */

@@ -1,4 +1,4 @@
-/** Maps result ids to folders. Ids come from windows, so they are validated to prevent path traversal. */
+/** Maps result ids to folders. Ids come from the UI, so they are validated to prevent path traversal. */
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { ResultsId } from '../model/results.ts';

@@ -30,7 +30,7 @@ function run(root: string, order: ExperimentRequest): void {
     order,
     signal: ended.signal,
     begun: (id, engine) => {
-      // Simulations do not depend on real time, so give priority to the window and any running cluster.
+      // Simulations do not depend on real time, so give CPU priority to the UI and any running cluster.
       if (engine === 'simulation') lowerPriority();
       say({ kind: 'begun', id, engine });
     },

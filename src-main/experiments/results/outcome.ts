@@ -14,7 +14,7 @@ import type { SavedResults } from './saved-results.ts';
 /**
  * Returns the statistics of every grid point in a results file.
  *
- * @param asked The index of the reference point. Defaults to the first point that has trials.
+ * @param asked The index of the grid point to compare the others with. Defaults to the first that has trials.
  */
 export function computeOutcome(results: SavedResults, id: ResultsId, asked?: number): ResultsOutcome {
   // Read the state first, because the experiment may finish while its trials are being read.
@@ -58,7 +58,10 @@ export function measureSummary(id: string): MeasureSummary {
   return { id, title, unit };
 }
 
-/** Returns undefined if the publication is missing, since a later version may have renamed it. */
+/**
+ * Returns a set of published reference curves, or undefined if it is missing. Saved results may use a name
+ * that has since changed.
+ */
 function known(name: string): Publication | undefined {
   try {
     return readPublication(name);

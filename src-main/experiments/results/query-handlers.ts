@@ -1,4 +1,4 @@
-/** Handlers for the experiment queries that a window can send. */
+/** Handlers for the experiment queries that the UI can send. */
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { listClaimReports } from '../claims/reports.ts';
@@ -140,8 +140,8 @@ async function traceOfTrial(
 }
 
 /**
- * Records a trial under a temporary name and then renames it, because another lab may be recording the same
- * trial.
+ * Records a trial under a temporary name and then renames the file, because another Quorum Lab process may be
+ * recording the same trial.
  */
 async function recordAgain(experiment: Experiment, key: TrialKey, file: string): Promise<void> {
   const own = `${file}.${process.pid}`;

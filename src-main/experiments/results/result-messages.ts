@@ -1,4 +1,4 @@
-/** IPC messages between the lab and the child process that reads or runs experiments. */
+/** IPC messages between the supervisor and the child process that runs experiments or reads their results. */
 import type { ListedClaim } from '../model/claim.ts';
 import type {
   ExperimentSummary,
@@ -21,7 +21,10 @@ export interface ResultsQueries {
   remove: { params: { name: string }; answer: object };
   /** Lists all results, newest first. */
   results: { params: object; answer: ResultsSummary[] };
-  /** `reference` is the point that the others are compared with. Defaults to the first. */
+  /**
+   * Returns an experiment's statistics. `reference` is the grid point that the others are compared with, by
+   * default the first.
+   */
   outcome: { params: { id: ResultsId; reference?: number | undefined }; answer: ResultsOutcome };
   trials: { params: { id: ResultsId; measures: readonly string[] }; answer: PointTrials[] };
   claims: { params: object; answer: ListedClaim[] };

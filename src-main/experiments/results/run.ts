@@ -1,4 +1,6 @@
-/** Runs an experiment or claims for a window, as `quorum-lab experiment` does. */
+/**
+ * Runs an experiment or tests claims at the request of the UI, in the same way as `quorum-lab experiment`.
+ */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { readBuiltInClaims, needsProcesses } from '../claims/claim-file.ts';
@@ -77,7 +79,7 @@ function planNewRun(
   { name, engine, trials }: Extract<ExperimentRequest, { name: string }>,
 ): Planned {
   const { experiment: read, text } = loadExperimentByName(root, name);
-  // Drop the quantiles that need more trials than were requested.
+  // Drop the quantiles that cannot be estimated from the requested number of trials.
   const quantiles = read.quantiles.filter((percent) => minSampleSize(percent / 100) <= trials);
   const experiment = { ...withEngine(read, engine), trials, quantiles };
   const flaw = quantiles.length === 0 ? validateTrialCount(trials, { quantiles: [50] }) : undefined;
@@ -85,7 +87,7 @@ function planNewRun(
   return { experiment, text, folder: chooseResultsFolder(path.join(root, name), experiment).folder };
 }
 
-/** Plans the resumption of interrupted results with their original settings. */
+/** Builds the plan for resuming an interrupted experiment with its original settings. */
 function planResume(root: string, id: ResultsId): Planned {
   const folder = folderOfResults(root, id);
   const saved = new SavedResults(resultsFileIn(folder));

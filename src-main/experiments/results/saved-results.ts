@@ -27,7 +27,7 @@ const headSchema = z.object({
 });
 const labelsSchema = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
 
-/** The maximum number of individual trials per grid point that are sent to a window. */
+/** The maximum number of individual trials per grid point that are sent to the UI. */
 const TRIALS_LISTED_MAX = 20_000;
 
 export class SavedResults {
@@ -100,7 +100,7 @@ export class SavedResults {
   }
 
   /**
-   * Returns the individual trials of a grid point, truncated if there are very many.
+   * Returns the individual trials of a grid point, up to `TRIALS_LISTED_MAX`.
    *
    * @param counted The number of trials included in the statistics, or null to include all while the
    *   experiment is incomplete.

@@ -1,6 +1,6 @@
 /**
- * Stores the experiment files that users add in the window. Each is copied next to its results folder, so it
- * is still available after a restart.
+ * Stores the experiment files that users add in the UI. Each is copied next to its results folder, so it is
+ * still available after a restart.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -71,9 +71,9 @@ function ownFile(root: string, name: string): string {
 }
 
 /**
- * Derives the experiment's name, which is also its results folder: `My study.yml` -> `my-study`. If letters
- * or digits are lost, a hash of the full name keeps it unique: `Studie über 選挙.yaml` ->
- * `studie-uber-f1f60325`.
+ * Derives the experiment's name, which is also its results folder: `My study.yml` -> `my-study`. If
+ * converting to ASCII drops letters or digits, a hash of the full name keeps it unique: `Studie über 選挙.yaml`
+ * -> `studie-uber-f1f60325`.
  */
 function nameOf(file: string): string {
   const baseName = file

@@ -14,8 +14,9 @@ export interface FirstElection {
 
 /**
  * Returns the probability of a split vote, assuming that all timers start together, all messages take the
- * same time, and any server can win. A split occurs if so many servers time out within one latency of the
- * earliest that it cannot get a majority. The number of such servers is binomially distributed.
+ * same time, and any server can win. The vote splits if too many servers time out before the first
+ * candidate's vote request reaches them, leaving it without a majority. The number of such servers is
+ * binomially distributed.
  */
 export function splitVoteProbability({ servers, alive, latency }: FirstElection): number {
   const candidates = alive - Math.floor(servers / 2) + 1;

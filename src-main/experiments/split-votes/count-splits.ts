@@ -85,7 +85,7 @@ function compareWithModel(election: FirstElection, trials: number, splits: numbe
 class Counter {
   readonly #worker = new Worker(threadEntry(path.join(import.meta.dirname, 'worker.ts'), 'split-votes'));
 
-  /** Processes batches until none are left, and returns the number of split elections. */
+  /** Processes batches until none are left, and returns the number of elections that had a split vote. */
   async work(orders: Iterator<SplitBatch>): Promise<number> {
     let splits = 0;
     for (let next = orders.next(); next.done !== true; next = orders.next())

@@ -7,8 +7,8 @@ import type { FirstElection } from './closed-form.ts';
 
 const MS = 1e6;
 /**
- * Timeouts are picked from [RANGE_MS, 2 * RANGE_MS), so that every latency is much shorter than the shortest
- * timeout.
+ * Election timeouts are picked from [RANGE_MS, 2 * RANGE_MS). The range starts well above zero so that
+ * message latencies are much shorter than any timeout.
  */
 const RANGE_MS = 100;
 
@@ -47,7 +47,7 @@ function scheduleOf({ servers, alive, latency }: FirstElection, seed: number): S
     voters,
     environment: { links, clientLinks: links, writeNs: { min: 0, max: 0 }, turnNs: 0, drift: 0 },
     clients: [],
-    // Kill the extra nodes before the first timer fires.
+    // Kill all but `alive` nodes before the first timer fires.
     actions: voters.slice(alive).map((node) => ({ kind: 'fault', atNs: 0, fault: { type: 'kill', node } })),
     stable: null,
     untilNs: Number.MAX_SAFE_INTEGER,

@@ -7,7 +7,7 @@ export interface SplitBatch {
   readonly count: number;
 }
 
-/** A worker thread's reply with the number of split elections. */
+/** A worker thread's reply with the number of elections that had a split vote. */
 export interface SplitBatchResult {
   readonly splits: number;
 }

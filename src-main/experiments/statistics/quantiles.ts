@@ -1,6 +1,6 @@
 /**
- * Quantiles and their confidence intervals. A trial that timed out has the value Infinity, so it sorts last
- * and any quantile that falls on it is unknown.
+ * Quantiles and their confidence intervals. A trial that timed out has the value Infinity, so it sorts last.
+ * A quantile that equals Infinity is treated as unknown.
  */
 import { binomialAtLeast } from './binomial.ts';
 
@@ -22,8 +22,8 @@ export function quantile(sorted: ArrayLike<number>, share: number): number {
 }
 
 /**
- * Returns the 1-based rank of a quantile. The epsilon guards against rounding errors, so that 0.1 of 10 is
- * rank 1.
+ * Returns the 1-based rank of a quantile. The epsilon guards against rounding errors, so that the 0.1
+ * quantile of 10 values has rank 1.
  */
 function rankOf(share: number, count: number): number {
   return Math.min(count, Math.max(1, Math.ceil(share * count - 1e-9)));

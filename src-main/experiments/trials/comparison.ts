@@ -1,11 +1,11 @@
-/** Compares the trials of two grid points, one measure at a time. */
+/** Compares the trials of two grid points (parameter combinations), one measure at a time. */
 import type { Comparison } from '../model/results.ts';
 import { kolmogorovSmirnov, mannWhitney } from '../statistics/distributions.ts';
 import { quantile } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 import { earliestTimeout, sortedValues } from './values.ts';
 
-/** A measure's sorted values, and the limit below which no trial timed out. */
+/** A measure's sorted values, and the smallest value at which any trial timed out. */
 interface Sample {
   readonly values: Float64Array;
   readonly seenTo: number;
@@ -20,7 +20,7 @@ function medianOf({ values }: Sample): number | null {
   return Number.isFinite(median) ? median : null;
 }
 
-/** The trials of the reference point, which other points are compared with. */
+/** The trials of the reference grid point: the baseline configuration that the others are compared with. */
 export class ReferenceSample {
   readonly #samples: ReadonlyMap<string, Sample>;
 
@@ -32,7 +32,8 @@ export class ReferenceSample {
   compare(trials: readonly TrialResult[], measure: string): Comparison | null {
     const [here, there] = [sampleOf(trials, measure), this.#samples.get(measure)];
     if (there === undefined || here.values.length === 0 || there.values.length === 0) return null;
-    // Beyond the earliest timeout the order of values is unknown, so treat all of them as ties.
+    // A trial that timed out gives only a lower bound, so values above the earliest timeout cannot be ranked
+    // against it. Treat all such values as ties.
     const allSeenTo = Math.min(here.seenTo, there.seenTo);
     const [one, other] = [here, there].map(({ values }) =>
       values.map((value) => (value > allSeenTo ? Infinity : value)),

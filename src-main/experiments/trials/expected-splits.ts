@@ -1,4 +1,7 @@
-/** Computes the split-vote rate that the closed-form model predicts for a grid point. */
+/**
+ * Computes the split-vote rate that the closed-form model predicts for one parameter combination of an
+ * experiment.
+ */
 import { z } from 'zod';
 import { errorWithLimits } from '../../trace/model/limit-errors.ts';
 import { splitVoteProbability } from '../split-votes/closed-form.ts';
@@ -21,7 +24,10 @@ const election = z
   });
 
 const place = z.string().regex(SOLE_PLACEHOLDER);
-/** The schema of `closedForm` in a file. Each field may be a parameter placeholder. */
+/**
+ * The schema of an experiment's `closedForm` field, which holds the inputs for predicting the split-vote
+ * rate. Each input may be a parameter placeholder.
+ */
 export const closedFormSchema = z.strictObject({
   servers: z.union([election.shape.servers, place]),
   alive: z.union([election.shape.alive, place]),

@@ -1,4 +1,4 @@
-/** The schema of an experiment file, before its grid is expanded into scenarios. */
+/** The schema of an experiment file, before its parameter grid is expanded into scenarios. */
 import { z } from 'zod';
 import { errorWithLimits } from '../../trace/model/limit-errors.ts';
 import { ENGINES } from '../../scenarios/evaluate-scenario.ts';
@@ -20,8 +20,8 @@ const trialsForm = z.union(
         atLeast: z.int().min(5, 'must be at least 5').max(TRIALS_MAX).default(30),
         atMost: z.int().min(5, 'must be at least 5').max(TRIALS_MAX),
         /**
-         * Stop once the confidence interval of the first measure's median is within this fraction of the
-         * median on both sides.
+         * Stop running trials once the median of the primary measure is known to this relative precision:
+         * both ends of its confidence interval are within this fraction of it.
          */
         medianWithin: z.number(errorWithLimits('a fraction such as 0.05')).gt(0).lt(1),
       })
@@ -39,7 +39,8 @@ const LABEL =
   'a list may contain only strings, numbers and booleans; for structured values, use a mapping that names each value';
 const label = z.union([z.string(), z.number(), z.boolean()], { error: LABEL });
 /**
- * A value in a grid list. `007` becomes a string or a number, depending on the field it is substituted into.
+ * One of the values listed for a grid parameter. A value such as `007` becomes a string or a number,
+ * depending on the field it is substituted into.
  */
 export const gridLabel = z.union(
   [label, z.instanceof(ScalarWithSource).refine(({ value }) => value !== null)],
@@ -94,7 +95,7 @@ export const experimentFields = z.strictObject({
     .max(2 ** 48)
     .default(1),
   engine: z.enum(ENGINES, `the engine must be ${ENGINES.join(' or ')}`).default('simulation'),
-  /** The first one is the primary measure. */
+  /** The measures to report. The first one is the primary measure. */
   measures: z.array(measureName).min(1, 'at least one measure is required').max(MEASURES.size),
   /** The quantiles to report, in percent. */
   quantiles: z
@@ -104,8 +105,8 @@ export const experimentFields = z.strictObject({
     .default([10, 50, 90, 99]),
   traces: z.enum(['all', 'none', 'outliers'], 'expected all, none or outliers').default('outliers'),
   /**
-   * On real processes, `memory` removes real disk latency from the results. This suits experiments that
-   * inject their own delays.
+   * Where the nodes store their data when running as real processes. `memory` removes real disk latency from
+   * the results, which suits experiments that inject their own delays.
    */
   disks: z.enum(['real', 'memory'], 'expected real or memory').default('real'),
   /**
@@ -113,7 +114,7 @@ export const experimentFields = z.strictObject({
    * real processes.
    */
   onlySimulated: z.record(z.string(), z.array(label)).default({}),
-  /** The name of the list of grid points in the JSON output. */
+  /** The JSON key under which the results for the grid points are listed in the output. */
   rows: z
     .string()
     .regex(/^[a-z][A-Za-z]*$/, 'expected a name made of letters, such as "ranges"')

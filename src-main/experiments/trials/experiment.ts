@@ -1,6 +1,6 @@
 /**
- * Loads experiment files, which repeat a scenario over a grid of parameters and name the measures and the
- * number of trials.
+ * Loads experiment files. An experiment runs a scenario for every combination of parameter values, and
+ * specifies what to measure and how many trials to run.
  */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
@@ -95,8 +95,8 @@ export function trialsMax({ trials }: Pick<Experiment, 'trials'>): number {
 }
 
 /**
- * Returns the number of trials to run before the stopping rule is first checked. It is never less than the
- * quantiles need.
+ * Returns the minimum number of trials to run before checking whether the results are precise enough to stop.
+ * It is always enough to estimate the requested quantiles.
  */
 export function trialsMin({ trials, quantiles }: Pick<Experiment, 'trials' | 'quantiles'>): number {
   if (typeof trials === 'number') return trials;
@@ -122,6 +122,8 @@ export function withEngine(experiment: Experiment, engine: Engine): Experiment {
 }
 
 /**
+ * Checks that the experiment's trials can run on this operating system.
+ *
  * @throws FileError if a selected grid point would run on real processes and needs a feature that this
  *   operating system lacks.
  */

@@ -8,7 +8,10 @@ import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import { readStoredScenario } from '../../scenarios/scenario.ts';
 import type { Experiment } from './experiment.ts';
 
-/** The order in which the first release wrote the options. Fingerprints in saved results depend on it. */
+/**
+ * The order in which the first release serialized the options. Do not change it: the hashes stored in saved
+ * results depend on it.
+ */
 const OPTIONS_IN_ORDER = [
   ...[
     'termStartNoOp',

@@ -45,8 +45,8 @@ export function overrideGridValueSchema({
 }
 
 /**
- * Returns the JSON Schema for experiment files. Only the parser can check whether the scenario produces the
- * measures.
+ * Returns the JSON Schema for experiment files. It cannot check that the scenario produces the requested
+ * measures; the parser does that.
  */
 export function experimentJsonSchema(): object {
   const words: Readonly<Record<string, string>> = EXPERIMENT_FIELD_DOCS;

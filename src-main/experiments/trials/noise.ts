@@ -9,7 +9,7 @@ export interface Noise {
   readonly timerLateMsP50: number | null;
   readonly timerLateMsP99: number | null;
   readonly timerLateMsMax: number | null;
-  /** The median lateness as a fraction of the timer's duration. */
+  /** The median timer delay, as a fraction of the duration that the timer was set for. */
   readonly timerLateShare: number | null;
   /** The median fsync time. Null if there were no fsyncs. */
   readonly syncMsP50: number | null;
@@ -98,7 +98,10 @@ export interface NoiseSummary extends Noise {
   readonly warning: string | null;
 }
 
-/** Summarizes the noise of the trials. Returns null for trials in virtual time. */
+/**
+ * Summarizes the machine noise (late timers, slow fsyncs, CPU contention) during the trials. Returns null for
+ * simulated trials.
+ */
 export function summarizeNoise(trials: readonly TrialResult[]): NoiseSummary | null {
   const noise = trials.flatMap((trial) => trial.noise ?? []);
   if (noise.length === 0) return null;

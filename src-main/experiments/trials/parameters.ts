@@ -49,7 +49,8 @@ function valuesIn(given: Grid[string]): readonly (readonly [ParameterLabel, unkn
   const values = given.map((value) =>
     value instanceof ScalarWithSource ? (value.value as ParameterLabel) : value,
   );
-  // Label by source text if two values parse to the same number or a value loses digits.
+  // The parsed values can serve as labels only if they are all distinct and parsing lost no digits. Otherwise
+  // use the source text.
   const areClear = new Set(values.map(String)).size === values.length && !values.some(hasLostDigits);
   return given.map((value, at) => [
     value instanceof ScalarWithSource && !areClear ? value.text : (values[at] ?? ''),
@@ -66,8 +67,8 @@ function isList(given: Grid[string]): given is readonly (ParameterLabel | Scalar
 }
 
 /**
- * Resolves a value for its position in a scenario. Client calls get the source text, and other fields get the
- * parsed YAML value.
+ * Resolves a parameter value for the scenario field at `path`. Keys and values of client calls get the source
+ * text, and other fields get the parsed YAML value.
  */
 function resolveForPath(value: unknown, path: readonly (string | number)[]): unknown {
   if (value instanceof ScalarWithSource) return isCallStringField(path) ? value.text : value.value;

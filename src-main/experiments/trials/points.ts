@@ -1,4 +1,7 @@
-/** Expands an experiment's grid into points, each with its own scenario. */
+/**
+ * Expands an experiment's parameter grid into grid points, one per combination of values, each with its own
+ * scenario.
+ */
 import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import type { z } from 'zod';
@@ -85,8 +88,8 @@ export function buildGridPoints(
 }
 
 /**
- * Rejects a primary measure that needs a leader if no grid point has one. When protocols are compared, other
- * measures and individual points may stay empty.
+ * Reports an error if the primary measure needs a leader but every grid point uses a leaderless protocol.
+ * Other mismatches are allowed, so that protocols can be compared; the affected results are left empty.
  */
 function checkLeader(
   { measures: [first = ''] }: ExperimentFields,
@@ -136,9 +139,7 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
   }
 }
 
-/**
- * Deep-merges two values. Mappings are merged by key, and any other value in `above` replaces the one below.
- */
+/** Deep-merges two values. Mappings are merged by key. For any other type, `above` replaces `below`. */
 function deepMerge(below: unknown, above: unknown): unknown {
   if (!isRecord(below) || !isRecord(above)) return above;
   const fields = Object.entries(above).map(([name, value]) => [name, deepMerge(below[name], value)]);

@@ -67,8 +67,8 @@ function measure(traceFile: string, readings: MeasureCollector, noise: NoiseMete
 }
 
 /**
- * Returns a writable in-memory file system if there is one. Otherwise returns `folder`, and the disk latency
- * shows up in the noise metrics.
+ * Returns a writable folder on an in-memory file system if there is one. Otherwise returns `folder`, in which
+ * case real disk latency affects the trial and is reported as machine noise.
  */
 function memoryFolder(folder: string): string {
   try {

@@ -1,4 +1,7 @@
-/** Loads curves read from published charts, stored in `resources/experiments/published/`. */
+/**
+ * Loads reference curves that were digitized from charts in published papers. They are stored in
+ * `resources/experiments/published/`.
+ */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
