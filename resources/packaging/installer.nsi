@@ -1,5 +1,5 @@
-; Installs Quorum Lab for the person who runs this, without the rights of an administrator.
-; Given on the command line: APP (the packaged folder), OUTPUT, VERSION, NUMBERS (the version as four numbers), SIZE_KB.
+; Installs Quorum Lab for the current user, without administrator rights.
+; Defined on the command line: APP (the packaged folder), OUTPUT, VERSION, NUMBERS (the version as four numbers), SIZE_KB.
 Unicode true
 RequestExecutionLevel user
 SetCompressor /SOLID lzma
@@ -12,10 +12,10 @@ ManifestDPIAware true
 !define CLASSES "Software\Classes"
 !define TRACE "QuorumLab.Trace"
 !define UNINSTALL "Software\Microsoft\Windows\CurrentVersion\Uninstall\QuorumLab"
-; This folder is on everybody's PATH, so that PATH itself, which may be longer than an installer can read, stays as it is.
+; This folder is already on every user's PATH, so the installer does not edit PATH, which may be longer than NSIS can read.
 !define COMMANDS "$LOCALAPPDATA\Microsoft\WindowsApps"
 
-!define RUNNING "Quorum Lab is running. Close its window and end its commands, then choose Retry. Nothing has been changed yet."
+!define RUNNING "Quorum Lab is running. Close its window and stop its commands, then click Retry. Nothing has been changed yet."
 
 Name "Quorum Lab"
 OutFile "${OUTPUT}"
@@ -34,12 +34,12 @@ VIAddVersionKey "LegalCopyright" "MIT licence"
 !insertmacro MUI_UNPAGE_INSTFILES
 !insertmacro MUI_LANGUAGE "English"
 
-; Upgrade and removal empty the folder: it must be ours alone, and nothing in it may be running.
+; Upgrading and uninstalling empty the folder, so it must hold only Quorum Lab, and no program in it may be running.
 !macro PrepareFolder
   StrCpy $INSTDIR "$LOCALAPPDATA\Programs\Quorum Lab"
   ${If} ${FileExists} "${WINDOW}"
     ${Do}
-      ; Windows lets nobody write to a program that runs.
+      ; Windows does not allow writing to a running program.
       ClearErrors
       FileOpen $0 "${WINDOW}" a
       ${IfNot} ${Errors}
@@ -55,7 +55,7 @@ VIAddVersionKey "LegalCopyright" "MIT licence"
 !macroend
 
 !macro TellSystem
-  ; SHCNE_ASSOCCHANGED: icons and types of files are read anew.
+  ; SHCNE_ASSOCCHANGED: Explorer reloads icons and file types.
   System::Call 'shell32::SHChangeNotify(i 0x08000000, i 0, p 0, p 0)'
 !macroend
 
@@ -82,7 +82,7 @@ Section
   ${EndIf}
 
   WriteRegStr HKCU "${CLASSES}\.qlab" "" "${TRACE}"
-  WriteRegStr HKCU "${CLASSES}\${TRACE}" "" "Trace of a consensus cluster"
+  WriteRegStr HKCU "${CLASSES}\${TRACE}" "" "Consensus cluster trace"
   WriteRegStr HKCU "${CLASSES}\${TRACE}\DefaultIcon" "" '"${WINDOW}",0'
   WriteRegStr HKCU "${CLASSES}\${TRACE}\shell\open\command" "" '"${WINDOW}" "%1"'
   WriteRegStr HKCU "${CLASSES}\quorum-lab" "" "URL:Quorum Lab"
@@ -102,7 +102,7 @@ Section
   WriteRegDWORD HKCU "${UNINSTALL}" "NoRepair" 1
 SectionEnd
 
-; The person's runs and settings lie elsewhere, in %APPDATA%\Quorum Lab, and stay.
+; The user's runs and settings are stored in %APPDATA%\Quorum Lab and are kept.
 Section "Uninstall"
   Delete "${COMMANDS}\quorum-lab.cmd"
   Delete "$SMPROGRAMS\Quorum Lab.lnk"

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <mime-info xmlns="http://www.freedesktop.org/standards/shared-mime-info">
   <mime-type type="application/vnd.quorum-lab.trace">
-    <comment>Trace of a consensus cluster</comment>
+    <comment>Consensus cluster trace</comment>
     <sub-class-of type="application/vnd.sqlite3" />
     <glob pattern="*.qlab" />
     <icon name="quorum-lab" />

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The command inside a bundle of macOS. Without arguments, or with traces and links, it opens the window.
+# The launcher inside the macOS bundle. With no arguments, or with traces and links as arguments, it opens the window.
 resources=$(dirname "$(readlink -f "$0")")
 window="$resources/../MacOS/Quorum Lab"
 case "${1-}" in

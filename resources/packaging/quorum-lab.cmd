@@ -1,5 +1,5 @@
 @echo off
-rem A command runs on the app's own runtime. Without one, or with traces and links, the window opens.
+rem Runs a command on the app's bundled runtime. With no arguments, or with traces and links as arguments, opens the window.
 setlocal
 set "first=%~1"
 if not defined first goto window

@@ -1,25 +1,25 @@
 #!/bin/sh
-# A command runs on the app's own runtime. Without one, or with traces and links, the window opens.
+# Runs a command on the app's bundled runtime. With no arguments, or with traces and links as arguments, opens the window.
 app=$(dirname "$(readlink -f "$0")")
-instead='"quorum-lab serve" shows the same window in a browser'
+instead='run "quorum-lab serve" to use the lab in a browser'
 
 refuse() {
   echo "$2" >&2
   exit "$1"
 }
 
-# Where the window cannot come, Chromium would end with a stack of its own words.
+# Checks first that the window can open, because Chromium would otherwise exit with an obscure stack trace.
 open_window() {
   for one; do
     case $one in
       quorum-lab:*) ;;
-      *) [ -e "$one" ] || refuse 2 "There is no file $one." ;;
+      *) [ -e "$one" ] || refuse 2 "The file $one does not exist." ;;
     esac
   done
   [ "$(id -u)" != 0 ] ||
-    refuse 1 "The window does not open for root, for whom Chromium has no sandbox: start it as another user, or $instead."
+    refuse 1 "The window cannot open as root, because Chromium's sandbox does not support it. Start it as another user, or $instead."
   [ -n "${DISPLAY-}${WAYLAND_DISPLAY-}" ] ||
-    refuse 1 "There is no display for the window: start it from a desktop session, or $instead."
+    refuse 1 "No display is available for the window. Start it from a desktop session, or $instead."
   exec "$app/quorum-lab-window" "$@"
 }
 

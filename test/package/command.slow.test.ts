@@ -62,21 +62,21 @@ it.each([
     what: 'a missing file',
     args: ['gone.qlab'],
     status: 2,
-    says: /^There is no file gone\.qlab\.\n$/,
+    says: /^The file gone\.qlab does not exist\.\n$/,
   },
   {
     what: 'root',
     args: [],
     user: ROOT,
     status: 1,
-    says: /^The window does not open for root[^\n]+"quorum-lab serve"[^\n]+\n$/,
+    says: /^The window cannot open as root[^\n]+"quorum-lab serve"[^\n]+\n$/,
   },
   {
     what: 'no display',
     args: [],
     display: '',
     status: 1,
-    says: /^There is no display[^\n]+"quorum-lab serve"[^\n]+\n$/,
+    says: /^No display is available[^\n]+"quorum-lab serve"[^\n]+\n$/,
   },
 ])('prints a one-line error for $what', ({ args, status, says, ...where }) => {
   expect(say(args, where)).toEqual({ status, stdout: '', stderr: expect.stringMatching(says) });

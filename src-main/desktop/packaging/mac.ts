@@ -15,7 +15,7 @@ const documents = {
   UTExportedTypeDeclarations: [
     {
       UTTypeIdentifier: TRACE_TYPE,
-      UTTypeDescription: 'Trace of a consensus cluster',
+      UTTypeDescription: 'Consensus cluster trace',
       UTTypeConformsTo: ['public.data'],
       UTTypeTagSpecification: {
         'public.filename-extension': ['qlab'],
@@ -25,7 +25,7 @@ const documents = {
   ],
   CFBundleDocumentTypes: [
     {
-      CFBundleTypeName: 'Trace of a consensus cluster',
+      CFBundleTypeName: 'Consensus cluster trace',
       CFBundleTypeRole: 'Viewer',
       LSHandlerRank: 'Owner',
       LSItemContentTypes: [TRACE_TYPE],
