@@ -1,12 +1,15 @@
-/** Before version 6, the importer of server logs did not mark the terms that it had to assume. */
+/**
+ * Flags guessed terms in traces that were imported from server logs before version 6, when the importer did
+ * not flag them.
+ */
 import type { EventPayload, SourceId } from '../model/events.ts';
 import { deriveCoverage } from '../model/format-coverage.ts';
 import { readRunJsonColumn, readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
 /**
- * True if a trace from server logs may contain assumed terms. etcd logs every term, but redaction hides which
- * program wrote the logs, so redacted terms count as assumed.
+ * True if a trace imported from server logs may contain guessed terms. etcd logs every term, but a redacted
+ * trace no longer shows which system wrote the logs, so it is assumed to contain them.
  */
 export function hasAssumedTerms(run: { options: object; versions: object }): boolean {
   const { imported } = run.options as { imported?: { written?: unknown } };

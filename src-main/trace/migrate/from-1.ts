@@ -1,6 +1,6 @@
 /**
- * Migrates from version 1 to 3, adding bookmark titles and notes, the lane table, and more density tables and
- * slot widths.
+ * Migrates a trace from version 1 to version 3. It adds bookmark titles and notes, the `lane` table for the
+ * timeline, and more tables of precomputed counts.
  */
 import { randomUUID } from 'node:crypto';
 import type { NodeId } from '../../consensus/replica.ts';
@@ -46,8 +46,8 @@ function keepBookmarks(database: SqliteDatabase, bookmarks: readonly OldBookmark
 }
 
 /**
- * Recomputes the density tables. All reading finishes before any writing, because a connection cannot do both
- * at once.
+ * Recomputes the density tables (counts per time slot). All rows are read before any are written, because a
+ * connection cannot write while it iterates over a query.
  */
 function recomputeDensities(database: SqliteDatabase): void {
   const density = new DensityWriter(database);

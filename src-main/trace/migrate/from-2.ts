@@ -1,6 +1,6 @@
 /**
- * Migrates from version 2, whose density table had only commits. Version 3 also records how far each log had
- * grown.
+ * Migrates a trace from version 2, which stored only commit progress per time slot. Version 3 also stores how
+ * far each log had grown.
  */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../model/events.ts';
@@ -22,8 +22,8 @@ export const SCHEMA_V2: readonly string[] = SCHEMA_V3.map((statement) =>
 );
 
 /**
- * Copies the commit counts instead of recomputing them, because discarded time ranges have no other record of
- * them.
+ * Migrates a version 2 trace. The commit counts are copied instead of recomputed, because the original events
+ * may have been discarded.
  */
 export function migrateFromVersion2(database: SqliteDatabase): void {
   database.exec(indexStatementsByName(SCHEMA_V3).get('log_density') ?? '');
@@ -37,8 +37,8 @@ export function migrateFromVersion2(database: SqliteDatabase): void {
 }
 
 /**
- * Adds `append` events to the density tables. It reads only `last`, because the full bodies contain the
- * entries.
+ * Counts `append` events in the density tables. Only the `last` field is read, because the full event bodies
+ * contain the entries and can be large.
  */
 export function countAppended(database: SqliteDatabase, density: DensityWriter): void {
   const rows = database

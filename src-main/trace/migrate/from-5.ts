@@ -1,6 +1,6 @@
 /**
- * Migrates from version 5, which recorded neither coverage nor when faults took effect on the nodes.
- * Elections and leaderless periods are recomputed with the current definitions.
+ * Migrates a trace from version 5, which had no `coverage` table and did not record when faults took effect
+ * on the nodes. Elections and leaderless periods are recomputed with the current definitions.
  */
 import { insertCoverage } from '../coverage-rows.ts';
 import { deriveCoverage } from '../model/format-coverage.ts';

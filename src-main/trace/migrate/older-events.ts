@@ -1,9 +1,11 @@
 /**
- * Repairs two defects in events that were recorded before version 6, whether they come from a trace or from an export. The stored events stay
- * as they are; only the rows that are derived from them change.
+ * Repairs two timing defects in events that were recorded before version 6, whether they come from a trace or
+ * from an export. The stored events stay as they are; only the rows that are derived from them change.
  *
- * - On real processes, only the lab recorded the end of a fault, after every node had confirmed it. Nodes resumed earlier than that.
- * - In the simulation, a step had the timestamp of the event that triggered it, and could sort before that event.
+ * - With real processes, the end of a fault was recorded only after every node had confirmed it, which is
+ *   later than the nodes actually recovered.
+ * - In the simulation, a node's step had the same timestamp as the event that triggered it, and could sort
+ *   before that event.
  */
 import type { EventKind, TraceEvent } from '../model/events.ts';
 import { readEventsOfKinds } from '../reader/rows.ts';
@@ -16,8 +18,8 @@ const holds = (database: SqliteDatabase, condition: string): boolean =>
   database.prepare(`SELECT ${condition}`).pluck().get() === 1;
 
 /**
- * Returns the events of these kinds as this version would have recorded them, or undefined if they need no repair. Also stores the inferred
- * ends of faults in `fault.lifted_ns`.
+ * Returns the events of the given kinds as the current version would have recorded them, or undefined if they
+ * need no repair. Also stores the inferred end time of each fault in `fault.lifted_ns`.
  */
 export function repairOlderEvents(
   database: SqliteDatabase,
@@ -69,8 +71,8 @@ function* merged(events: Iterable<TraceEvent>, others: readonly TraceEvent[]): G
 }
 
 /**
- * Sorts events with equal timestamps into causal order: first nodes and clients, then the lab, then the nodes
- * that the lab started.
+ * Sorts events with equal timestamps into causal order: first the events of nodes and clients, then those of
+ * the supervisor, and finally node starts, which the supervisor causes.
  */
 function* inCausalOrder(events: Iterable<TraceEvent>): Generator<TraceEvent> {
   const rank = ({ source, kind }: TraceEvent): number =>

@@ -3,7 +3,10 @@ import type { EventPayload } from '../model/events.ts';
 import { CODED_KINDS, releasedReasonFacts, withReasonCode } from '../model/released-reasons.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
-/** Adds reason codes to events and keyframes. Corrupt rows are left for the reader to report. */
+/**
+ * Adds reason codes to events and keyframes (stored snapshots of the cluster state). Corrupt rows are
+ * skipped, and are reported later when the trace is read.
+ */
 export function addReasonCodes(database: SqliteDatabase): void {
   database.function('coded_body', codedBody);
   database.function('coded_state', codedState);
@@ -21,7 +24,8 @@ function codedBody(body: unknown, source: unknown): string | null {
 }
 
 /**
- * Adds `refusedLogs` to each node's last rejection in a keyframe. Returns null if there is nothing to add.
+ * Adds the `refusedLogs` field to each node in a keyframe whose last error was a vote denied over an outdated
+ * log. Returns null if there is nothing to add.
  */
 function codedState(json: unknown): string | null {
   const state: { readonly nodes?: unknown } | undefined = parseRecord(json);

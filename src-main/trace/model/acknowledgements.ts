@@ -4,7 +4,10 @@ import type { Nanoseconds, TraceEvent } from './events.ts';
 
 export class Acknowledgements {
   #atNs: Nanoseconds[] = [];
-  /** For each acknowledgement, the time since the previous one during which an operation was in flight. */
+  /**
+   * For each acknowledgement, how long clients had been waiting since the previous one. Only time with an
+   * operation in flight counts.
+   */
   #waitedNs: Nanoseconds[] = [];
   readonly #inFlight = new Set<OperationId>();
   #countedToNs: Nanoseconds = 0;
@@ -19,7 +22,7 @@ export class Acknowledgements {
   feed(event: Extract<TraceEvent, { kind: 'invoke' | 'complete' | 'forgotten' }>): void {
     this.#waitedSinceLastNs = this.waitedSinceLastNs(event.atNs);
     this.#countedToNs = Math.max(this.#countedToNs, event.atNs);
-    // Operations may have completed in a time range that was discarded.
+    // Events were discarded here, so the operations in flight may have completed unseen.
     if (event.kind === 'forgotten') this.#inFlight.clear();
     else if (event.kind === 'invoke') this.#inFlight.add(event.operation);
     else {

@@ -38,7 +38,7 @@ export interface BallotProgress {
   slot: LogIndex | null;
   /** The nodes that accepted the value in that slot. */
   acceptances: BallotPhase;
-  /** Null until the ballot is won. */
+  /** The slots that the new leader had to recover. Null until the ballot is won. */
   takenUp: RecoveredSlots | null;
   /** The ballot's outcome. Present only in basic Paxos. */
   course?: BallotRow;

@@ -26,7 +26,7 @@ export interface BallotRow {
   pauseMs: number;
   /** Null until enough acceptors have promised. */
   value: ProposedValue | null;
-  /** Why the ballot ended or, while it is in progress, why it started. */
+  /** The reason why the ballot ended or, while it is in progress, why it started. */
   reason: string;
   /** The event that ended the ballot or, while it is in progress, started it. */
   event: EventId;
@@ -34,7 +34,7 @@ export interface BallotRow {
 
 export interface ProposedValue {
   proposedNs: Nanoseconds;
-  /** Why the proposer picked this value. */
+  /** The reason why the proposer picked this value. */
   reason: string;
   /** True if no acceptor reported a value, so the proposer was free to propose its own. */
   isOwn: boolean;
@@ -72,7 +72,11 @@ export class BallotTracker {
   readonly #last = new Map<NodeId, BallotRow>();
   readonly #valueOf: (proposal: Proposal) => Pick<ProposedValue, 'from' | 'command'>;
 
-  /** @param valueOf Looks up the value that a `proposed` event refers to. */
+  /**
+   * Creates an empty tracker.
+   *
+   * @param valueOf Looks up the value that a `proposed` event refers to.
+   */
   constructor(valueOf: (proposal: Proposal) => Pick<ProposedValue, 'from' | 'command'>) {
     this.#valueOf = valueOf;
   }

@@ -1,6 +1,6 @@
 /**
- * Defines what each measure needs from a trace, and from that whether its value is exact, a lower bound or
- * unknown. Pure.
+ * Defines which aspects of a run a trace must record for each metric, and derives from that whether the
+ * metric's value is exact, a lower bound or unknown. Pure.
  */
 import type { CoverageAspect, Coverage } from './coverage.ts';
 import type { RunCosts } from './run-metrics.ts';
@@ -9,11 +9,11 @@ import type { ElectionRow } from './rows.ts';
 export type Certainty = 'exact' | 'at-least' | 'unknown';
 
 export interface MeasureRequirements {
-  /** The value is unknown if one of these is not recorded at all. */
+  /** The value is unknown if any of these aspects is not recorded at all. */
   readonly some?: readonly CoverageAspect[];
-  /** The value is unknown unless all of these are fully recorded. */
+  /** The value is unknown unless all of these aspects are fully recorded. */
   readonly all?: readonly CoverageAspect[];
-  /** The value is a lower bound unless all of these are fully recorded. */
+  /** The value is a lower bound unless all of these aspects are fully recorded. */
   readonly exact?: readonly CoverageAspect[];
   /** The value is a duration or a rate, so it is unknown without timestamps. */
   readonly timed?: true;
@@ -24,8 +24,8 @@ function countNeeds(aspect: CoverageAspect): MeasureRequirements {
 }
 
 /**
- * What each measure needs from a trace. Without recorded faults, the loss of a leader is visible only when
- * another node reacts, so some durations become lower bounds.
+ * The aspects that a trace must record for each metric. For example, if faults are not recorded, the loss of
+ * a leader is visible only when another node reacts, so some durations become lower bounds.
  */
 export const MEASURE_NEEDS = {
   duration: { timed: true },
@@ -54,7 +54,7 @@ export const MEASURE_NEEDS = {
 } as const satisfies Record<string, MeasureRequirements>;
 export type RunMeasure = keyof typeof MEASURE_NEEDS;
 
-/** Maps each cost metric to the measure that determines its certainty. */
+/** Maps each cost metric to the entry in `MEASURE_NEEDS` that determines whether it is exact. */
 export const COST_MEASURES: Readonly<Record<keyof RunCosts, RunMeasure>> = {
   messages: 'messageCost',
   bytes: 'byteCost',
@@ -81,7 +81,7 @@ export function certaintyFromNeeds(
 const BOUND_MIN = 1;
 
 /**
- * Returns whether a measure is exact, a lower bound or unknown, given the trace's coverage.
+ * Returns whether a metric is exact, a lower bound or unknown, given what the trace records.
  *
  * @param value The measured value, if any. A lower bound of zero is reported as unknown.
  */
@@ -108,7 +108,10 @@ export function qualifyValue(text: string, certainty: Certainty): string {
   return certainty === 'at-least' ? `at least ${text}` : text;
 }
 
-/** Formats the value of a measure with `format` and qualifies it. */
+/**
+ * Formats a metric with `format`. The result is prefixed with `at least` for a lower bound, and is `unknown`
+ * if the trace lacks the data.
+ */
 export function formatMeasure(
   measure: RunMeasure,
   coverage: Coverage,

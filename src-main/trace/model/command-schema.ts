@@ -12,8 +12,8 @@ const id = z.string().min(1).max(80);
 const targetFields = { node: node.optional(), only: z.boolean().optional() };
 
 /**
- * The schema of a command. It excludes `set-options`, which only scenarios use and whose schemas are not
- * available in this layer.
+ * The schema of a command. It excludes `set-options`, because only scenarios use that command and the option
+ * schemas cannot be imported from here.
  */
 export const commandSchema: z.ZodType<Exclude<Command, { kind: 'set-options' }>> = z.discriminatedUnion(
   'kind',

@@ -8,7 +8,7 @@ import type { EventId, FaultId, MessageId, Nanoseconds } from './events.ts';
 import type { Fault } from './faults/fault.ts';
 import type { WorkloadRequest } from './workload.ts';
 
-/** Like `MembershipChange` in the replica contract, but without the storage id, which the lab fills in. */
+/** Like the replica's `MembershipChange`, but without the storage id, which the supervisor fills in. */
 export interface RequestedMembershipChange {
   kind: 'add-voter' | 'add-learner' | 'remove';
   node: NodeId;
@@ -21,8 +21,8 @@ export interface RequestedMembershipChange {
 export type ClientReadMode = 'log' | ReadMode | 'stale';
 
 /**
- * Selects the node that an operation is sent to first. With `only`, the client does not retry on other nodes.
- * Stale reads always behave as if `only` were set.
+ * Selects the node that an operation is sent to first. If `only` is true, the client does not retry on other
+ * nodes. Stale reads are never retried on other nodes.
  */
 export interface OperationTarget {
   node?: NodeId;
@@ -42,8 +42,8 @@ export type Command =
   /** Makes the node start an election immediately. */
   | { kind: 'campaign'; node: NodeId }
   /**
-   * Transfers leadership to the node. Commands that need the replicas' agreement return once they have
-   * completed or been rejected.
+   * Transfers leadership to the node. Like all commands that need the replicas' agreement, it returns once it
+   * has completed or been rejected.
    */
   | { kind: 'transfer'; node: NodeId }
   /** Makes the node save a snapshot and compact its log. */
@@ -74,8 +74,8 @@ export type Command =
   | { kind: 'inject'; fault: Fault; forMs?: number }
   | { kind: 'end-fault'; fault: FaultId }
   /**
-   * Releases messages held for `node`: by id, the oldest one, or all. `twice` delivers a message and keeps a
-   * copy held.
+   * Releases messages that are held for `node`: those with the given ids, the oldest one, or all.
+   * `how: 'twice'` delivers a message and keeps a copy held.
    */
   | { kind: 'release'; node: NodeId; which: MessageId[] | 'next' | 'all'; how: 'deliver' | 'drop' | 'twice' }
   /**
@@ -86,8 +86,8 @@ export type Command =
   /** Delivers the oldest held message in the whole cluster. */
   | { kind: 'step' }
   /**
-   * Freezes the cluster, like `stepping`, as soon as a check reports a new finding. Turning `stepping` off
-   * resumes it.
+   * Pauses the cluster in step-by-step mode as soon as a check reports a new violation. Turning `stepping`
+   * off resumes it.
    */
   | { kind: 'stop-at-finding'; on: boolean }
   /**
@@ -115,7 +115,10 @@ export type RunAnnotation =
   | { kind: 'stable-phase'; healthy: NodeId[]; rest?: NodeId[]; boundMs?: number; calmMs?: number }
   /** This run was forked from another run and diverges from it here. */
   | ({ kind: 'fork'; from: ForkPoint } & ForkDetails)
-  /** The nodes in `same` started with the entries that were committed in the original run. */
+  /**
+   * Confirms that the nodes listed in `same` started the fork with exactly the entries that were committed in
+   * the original run.
+   */
   | { kind: 'fork-checked'; index: LogIndex; hash: ChainHash; same: NodeId[] }
   /** The setup of an exercise is complete, and the student now controls the cluster. */
   | { kind: 'hand-over'; exercise: string; played?: string; drawn?: number }
@@ -146,7 +149,7 @@ export interface ForkPoint {
   readonly atNs: Nanoseconds;
 }
 
-/** The settings of a forked run. A fork onto real processes also records the nodes' initial state. */
+/** The settings of a forked run. A fork that runs on real processes also records the nodes' initial state. */
 interface ForkDetails {
   readonly options?: object;
   readonly seed?: number;

@@ -28,11 +28,11 @@ interface Member {
   isLeader: boolean;
   term: Term;
   configuration: Configuration | null;
-  /** The last log index that is known to include `configuration`. */
+  /** The last log index that is known to include the `configuration` entry. */
   configuredAt: LogIndex;
 }
 
-/** A fault that stops messages. */
+/** A fault that blocks messages. */
 interface Cut extends RecordedEffect {
   readonly links: readonly string[];
   /** The links on which the fault is active now. Each receiver applies and lifts it separately. */
@@ -40,8 +40,8 @@ interface Cut extends RecordedEffect {
 }
 
 /**
- * Fault types that kill the node as soon as they start. A kill at a failpoint and a power loss take effect
- * later.
+ * Fault types that kill the node as soon as they start. Failpoint kills and power losses are not listed,
+ * because they take effect later.
  */
 const KILLING: ReadonlySet<string> = new Set(['kill', 'bit-rot', 'stale-disk', 'wiped-disk']);
 
@@ -61,7 +61,9 @@ export class CommitAbilityTracker {
   readonly #quorum: number;
 
   /**
-   * @param quorum How many voters, including the leader, must store an entry to commit it; 0 means a
+   * Creates a tracker for a run that has no leader yet.
+   *
+   * @param quorum How many voters, including the leader, must store an entry to commit it. 0 means a
    *   majority.
    */
   constructor(quorum = 0) {
@@ -112,7 +114,8 @@ export class CommitAbilityTracker {
         if (event.to === 'leader') this.#termWon = Math.max(this.#termWon, event.term);
         break;
       case 'term':
-        // Leadership ends with the term, although the role change is recorded slightly later.
+        // A node stops being leader as soon as its term changes, although its role change is recorded
+        // slightly later.
         this.#member(event.source).isLeader = false;
         this.#member(event.source).term = event.to;
         break;

@@ -1,6 +1,6 @@
 /**
- * Coverage describes which aspects of a run a trace recorded. The producer of a trace stores it in the run
- * header, and checks, measures and views read it. Pure.
+ * Coverage describes which aspects of a run (such as votes, messages or commits) a trace records. It is
+ * stored in the run header, so that checks, metrics and views know what data they can rely on. Pure.
  */
 
 /** The aspects of a run that a trace can record, each with its display name. */
@@ -22,6 +22,8 @@ export type CoverageAspect = keyof typeof ASPECT_NAMES;
 export const COVERAGE_ASPECTS = Object.keys(ASPECT_NAMES) as readonly CoverageAspect[];
 
 /**
+ * How completely a trace records an aspect of the run.
+ *
  * - `full`: every occurrence is recorded, so the absence of an event means that it did not happen.
  * - `partial`: some occurrences or details are missing, so a count is a lower bound.
  * - `none`: nothing is recorded, so a count of zero means nothing.
@@ -30,6 +32,8 @@ export const COVERAGE_LEVELS = ['full', 'partial', 'none'] as const;
 export type CoverageLevel = (typeof COVERAGE_LEVELS)[number];
 
 /**
+ * How reliable the timestamps of a trace are.
+ *
  * - `exact`: all timestamps come from one clock.
  * - `approximate`: they come from several clocks that were aligned afterwards.
  * - `none`: the source has no timestamps. Event times only give the order.
@@ -54,7 +58,10 @@ function everyAspect(extent: CoverageLevel): Record<CoverageAspect, CoverageLeve
   >;
 }
 
-/** Reads a stored coverage, which may come from an untrusted trace. A missing or invalid entry counts as not observed. */
+/**
+ * Parses a stored coverage, which may come from an untrusted trace. A missing or invalid entry counts as not
+ * recorded.
+ */
 export function readCoverage(stored: Readonly<Record<string, unknown>>): Coverage {
   const extents = COVERAGE_ASPECTS.map((aspect) => [
     aspect,

@@ -19,7 +19,7 @@ export const CSV_BOM = '\uFEFF';
 
 /** Adds a byte order mark if a spreadsheet needs one to decode the text. */
 export function addBomIfNeeded(text: string): string {
-  // The mark confuses some programs, so it is omitted for pure ASCII.
+  // The byte order mark confuses some programs, so it is omitted for pure ASCII.
   return /[^\p{ASCII}]/u.test(text) ? `${CSV_BOM}${text}` : text;
 }
 

@@ -46,7 +46,10 @@ const PAST_TENSE = {
   withdraw: 'withdrew',
 } as const;
 
-/** The subject of the sentence for each origin. Any other origin is shown as recorded. */
+/**
+ * Maps the origin of a command to the subject of the sentence that describes it. An origin that is not listed
+ * is shown as is.
+ */
 const SUBJECTS: ReadonlyMap<string, string> = new Map([
   ['window', 'You'],
   ['console', 'You'],
@@ -65,7 +68,7 @@ export function describeOperatorEvent(
   words: ProtocolVocabulary,
 ): string {
   const subject = SUBJECTS.get(origin) ?? origin;
-  // A node records the input that reached it without naming itself.
+  // A command that a node recorded has no `node` field, so use the event's source.
   const [verb, rest] = toAction(source === 'lab' ? command : { node: source, ...command }, words);
   if (refused !== undefined) return `${subject} could not ${verb} ${rest}: ${refused}`;
   return `${subject} ${PAST_TENSE[verb]} ${rest}`;
@@ -260,13 +263,21 @@ function exerciseAction({ kind, event, hint, on }: Fields): Action | undefined {
   }
 }
 
-/** @throws TypeError unless the value is a string or a finite number. */
+/**
+ * Converts a field to a string.
+ *
+ * @throws TypeError unless the value is a string or a finite number.
+ */
 function text(value: unknown): string {
   if (typeof value === 'string' || Number.isFinite(value)) return String(value);
   throw new TypeError('A field of the command is missing or has the wrong type.');
 }
 
-/** @throws TypeError unless the value is an array. */
+/**
+ * Returns a field as an array.
+ *
+ * @throws TypeError if the value is not an array.
+ */
 function listOf(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
   throw new TypeError('A field of the command is not a list.');

@@ -1,14 +1,16 @@
 /**
- * Finds where two runs diverge. Each source's outline is compared with that of the same source in the other
- * run. Only the order within a source matters, because concurrent events on different nodes have no defined
- * order. The search compares digests of long ranges and bisects where they differ, so it needs only a few
- * queries per trace and transfers very little data. Pure.
+ * Finds where two runs diverge. For each event source, such as a node, it compares the sequence of
+ * significant events (the outline) in both runs. Only the order within a source matters, because concurrent
+ * events on different nodes have no defined order.
+ *
+ * The search compares digests of long ranges and bisects where they differ, so it needs only a few queries
+ * per trace and transfers very little data. Pure.
  */
 import type { OutlineScope, OutlineStep } from './run-outline.ts';
 import type { EventId, Nanoseconds, SourceId } from './events.ts';
 import type { QueryResult, QueryParams } from './queries.ts';
 
-/** Queries one trace for a range of outline steps. */
+/** Queries one trace for a range of the events that are compared between runs (see `run-outline.ts`). */
 export type OutlineQuery = (params: QueryParams<'course'>) => Promise<QueryResult<'course'>>;
 
 /** One of the two runs being compared. */
@@ -31,9 +33,12 @@ export interface SourceDifference {
 }
 
 export interface Divergence {
-  /** The earliest difference, judged by the earlier of its two events relative to the alignment time. */
+  /**
+   * The earliest difference. Each difference is timed by the earlier of its two events, relative to the time
+   * at which the runs are aligned.
+   */
   first: SourceDifference;
-  /** The first difference of each source that differs, earliest first. */
+  /** For each source that behaves differently, its first difference, earliest first. */
   partings: SourceDifference[];
 }
 
@@ -55,7 +60,7 @@ const RANGE_MAX = 65_536;
 
 /**
  * Finds the first difference between two runs. Returns null if there is none or if the search was cancelled.
- * Rejects if `ask` rejects.
+ * Rejects if a trace query fails.
  */
 export async function findDivergence(
   a: ComparedRun,

@@ -1,6 +1,6 @@
 /**
- * Finds the elections of a run and the duration of each phase. Pure. The terms are defined in `ElectionRow`
- * and, with equivalent SQL, in the documentation of the trace format.
+ * Finds the elections of a run and the duration of each phase. The phases are defined in `ElectionRow` and,
+ * with equivalent SQL, in the documentation of the trace format. Pure.
  */
 import type { Configuration, NodeId, Term } from '../../consensus/replica.ts';
 import { Acknowledgements } from './acknowledgements.ts';
@@ -40,16 +40,22 @@ interface Leadership {
   lostNs: Nanoseconds | null;
   /** True if a client was waiting for a write when the leader was elected. */
   isAwaited: boolean;
-  /** The turn in which the leader was elected. */
+  /** The replica step (the handling of one input) in which the leader was elected. */
   step: number;
-  /** Whether the leader created its first entry in that turn; null until it creates one. */
+  /**
+   * Whether the leader created its first entry in the same step in which it was elected. Null until it
+   * creates one.
+   */
   beganWithEntry: boolean | null;
   firstCommitNs: Nanoseconds | null;
   /** True once the leader has stepped down or exited. Later commits do not belong to this leadership. */
   ended: boolean;
 }
 
-/** Stored rows for a period whose events may have been discarded. */
+/**
+ * Elections and leaderless periods that were already computed, for a part of the run whose events may have
+ * been discarded.
+ */
 export interface StoredElectionRows {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessRow[];
@@ -95,7 +101,10 @@ export class ElectionDetector {
   readonly #acknowledged = new Acknowledgements();
   /** Finalized elections, which are not recomputed. */
   readonly #finalized: Map<Term, ElectionRow>;
-  /** When each node last exited. Its own events with the same timestamp may sort after the exit. */
+  /**
+   * When each node last exited. This is needed because a node's own events with the same timestamp may sort
+   * after its exit.
+   */
   readonly #endedNs = new Map<NodeId, Nanoseconds>();
   /** The nodes that have started, used to find when a quorum was first up. */
   readonly #started = new Set<NodeId>();
@@ -127,7 +136,8 @@ export class ElectionDetector {
         if (event.entries !== undefined) this.#propose(event);
         return;
       case 'accept':
-        // This includes values from earlier ballots that the leader re-proposes.
+        // Accepting a value in the leader's own ballot counts as a proposal, even if the value comes from an
+        // earlier ballot.
         if (event.ballot === this.#leadershipOf(event.source)?.term) this.#propose(event);
         return;
       case 'invoke':
@@ -241,8 +251,8 @@ export class ElectionDetector {
     } else this.#leavePreCandidacy(node, atNs);
     if (event.to === 'candidate') this.#candidacies.push({ node, term, atNs });
     if (event.to === 'leader') {
-      // A quorum has moved past the earlier terms. Their leaders may not know that yet, and may learn of
-      // commits that are not their own.
+      // End all leaderships of earlier terms, because a quorum has moved on. Those leaders may not know that
+      // yet, and commits that they learn of later must not be credited to them.
       for (const leadership of this.#leaderships) leadership.ended ||= leadership.term < term;
       this.#leaderships.push({
         term,
@@ -348,8 +358,8 @@ export class ElectionDetector {
   }
 
   /**
-   * Returns the time of the first candidacy after the leader was lost. If there was no such candidacy or no
-   * loss, uses the first candidacy for a term after the previous leader's.
+   * Returns the time of the first candidacy after the leader was lost. If there was none, or no leader was
+   * lost, returns the first candidacy for a term later than the previous leader's.
    */
   #firstCandidacyNs(
     { term, electedNs }: Leadership,
@@ -368,9 +378,10 @@ export class ElectionDetector {
   }
 
   /**
-   * Returns the start of the earliest pre-vote that lasted until the first candidacy, at `candidacyNs`. Pre-votes
-   * that started before the leader was lost do not belong to this election. If the leader was not lost, only
-   * nodes that became candidates count, because an isolated node repeats its pre-vote forever.
+   * Returns the start of the earliest pre-vote that was still running at the first candidacy (`candidacyNs`).
+   * Pre-votes that started before the leader was lost do not belong to this election. If no leader was lost,
+   * only the pre-votes of nodes that became candidates count, because an isolated node repeats its pre-vote
+   * forever.
    */
   #firstPreVoteNs(
     previousTerm: Term,

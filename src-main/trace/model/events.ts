@@ -89,7 +89,7 @@ type ProcessEvent =
       readonly of: number;
     }
   | { readonly kind: 'process-ready'; readonly node: SourceId; readonly of: number }
-  /** `of` is the incarnation that exited, and `error` is its last error message, if any. */
+  /** A process exited. `of` is its incarnation number, and `error` is its last error message, if any. */
   | {
       readonly kind: 'process-exited';
       readonly node: SourceId;
@@ -104,9 +104,9 @@ type ProcessEvent =
 
 type OperatorEvent =
   /**
-   * A command was issued; `origin` is window, console, scenario or cli. The lab records a `RecordedCommand`,
-   * a node records the `OperatorInput` that it received, and an external trace may contain anything. Use
-   * `parseRecordedCommand` to parse it.
+   * A command was issued. `origin` is `window` (the UI), `console`, `scenario` or `cli`. `command` is a
+   * `RecordedCommand` if the supervisor recorded the event, or the `OperatorInput` if a node did. In an
+   * external trace it may be anything, so parse it with `parseRecordedCommand`.
    */
   | {
       readonly kind: 'operator';
@@ -120,7 +120,10 @@ type OperatorEvent =
       readonly type: string;
       readonly targets: readonly string[];
       readonly parameters: object;
-      /** The fault starts at these nodes when they record `fault-applied`, and everywhere else at once. Absent in the simulation. */
+      /**
+       * The nodes that confirm the fault with a `fault-applied` event. The fault takes effect on each of them
+       * at that event, and on all other nodes immediately. Absent in the simulation.
+       */
       readonly confirmedBy?: readonly NodeId[];
     }
   | { readonly kind: 'fault-ended'; readonly fault: FaultId }
@@ -172,8 +175,8 @@ type NodeEvent =
       readonly term: Term;
     }
   /**
-   * The inbound fault filter holds a copy of the message until it is released. `fault` is the fault that
-   * holds it.
+   * A fault is holding a copy of this message at the receiver until it is released. `fault` is the id of that
+   * fault.
    */
   | {
       readonly kind: 'hold';
@@ -198,7 +201,10 @@ type NodeEvent =
       readonly lastIndex: LogIndex;
       readonly term: Term;
       readonly votedFor: NodeId | null;
-      /** Fields that were not recorded, as in `node-started`. The write was inferred from its effects. */
+      /**
+       * The fields that an external trace does not record, because the disk write was inferred from its
+       * effects.
+       */
       readonly untold?: readonly 'tookNs'[];
     }
   /**
@@ -296,7 +302,7 @@ type OperationEvent =
       readonly written?: { readonly value?: string; readonly isUnequal?: true };
     };
 
-/** The inputs that determine a simulated scenario, other than its text, options and seed. */
+/** The settings needed to reproduce a simulated scenario, in addition to its text, options and seed. */
 export interface SimulatedScenario {
   /** The run's time limit, or the duration of a soak test. */
   readonly forMs?: number;
@@ -306,7 +312,7 @@ type RunEvent =
   | {
       readonly kind: 'run-started';
       readonly nodes: readonly NodeId[];
-      /** Set for a scenario in virtual time. */
+      /** Set if the run is a simulated scenario. */
       readonly simulated?: SimulatedScenario;
     }
   | { readonly kind: 'run-stopped'; readonly reason: string }
@@ -323,7 +329,10 @@ type RunEvent =
       readonly hash?: ChainHash;
       readonly entries: readonly { readonly id?: OperationId; readonly data: string }[];
     }
-  /** Written by the recorder in place of events that a source numbered but never fully wrote to its spool. */
+  /**
+   * Marks missing events. The recorder writes it when a source assigned sequence numbers to events but never
+   * fully wrote them to its spool file.
+   */
   | {
       readonly kind: 'gap';
       readonly of: SourceId;
@@ -332,11 +341,14 @@ type RunEvent =
       readonly toSeq: number;
     }
   /**
-   * Marks a time range whose detailed events the recorder discarded, in a run that keeps only the time
-   * windows around findings.
+   * Marks a time range whose detailed events were discarded, in a long run that keeps only the events around
+   * findings.
    */
   | { readonly kind: 'forgotten'; readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds }
-  /** The final results of the live checks. Recorded if the trace is too incomplete to be checked again. */
+  /**
+   * The final results of the checks that ran during the run. Recorded if the trace is too incomplete to be
+   * checked again.
+   */
   | {
       readonly kind: 'verdict';
       /** The number of keys that clients used. */
@@ -363,7 +375,10 @@ export type EventKind = EventPayload['kind'];
 /** How an event was obtained, if its source did not record it directly. */
 export interface Provenance {
   readonly via?: EventDerivation;
-  /** No log line gives the term of this event, so the importer used the last term that it knew. Such a term is not evidence. */
+  /**
+   * Set if no log line gives the term of this event, so the importer used the last known term. Checks must
+   * not rely on such a term.
+   */
   readonly termAssumed?: true;
 }
 

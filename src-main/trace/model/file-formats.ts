@@ -1,4 +1,4 @@
-/** Matches the `format` field at the start of one of the lab's YAML or JSON files. */
+/** Detects the type of one of the lab's YAML or JSON files from the `format` field at its start. */
 
 const FORMAT = /^[\s{]*["']?format["']?\s*:\s*["']?(quorum-lab\/[a-z-]+)/m;
 

@@ -1,6 +1,7 @@
 /**
- * The second pass, which merges all servers' facts into one sequence. Clocks cannot order lines that are
- * close in time, so a line that depends on another server's line waits for it.
+ * The second pass over the server logs, which merges all servers' facts into one sequence. Timestamps from
+ * different clocks cannot order lines that are close in time, so a line that was caused by another server's
+ * line is held back until that line has been emitted.
  */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { readLines } from '../lines.ts';
@@ -15,7 +16,10 @@ import { resolveCandidacy } from './pre-votes.ts';
 import { duplicatesEndUs, type LoggingServer } from './servers.ts';
 
 const SECOND_US = 1_000_000;
-/** The maximum skew between aligned clocks. A matching line that is later than this is unrelated. */
+/**
+ * The maximum skew that may remain after the clocks are aligned. A line does not wait for a cause that is
+ * logged more than this much later.
+ */
 const WAITS_MAX_US = 5 * SECOND_US;
 const QUIET_US = 50_000;
 const STARTS_WITHIN_US = 5 * SECOND_US;
@@ -53,7 +57,10 @@ class Merge {
   readonly #streams: Generator<MergedLine>[];
   readonly #heads: (MergedLine | undefined)[];
   readonly #causes: ReadonlyMap<CauseKey, CauseOccurrence>;
-  /** The number of times that each cause was emitted. `#shown` counts its effects. */
+  /**
+   * The number of times that each cause has been emitted. `#shown` counts how many effects of each cause have
+   * been emitted.
+   */
   readonly #emitted = new Map<CauseKey, number>();
   readonly #shown = new Map<CauseKey, number>();
 
@@ -77,7 +84,11 @@ class Merge {
     return first;
   }
 
-  /** @param waiting The servers whose next line is waiting for this one. */
+  /**
+   * Yields the next line of a server, after any lines of other servers that caused it.
+   *
+   * @param waiting The servers whose next line is waiting for this one.
+   */
   *#take(server: number, waiting: ReadonlySet<number>): Generator<MergedLine> {
     const head = this.#heads[server];
     if (head === undefined) return;
@@ -86,7 +97,8 @@ class Merge {
       const shown = (this.#shown.get(cause) ?? 0) + 1;
       this.#shown.set(cause, shown);
       const { server: at = server, times = 0 } = this.#causes.get(cause) ?? {};
-      // Two servers are waiting for each other, so a clock must have changed in between.
+      // The two servers' lines each depend on the other, which is only possible if a clock was changed. Skip
+      // the dependency to avoid a deadlock.
       if (behind.has(at)) continue;
       const isNear = (): boolean => (this.#heads[at]?.atUs ?? Infinity) < head.atUs + WAITS_MAX_US;
       while ((this.#emitted.get(cause) ?? 0) < Math.min(shown, times) && isNear())
@@ -127,7 +139,8 @@ function* readServerFacts(
   let isUp = false;
   let isBeginning = false;
   let logsProcessStart = false;
-  // The last interval without lines. A process may log a few lines before the one that marks its start.
+  // The most recent interval without log lines. It is used to find where a process really started, because a
+  // process may log a few lines before its start message.
   let quiet = { fromUs: -Infinity, toUs: -Infinity };
   const at = (us: number): number => (clock === undefined ? us : toCommonClock(clock, us));
   for (const log of logs) {
@@ -150,7 +163,7 @@ function* readServerFacts(
         !isBeginning && facts.some(({ kind }) => kind === 'begin' || (kind === 'start' && !logsProcessStart));
       const isBehindQuiet = ownUs - lastUs <= QUIET_US && quiet.toUs > ownUs - STARTS_WITHIN_US;
       const endedUs = isBehindQuiet ? quiet.fromUs : lastUs;
-      // All earlier lines may belong to the startup of this same process.
+      // Do not end an incarnation if all earlier lines may belong to the startup of this process.
       if (begins && isUp && endedUs !== -Infinity)
         yield { node, atUs: at(endedUs), facts: [{ kind: 'ended', isLast: false }] };
       if (begins) isBeginning = true;

@@ -6,8 +6,8 @@ import type { LogFact } from './facts.ts';
 import type { SurveyedLog } from './log-survey.ts';
 
 /**
- * If one server logs a pre-vote, the whole cluster is assumed to use them, because an unanswered pre-vote
- * produces no line of its own.
+ * Reclassifies candidacies as pre-votes where necessary. If one server logs a pre-vote, the whole cluster is
+ * assumed to use them, because an unanswered pre-vote produces no line of its own.
  */
 export function resolvePreVotes(logs: readonly SurveyedLog[]): readonly SurveyedLog[] {
   if (!logs.some(({ hasPreVotes }) => hasPreVotes)) return logs;
@@ -22,8 +22,8 @@ export function resolvePreVotes(logs: readonly SurveyedLog[]): readonly Surveyed
 }
 
 /**
- * Returns the fact, or the pre-candidacy that it represents. `atUs` is the time of its line on its server's
- * clock.
+ * Converts a candidacy that was really a pre-vote to a `pre-candidate` role change, and returns any other
+ * fact unchanged. `atUs` is the time of the log line on its server's clock.
  */
 export function resolveCandidacy<F extends LogFact>(
   fact: F,

@@ -19,7 +19,11 @@ const DAY_US = 86_400 * 1_000_000;
 const LASTS_MAX_US = 50 * DAY_US;
 const TITLE_LENGTH_MAX = 120;
 
-/** @throws ExchangeRefused with the file at fault and a suggested fix. */
+/**
+ * Imports a set of server log files.
+ *
+ * @throws ExchangeError with the file at fault and a suggested fix.
+ */
 export function importServerLogs(job: ImportJob): ImportedRun {
   const files = identifyLogFiles(job);
   const progress = new FilesProgress(files, job.progress);
@@ -90,7 +94,9 @@ function tasksBetweenLines(cluster: SurveyedCluster, run: ServerRun): Task[] {
   return tasks.sort((a, b) => b.atUs - a.atUs);
 }
 
-/** Converts common-clock times to run times, which start at the first line. */
+/**
+ * Converts aligned wall-clock times to times relative to the start of the run, which is the first log line.
+ */
 class RunClock implements EventSink {
   readonly #clock: SourceClock;
   readonly #nodes: SurveyedCluster['nodes'];

@@ -5,7 +5,7 @@ import type { LogRun } from '../../model/state.ts';
 import { UNKNOWN_TERM } from '../etcd-log.ts';
 import type { LogEnd } from './facts.ts';
 
-/** A node's event with its provenance. */
+/** An event of a node, marked as either parsed from its log or inferred. */
 export type ServerEvent = EventPayload & Provenance & { readonly via: EventDerivation };
 
 /** The initial state of a member, as far as its log reports it. */
@@ -80,7 +80,11 @@ export class ServerNode {
     return [{ kind: 'term', from, to: term, reason, via }];
   }
 
-  /** @param isAssumed True if `term` is a guess. */
+  /**
+   * Changes the member's role and returns the resulting events.
+   *
+   * @param isAssumed True if `term` is a guess.
+   */
   become(to: Role, term: Term | undefined, via: EventDerivation, isAssumed = false): ServerEvent[] {
     const reason = this.#reason ?? this.#ownReason(to);
     const events = this.enterTerm(term, via, reason);
@@ -106,7 +110,11 @@ export class ServerNode {
     return this.#loggedTerm !== this.term;
   }
 
-  /** @param isAssumed True if `term` is a guess. */
+  /**
+   * Sets the leader that the member follows, or null for none, and returns the resulting events.
+   *
+   * @param isAssumed True if `term` is a guess.
+   */
   follow(
     leader: NodeId | null,
     term: Term | undefined,
@@ -180,7 +188,7 @@ export class ServerNode {
   }
 }
 
-/** Builds term runs for a log of which only the last entry's term is known. */
+/** Builds the term ranges for a log in which only the last entry's term is known. */
 function runsUpTo({ index, term }: LogEnd): LogRun[] {
   const runs: LogRun[] = index > 1 ? [{ first: 1, last: index - 1, term: UNKNOWN_TERM }] : [];
   return index === 0 ? runs : [...runs, { first: index, last: index, term }];

@@ -10,7 +10,7 @@ import type { IncarnationEnd, MergedLine } from './merged-logs.ts';
 import { ServerNode, type ServerEvent } from './server-node.ts';
 import { VoteMessages } from './vote-messages.ts';
 
-/** The destination for events. Each event gets the time most recently passed to `moment`. */
+/** The destination for events. Call `moment` to set the timestamp of the events that follow. */
 export interface EventSink {
   moment(atUs: number): void;
   /** Starts a new incarnation of the source. */
@@ -51,7 +51,7 @@ export class ServerRun {
   /** The incarnations whose log has ended but whose exit has not been confirmed yet. */
   readonly #silent = new Map<NodeId, { incarnation: number }>();
   readonly #incarnations = new Map<NodeId, number>();
-  /** The processes that have started but have no replica yet. */
+  /** The servers whose process has started but has not created its Raft node yet. */
   readonly #beginning = new Set<NodeId>();
   /** The signal that each process reported when it began to shut down. */
   readonly #stopping = new Map<NodeId, string>();
@@ -83,7 +83,7 @@ export class ServerRun {
     } else this.#depose(node, term, 'no server followed it any more');
   }
 
-  /** Deposes a leader that was replaced while its own log was silent. */
+  /** Ends the leadership of a node that was replaced while it was logging nothing. */
   silence({ leader, term }: Leadership, atUs: number, reason: string): void {
     this.#to.moment(atUs);
     const node = this.#node(leader);
@@ -114,8 +114,8 @@ export class ServerRun {
         this.#beginning.delete(node.id);
         this.#leaveSilently(node.id);
         this.#stopping.delete(node.id);
-        // A process may recreate its replica. A node known only from other logs starts a new incarnation
-        // here.
+        // If this process already logged a start, it has only recreated its Raft node and becomes a follower.
+        // Otherwise a new incarnation begins here.
         if (node.isUp && this.#started.has(node.id))
           this.#recordAll(node, node.become('follower', fact.term, 'log'));
         else this.#begin(node, node.start(fact, 'log'));
@@ -141,8 +141,8 @@ export class ServerRun {
         this.#beginning.add(node.id);
         return;
       default:
-        // Ignore Raft messages that a process logs before its replica has started, because they describe an
-        // empty replica.
+        // Ignore Raft log lines from a process whose Raft node has not started yet, because they describe an
+        // empty state.
         if (!this.#beginning.has(node.id)) this.#change(this.#running(node.id, undefined), fact, atUs);
     }
   }
@@ -283,8 +283,8 @@ export class ServerRun {
   }
 
   /**
-   * Records the exit of a silent node once others lose contact with it or it restarts. Until then it may have
-   * been running.
+   * Records the exit of a node whose log has ended. This happens only once other nodes lose contact with it
+   * or it restarts, because until then it may still have been running.
    */
   #leaveSilently(id: NodeId): void {
     const silent = this.#silent.get(id);

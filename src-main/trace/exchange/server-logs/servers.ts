@@ -18,8 +18,9 @@ export interface LoggingServer {
 const SECOND_US = 1_000_000;
 
 /**
- * Returns the time up to which a file's lines duplicate those of earlier files. If the file merely continues
- * the previous one, nothing is skipped, because both may contain the same timestamp.
+ * Returns the time up to which a file's lines duplicate those of earlier files. If the overlap is at most a
+ * second, the file is treated as a continuation and nothing is skipped, because different lines can share a
+ * timestamp.
  */
 export function duplicatesEndUs({ firstUs }: Pick<SurveyedLog, 'firstUs'>, lastUs: number): number {
   return firstUs < lastUs - SECOND_US ? lastUs : -Infinity;
@@ -103,7 +104,7 @@ function candidatesFor(
   members: MemberRegistry,
 ): MemberRef[] {
   const isOther = (ref: MemberRef): boolean => [...log.others].some((other) => members.isSame(other, ref));
-  // A log that overlaps in time must belong to a different server.
+  // A server writes one log at a time, so exclude members that already own a log that overlaps this one.
   const isTaken = (ref: MemberRef): boolean =>
     [...owners].some(([other, owner]) => members.isSame(owner, ref) && overlaps(other, log));
   const left: MemberRef[] = [];

@@ -3,7 +3,10 @@ import { formatUtcTime, toCommonClock } from './clocks.ts';
 import type { SurveyedCluster } from './cluster-survey.ts';
 import type { Leadership } from './leaderships.ts';
 
-/** A running, connected leader logs a new leader or the loss of its followers within this time. */
+/**
+ * A leader that is running and connected is expected to log, within this time, that it has been replaced or
+ * has lost its followers.
+ */
 const HEARD_WITHIN_US = 1_000_000;
 
 export interface SilentLeader {
@@ -33,8 +36,8 @@ export function findSilentLeaders(cluster: Surveyed): SilentLeader[] {
 }
 
 /**
- * Returns the end of the leader's silence, on the common clock. Returns undefined if it was not silent, or
- * was evidently running because it then logged the loss of its quorum.
+ * Returns the time at which the leader started logging again, on the common clock. Returns undefined if its
+ * log has no such pause, or if it then logged the loss of its quorum, which shows that it kept running.
  */
 function endOfSilence(
   leader: Leadership['leader'],

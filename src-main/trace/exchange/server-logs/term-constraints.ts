@@ -34,8 +34,8 @@ interface WonElection extends ServerTimestamp {
 }
 
 /**
- * Returns the constraints. They are valid only if every member's log is available, because a missing member
- * could have started any term.
+ * Derives clock constraints from the order of terms. They are valid only if every member's log is available,
+ * because a missing member could have started any term.
  */
 export function deriveTermConstraints(
   serverFacts: readonly ServerFacts[],
@@ -74,8 +74,8 @@ function ordersOfTerms(begun: CandidaciesByTerm): ClockConstraint[] {
 }
 
 /**
- * A loser stepped down after the winner won its term or, as sole candidate, started the next one. It did so
- * before it accepted entries from the winner.
+ * Returns the clock constraints for a candidate that lost. It stepped down after the winner won that term (or
+ * started the next term as its only candidate), and before it accepted entries from the winner.
  */
 function constraintsOfLostElection(
   loser: LostElection,

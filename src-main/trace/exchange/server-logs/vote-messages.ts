@@ -16,9 +16,9 @@ type Answer = Pick<Extract<LogFact, { kind: 'answer' }>, 'term' | 'pre' | 'grant
 const IN_FLIGHT_MAX = 10_000;
 
 /**
- * Records vote messages. A message whose arrival would not be logged is omitted, because it would look lost.
- * This applies to requests to members that have no log or do not log votes, and to replies that arrived after
- * the election.
+ * Records vote requests and replies as messages. A message is omitted if no log would show its arrival,
+ * because it would appear to have been lost. This applies to requests to members that have no log or do not
+ * log votes, and to replies that arrived after the election.
  */
 export class VoteMessages {
   readonly #to: EventSink;
@@ -84,8 +84,8 @@ export class VoteMessages {
   }
 
   /**
-   * Returns the term of the request. A voter's line may have no term, or its own term for a PreVote, so the
-   * latest request is used in those cases.
+   * Returns the term of the vote request that a reply answers. The voter's log line may give no term or, for
+   * a PreVote, the voter's own term. In those cases, the term of the candidate's latest request is used.
    */
   #askedIn(type: string, candidate: NodeId, voter: NodeId, term: Term | undefined): Term | undefined {
     if (term !== undefined && type === 'RequestVote') return term;
@@ -108,7 +108,9 @@ export class VoteMessages {
     if (!oldest.done) this.#inFlight.delete(oldest.value);
   }
 
-  /** Records a delivery. If no log has the send, the message gets an id that no event has. */
+  /**
+   * Records a delivery. If no log shows the send, the message gets a placeholder id that refers to no event.
+   */
   #deliver(from: NodeId, to: NodeId, type: string, term: Term, via: EventDerivation): EventId {
     const key = keyOf(type, term, from, to);
     const message = this.#inFlight.get(key) ?? `${from}/0/${++this.#unsent}`;
