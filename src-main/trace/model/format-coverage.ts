@@ -1,15 +1,18 @@
 /**
- * Defines the coverage of each import format, and derives it for older traces and exports that do not store
- * it. Pure.
+ * Defines which aspects of a run each import format records (its coverage), and derives the coverage of older
+ * traces and exports that do not store it. Pure.
  */
 import { FULL_COVERAGE, partialCoverage, type Coverage } from './coverage.ts';
 import type { ImportFormat } from './exchange-formats.ts';
 import { getImportFormat } from './imported.ts';
 
-/** A format of another tool. The lab's own export carries the coverage of its trace. */
+/**
+ * An import format that another tool produces. The native format is excluded, because it stores its own
+ * coverage.
+ */
 export type ExternalFormat = Exclude<ImportFormat, 'ndjson'>;
 
-/** The coverage of a Jepsen history. The nemesis records its own faults, but no other failures. */
+/** What a Jepsen history records. It includes the faults that the nemesis injected, but no other failures. */
 const JEPSEN_HISTORY = partialCoverage({ clients: 'full', faults: 'partial', times: 'exact' });
 
 /**
@@ -53,16 +56,21 @@ export function formatCoverage(format: ExternalFormat, hasTimestamps: boolean): 
   return hasTimestamps ? FORMAT_COVERAGE[format] : { ...FORMAT_COVERAGE[format], times: 'none' };
 }
 
-/** Derives the coverage of a trace before version 6, or of an export of one, from its run header. */
+/**
+ * Derives the coverage from the run header, for a trace or export that predates version 6 and so does not
+ * store it.
+ */
 export function deriveCoverage({ options, versions }: { options: object; versions: object }): Coverage {
   const inOptions = getImportFormat(options);
   if (inOptions === undefined) return FULL_COVERAGE;
-  // Redaction hashes the strings in the options, but keeps the versions.
+  // Redaction hashes the format name in `options`, so fall back to the copy in `versions`, which is not
+  // redacted.
   const format = [inOptions, (versions as Record<string, unknown>)['imported from']].find(isExternalFormat);
   if (format === undefined) return partialCoverage({});
   const { times } = (options as { imported: { times?: unknown } }).imported;
   const coverage = formatCoverage(format, !String(times).startsWith('none'));
-  // Redaction also hashes the note about timestamps, so they cannot be assumed to be exact.
+  // In a redacted trace, the note about timestamps is hashed too, so the timestamps cannot be assumed to be
+  // exact.
   return format === inOptions ? coverage : { ...coverage, times: 'approximate' };
 }
 

@@ -1,6 +1,6 @@
 /**
- * Tracks held messages in a node's state. The oldest are listed individually, and the rest are only counted.
- * Pure.
+ * Tracks the messages that a fault is holding back from a node. The node's state lists the oldest
+ * individually and only counts the rest. Pure.
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { TraceEvent } from './events.ts';
@@ -25,7 +25,8 @@ export function countHeldMessages({ held, heldBehind }: Held, from?: NodeId): nu
 
 export function reduceHold(node: Held, event: Extract<TraceEvent, { kind: 'hold' }>): void {
   const { message: id, from, type, term, atNs: sinceNs } = event;
-  // To preserve order, a new message is only counted as long as any older message is only counted.
+  // Once older messages have overflowed into the counts, new ones must go there too. Otherwise the list would
+  // be out of order.
   if (node.held.length < LISTED_HELD_MESSAGES_MAX && Object.keys(node.heldBehind).length === 0)
     node.held.push({ id, from, type, term, sinceNs });
   else node.heldBehind[from] = (node.heldBehind[from] ?? 0) + 1;

@@ -1,4 +1,4 @@
-/** Decides which events appear as marks on a node's timeline lane. Pure. */
+/** Decides which events get a marker in a node's row (lane) of the timeline. Pure. */
 import type { EventKind, TraceEvent } from './events.ts';
 import type { LaneMarkKind } from './timeline-rows.ts';
 
@@ -9,7 +9,7 @@ export const LANE_MARK_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>(
   'lease',
 ]);
 
-/** Maps an event's kind and stage to its lane mark. */
+/** Maps an event's kind and stage to its timeline marker. */
 const MARKS: Readonly<Record<string, LaneMarkKind>> = {
   'configuration adopted': 'configuration-adopted',
   'configuration committed': 'configuration-committed',
@@ -21,11 +21,14 @@ const MARKS: Readonly<Record<string, LaneMarkKind>> = {
   'transfer ended': 'transfer-ended',
 };
 
-/** Ballot outcomes. They are counted like lane marks, but drawn as ballots. */
+/**
+ * The markers for ballot outcomes. They are counted per time slot like other timeline markers, but are drawn
+ * as part of the ballot.
+ */
 export const BALLOT_MARKS = ['ballot-chosen', 'ballot-outbid'] as const;
 export type BallotMark = (typeof BALLOT_MARKS)[number];
 
-/** Returns the lane mark for an event, or undefined if it has none. */
+/** Returns the timeline marker for an event, or undefined if it has none. */
 export function getLaneMark(event: TraceEvent): LaneMarkKind | BallotMark | undefined {
   switch (event.kind) {
     case 'ballot':

@@ -58,8 +58,8 @@ function classNs(at: number): Nanoseconds {
 const tally = new Float64Array(CLASS_END);
 
 /**
- * Like `summarizeOperations`, but computed from histograms. Percentiles are within 2.2% of the exact values, and
- * the maximum is exact.
+ * Like `summarizeOperations`, but computed from histograms. Percentiles are within 2.2% of the exact values,
+ * and the maximum is exact.
  *
  * @param slots One flat array of (histogram bucket, count) pairs per time slot. A histogram bucket may occur
  *   more than once.

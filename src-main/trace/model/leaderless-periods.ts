@@ -24,6 +24,8 @@ export class LeaderlessPeriods {
   #rows: LeaderlessRow[] = [];
 
   /**
+   * Starts from the periods that were already computed.
+   *
    * @param stored The stored periods that started before `beforeNs`, in order. Their events may have been
    *   discarded.
    */

@@ -28,7 +28,7 @@ export const LEADERLESS_KINDS: readonly EventKind[] = [
   'forgotten',
 ];
 
-/** Each of these can deliver replies that were waiting for the leader. */
+/** The kinds of events after which delayed replies can reach the leader. */
 const RELEASING: ReadonlySet<EventKind> = new Set<EventKind>([
   'process-resumed',
   'fault-lifted',
@@ -45,9 +45,12 @@ export class LeaderlessTracker {
   #sinceNs: Nanoseconds | null = null;
   /** The leader that could commit at `#sinceNs`, or null if a leader has been elected since. */
   #lost: NodeId | null = null;
-  /** When the lost leader regained its quorum while it had something to commit. */
+  /** When the previous leader regained its quorum, if it had something to commit at that time. */
   #regainedNs: Nanoseconds | null = null;
-  /** Whether a node was resumed, a fault ended or a message was released since the loss. */
+  /**
+   * Whether a node was resumed, a fault ended or a held message was released since the leader lost its
+   * quorum.
+   */
   #isReleased = false;
   /** The last entry that the leader created. `#committed` is its commit index. */
   #created: LogIndex = 0;
@@ -56,7 +59,11 @@ export class LeaderlessTracker {
   readonly #waiting = new Set<OperationId>();
   readonly #interruptions: LeaderInterruption[] = [];
 
-  /** @param quorum See {@link CommitAbilityTracker}. */
+  /**
+   * Creates a tracker for a run that has no leader yet.
+   *
+   * @param quorum How many voters must store an entry to commit it. 0 means a majority.
+   */
   constructor(quorum = 0) {
     this.#ability = new CommitAbilityTracker(quorum);
   }
@@ -94,7 +101,7 @@ export class LeaderlessTracker {
         this.#waiting.delete(event.operation);
         return;
       case 'forgotten':
-        // Writes and entries that were in flight may have completed in the discarded range.
+        // Events were discarded here, so the writes and entries in flight may have completed unseen.
         this.#waiting.clear();
         this.#created = 0;
         this.#committed = 0;
@@ -127,14 +134,17 @@ export class LeaderlessTracker {
   }
 
   #lose(leader: NodeId | null, atNs: Nanoseconds): void {
-    // The lost leader briefly regained its quorum but committed nothing.
+    // The previous leader briefly regained its quorum but committed nothing.
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#sinceNs = atNs;
     this.#lost = leader;
     this.#isReleased = false;
   }
 
-  /** Handles an election. The next commit is attributed to it, even if the lost leader makes that commit. */
+  /**
+   * Handles the election of a leader. The next commit counts as the end of this election, even if the
+   * previous leader makes that commit.
+   */
   #elect(): void {
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#lost = null;
@@ -152,8 +162,8 @@ export class LeaderlessTracker {
     this.#committed = Math.max(this.#committed, to);
     if (this.#sinceNs === null) return;
     if (this.#regainedNs !== null) this.#interrupted(atNs, 'commit');
-    // Replies that were in flight at the loss let the leader commit a little longer. Replies that are
-    // released later do not show that it could still commit.
+    // Replies that were already in flight let a leader commit briefly after it loses its quorum, so move the
+    // start of the leaderless period forward. Do not do so for replies that were held and released later.
     else if (this.#ability.leader === null && !this.#isReleased) this.#sinceNs = atNs;
   }
 

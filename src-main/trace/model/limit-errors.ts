@@ -3,10 +3,14 @@ import { z } from 'zod';
 
 type Issue = z.core.$ZodIssue | z.core.$ZodRawIssue;
 
-/** Returns the limit that the issue reports, such as "at most 10,000". Returns undefined for any other kind of issue. */
+/**
+ * Returns the limit that a zod validation issue reports, such as "at most 10,000". Returns undefined if the
+ * issue is not about a limit.
+ */
 export function describeLimit(issue: Issue): string | undefined {
   if (issue.code !== 'too_big' && issue.code !== 'too_small') return undefined;
-  // An integer schema first reports the range of safe integers, which is wider than its own range.
+  // For an integer, zod first reports the safe integer range, so use the schema's own, narrower limits
+  // instead.
   const own = 'inst' in issue && issue.inst instanceof z.ZodNumber ? issue.inst : undefined;
   const [relation, limit] =
     issue.code === 'too_big'
@@ -16,10 +20,10 @@ export function describeLimit(issue: Issue): string | undefined {
 }
 
 /**
- * Returns the error parameter for a number schema that has limits. With a plain string, zod would report only that string for a value that is
- * out of range.
+ * Returns zod error options for a number schema, so that the message for an out-of-range value includes the
+ * limit. A plain error string would omit it.
  *
- * @param what describes the expected value: "a number of times"
+ * @param what Describes the expected value, such as "a number of times".
  */
 export function errorWithLimits(what: string): { error: (issue: z.core.$ZodRawIssue) => string } {
   return {

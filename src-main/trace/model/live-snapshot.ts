@@ -9,14 +9,14 @@ import type { ClusterState } from './state.ts';
  * The current status of a rule. `unknown` means that no violation was seen, but some evidence was missing.
  */
 export interface LiveRule {
-  /** The id of a rule in the rule book, or `linearizability`. */
+  /** The id of a safety or liveness rule, or `linearizability`. */
   id: string;
   verdict: 'holds' | 'violated' | 'unknown';
   /** The number of comparisons that the rule has made. */
   checked: number;
   /** The number of violations. If there are many, only the first few become findings. */
   violations: number;
-  /** Why the verdict is unknown. */
+  /** The reason why the verdict is unknown. */
   reason?: string | null;
 }
 
@@ -45,21 +45,21 @@ export interface LiveSnapshot {
    * Election messages (PreVote, RequestVote, their replies and TimeoutNow) from the last 2 s, newest last.
    */
   votes: MessageRow[];
-  /** The latest 50 notable events at most, excluding messages, newest last. */
+  /** Up to 50 of the latest notable events, excluding messages, newest last. */
   notable: EventDetail[];
   /** For the latest few `wait` events of a scenario, the number of operations acknowledged since each one. */
   waits: { event: EventId; acknowledged: number }[];
   /** Operation statistics for the last 30 s, in 250 ms buckets. */
   operations: OperationBucket[];
-  /** The latest 20 elections at most, newest last. */
+  /** Up to 20 of the latest elections, newest last. */
   elections: ElectionRow[];
-  /** The latest 20 leaderless periods at most, newest last. */
+  /** Up to 20 of the latest leaderless periods, newest last. */
   leaderless: LeaderlessRow[];
   events: number;
   messages: number;
   /** All events up to this time have been written to the trace. */
   reachedNs: Nanoseconds;
-  /** The number of bytes that are spooled but not yet recorded. */
+  /** The number of bytes in the spool files that the recorder has not yet written to the trace. */
   backlogBytes: number;
   fileBytes: number;
   /** The largest timer delay in the last 5 s. */

@@ -1,11 +1,11 @@
-/** Describes a message type for the recorder, the type filters and the drawings. */
+/** Describes how a message type is classified, filtered and drawn. */
 export interface MessageTypeInfo {
   /** True for election messages, which are drawn first when there are too many messages to draw. */
   readonly isElection?: true;
   /** The symbol that the message is drawn with. */
   readonly mark: MessageMark;
   /**
-   * Returns true if the message is only a heartbeat. Heartbeats are so frequent that drawings collapse them.
+   * Returns true if the message is only a heartbeat. Heartbeats are so frequent that the views collapse them.
    */
   isHeartbeat?(body: object): boolean;
   /** For replies, returns whether the request was granted, or null if that is not decided yet. */

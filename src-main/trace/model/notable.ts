@@ -33,7 +33,10 @@ export const NOTABLE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
 /** The notable stages of a snapshot. Chunk transfers are too frequent to include. */
 export const NOTABLE_SNAPSHOT_STAGES: readonly string[] = ['saved', 'installed', 'abandoned'];
 
-/** The requests that an operator can send to a node. Rejecting one is notable, unlike rejecting a message. */
+/**
+ * The requests that an operator can send to a node. A node's rejection of one of these is notable, whereas
+ * its rejection of a peer's message is routine.
+ */
 export const OPERATOR_REQUEST_KINDS: readonly string[] = [
   'campaign',
   'transfer-leadership',

@@ -1,6 +1,6 @@
 /**
- * Parses the recorded commands that trace consumers depend on. The trace may be old or external, so a
- * malformed command is treated as unknown.
+ * Parses the few recorded commands whose contents are needed to analyse a trace. The trace may be old or
+ * external, so a malformed command is treated as unknown.
  */
 import type { ChainHash, LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { ForkPoint } from './commands.ts';
@@ -14,7 +14,8 @@ export type ParsedCommand =
       readonly kind: 'fork';
       readonly from: ForkPoint | undefined;
       /**
-       * The committed index and hash at the fork point. Null if nothing was committed or it was not recorded.
+       * The commit index and log hash at the time the run was forked. Null if nothing was committed or it was
+       * not recorded.
        */
       readonly committed: CommittedPrefix | null;
     }
@@ -34,8 +35,8 @@ export interface CommittedPrefix {
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * Parses a recorded command. Returns undefined for malformed commands, and for the many kinds that are only
- * displayed.
+ * Parses a recorded command. Returns undefined if it is malformed, or is of a kind that is only displayed and
+ * never analysed.
  */
 export function parseRecordedCommand(command: object): ParsedCommand | undefined {
   const fields = command as Fields;

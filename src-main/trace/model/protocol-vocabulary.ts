@@ -2,13 +2,12 @@
  * The terminology of each protocol. Traces use the same field names for all protocols (`term`, `votedFor`,
  * `commit`), so that they can be processed alike, but users see the terms of the protocol that ran. Pure.
  */
-import { formatBallot } from '../../consensus/paxos/ballots.ts';
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventKind } from './events.ts';
 import { releasedReasonForPaxos } from './released-reasons.ts';
 
 export interface ProtocolVocabulary {
-  /** The name of the number that orders leaders: `term` or `ballot`. */
+  /** The protocol's word for a leadership epoch: `term` or `ballot`. */
   readonly term: string;
   readonly terms: string;
   /** Formats a term or ballot number for display. */
@@ -23,7 +22,10 @@ export interface ProtocolVocabulary {
   numbers(text: string, max: number): Term[] | null;
   /** Examples of valid input for `numbers`, shown in error messages. */
   readonly numberExamples: readonly [one: string, several: string, range: string];
-  /** Returns the 1-based colour index of a term, or 0 for none. Callers wrap it around their palette. */
+  /**
+   * Returns the 1-based colour index of a term, or 0 for none. Callers take it modulo the size of their
+   * palette.
+   */
   hue(term: Term): number;
   /** True if the protocol has a leader. Otherwise every node proposes in its own ballots. */
   readonly isLed: boolean;
@@ -40,7 +42,7 @@ export interface ProtocolVocabulary {
   readonly voters: string;
   /** The past-tense phrase for a node that tried to become leader. */
   readonly stood: string;
-  /** Describes what happens to the leader of the given term when a run is forked from its disk. */
+  /** Describes what the leader of the given term does when a forked run restarts it from its disk. */
   standsAgain(term: Term): string;
   readonly splitVotes: string;
   /** The adjective in a count of failed terms, as in `2 split`. */
@@ -56,14 +58,14 @@ export interface ProtocolVocabulary {
   /** The name of the content at a log position: `entry` or `value`. */
   readonly value: string;
   readonly values: string;
-  /** A sentence that summarizes the life cycle of an entry. */
+  /** A sentence that summarizes the life cycle of a log entry. */
   readonly entryCourse: string;
   /** The heading for the logs of all nodes. */
   readonly logs: string;
   readonly committed: string;
   /** The verb for a node that learns that an entry is committed, as in `n1 committed entry 5`. */
   readonly learned: string;
-  /** The verb for what a leader cannot do without a quorum. */
+  /** The protocol's verb for "to commit", used to say what a leader cannot do without a quorum. */
   readonly toCommit: string;
   /** The name of the last phase of an election. */
   readonly firstCommit: string;
@@ -82,7 +84,7 @@ export interface ProtocolVocabulary {
   readonly commitRises: string;
   /** Describes an entry that a node holds but does not know to be committed. */
   notCommitted(isDurable: boolean): string;
-  /** The participle for an entry that was added to a log. */
+  /** The protocol's word for "appended", used for an entry that was added to a log. */
   readonly appended: string;
   /** The past-tense verb for the node that created an entry. */
   readonly created: string;
@@ -249,8 +251,8 @@ export const BASIC_PAXOS_VOCABULARY: ProtocolVocabulary = {
 };
 
 /**
- * Returns a term as a table cell: a number if it is displayed as one, so that tables can align it and other
- * tools can compute with it, and text otherwise.
+ * Converts a term to a table cell. A Raft term stays a number, so that it can be aligned and used in
+ * calculations. A Paxos ballot becomes text, such as `5.n2`.
  */
 export function termToCell({ number }: Pick<ProtocolVocabulary, 'number'>, term: Term): Term | string {
   const text = number(term);
@@ -260,6 +262,14 @@ export function termToCell({ number }: Pick<ProtocolVocabulary, 'number'>, term:
 /** A ballot is encoded as round * ROUND + the proposer's node number (see `consensus/paxos/ballots.ts`). */
 const ROUND = 100;
 const NODES_MAX = 9;
+
+/**
+ * Formats a ballot: `5.n2` for 502. This repeats the function in `consensus/paxos/ballots.ts`, because this
+ * layer may import only types from there. A test checks that the two agree.
+ */
+function formatBallot(ballot: Term): string {
+  return ballot === 0 ? '0' : `${Math.floor(ballot / ROUND)}.n${ballot % ROUND}`;
+}
 
 /** Parses ballots. `5.n2` and `502` mean one ballot; `5` and `2-5` mean all ballots of those rounds. */
 function parseBallots(text: string, max: number): Term[] | null {

@@ -124,7 +124,7 @@ export function getVocabulary(protocol: string): ProtocolVocabulary {
   return findProtocol(protocol)?.words ?? RAFT_VOCABULARY;
 }
 
-/** Returns why the protocol does not support a command, or undefined if it does. */
+/** Returns the reason why the protocol does not support a command, or undefined if it is supported. */
 export function whyUnsupported(protocol: string, command: Command['kind']): string | undefined {
   return findProtocol(protocol)?.lacks[command];
 }

@@ -55,7 +55,7 @@ export interface TraceInfo {
   runId: string;
   title: string;
   status: TraceStatus;
-  /** A description of why the trace was truncated. */
+  /** The reason why the trace was truncated. */
   statusReason: string | null;
   schemaVersion: number;
   protocol: string;
@@ -82,13 +82,13 @@ export interface TraceInfo {
   /** What the trace records. Counts of aspects that it does not record are 0 and meaningless. */
   coverage: Coverage;
   /**
-   * The time ranges whose detailed events were discarded, in a run that keeps only the time windows around
+   * The time ranges whose detailed events were discarded, in a long run that keeps only the events around
    * findings.
    */
   forgotten: TimeInterval[];
   /** The run and time that this run was forked from, or null if it is not a fork. */
   forkedFrom: ForkedFrom | null;
-  /** Present for a scenario in virtual time, which can be replayed. */
+  /** Present if the run is a simulated scenario, which can be replayed. */
   simulated?: SimulatedScenario;
 }
 
@@ -100,7 +100,7 @@ export interface ForkedFrom {
 
 /**
  * Filters messages and events. Every field that is set must match, and within a field any listed value
- * matches. When filtering by type, fate or text, heartbeats are treated like any other message.
+ * matches. When filtering by type, delivery outcome or text, heartbeats are treated like any other message.
  */
 export interface TimelineFilter {
   /**
@@ -110,7 +110,10 @@ export interface TimelineFilter {
   /** Matches message types (`RequestVote`) and event kinds (`commit`). A message's events match its type. */
   types?: string[];
   terms?: Term[];
-  /** Matches messages by outcome. Events match only if they belong to such a message. */
+  /**
+   * Matches messages by delivery outcome, such as delivered or dropped. Events match only if they belong to
+   * such a message.
+   */
   fates?: MessageFate[];
   /**
    * A case-insensitive search in an event's description and details, or in a message's description and body.
@@ -122,7 +125,7 @@ export interface EventFilter extends TimelineFilter {
   sources?: SourceId[];
   kinds?: EventKind[];
   term?: Term;
-  /** If true, only the notable events of frequent kinds are returned. */
+  /** If true, routine events are left out (see `isNotable`). */
   notable?: boolean;
 }
 
@@ -147,13 +150,15 @@ export interface TraceTotals {
   ballots?: BallotCount[];
 }
 
-/** The most informative points in a run. A field is null if the run has no such point. */
+/**
+ * The key events of a run, such as the first loss of a leader. A field is null if that event never happened.
+ */
 export interface KeyMoments {
   /** The first loss of a leader, and the resulting election. Always null in basic Paxos. */
   leaderLost: { atNs: Nanoseconds; leader: NodeId | null; election: number | null } | null;
   /**
-   * How that leaderless period ended (see {@link LeaderlessRow}). `elected` is the new leader, if an election
-   * ended it.
+   * How the leaderless period after `leaderLost` ended (see {@link LeaderlessRow}). `elected` is the new
+   * leader, if an election ended it.
    */
   recovered: {
     atNs: Nanoseconds;
@@ -188,11 +193,11 @@ export interface TraceQueries {
   };
   /**
    * Returns up to `limit` messages that overlap the time range: election messages first, then those with
-   * entries, then the rest. With a filter, excess rows are sampled evenly.
+   * entries, then the rest. With a filter, excess rows are sampled evenly. `heartbeats: false` omits empty
+   * AppendEntries and their replies.
    *
-   * `total` lets a drawing report what it omits. It is exact up to a few thousand messages. Beyond that it
-   * counts the messages sent in the range, with the edges accurate to 1/40 of its length. `heartbeats: false`
-   * omits empty AppendEntries and their replies.
+   * `total` lets a view report how many messages it omits. It is exact up to a few thousand messages. Beyond
+   * that, it counts the messages sent in the range, whose boundaries may be off by 1/40 of its length.
    */
   messages: {
     params: {
@@ -209,9 +214,9 @@ export interface TraceQueries {
     answer: { rows: MessageRow[]; total: number; all?: number; goOnNs?: Nanoseconds };
   };
   /**
-   * Returns the messages that overlap the time range, for a drawing with `buckets` columns. Message classes
-   * are returned in full, most important first, as long as they fit within `limit`. The remaining (`crowded`)
-   * classes are returned as counts per link and bucket.
+   * Returns the messages that overlap the time range, for a chart with `buckets` columns. Each class of
+   * messages (elections, entries, heartbeats, in that order) is returned in full as long as it fits within
+   * `limit`. The remaining classes are listed in `crowded` and returned as counts per link and bucket.
    */
   traffic: {
     params: {
@@ -233,14 +238,14 @@ export interface TraceQueries {
       newestFirst?: boolean;
     };
     /**
-     * `goOnNs` is set if a text search ran out of time. The unsearched part starts there (or ends there, with
-     * `newestFirst`), and `total` counts only the searched part.
+     * `goOnNs` is set if a text search timed out, and is the time from which to continue searching
+     * (backwards, with `newestFirst`). `total` then counts only the part that was searched.
      */
     answer: { events: EventDetail[]; total: number; goOnNs?: Nanoseconds };
   };
   /**
-   * Returns up to `limit` state-changing events and gaps after `after`, in order. `next` is the cursor for
-   * the next page, or null at the end.
+   * Returns up to `limit` state-changing events and gaps, in order, starting after the cursor (`after`).
+   * `next` is the cursor for the next page, or null at the end.
    */
   changes: {
     params: { after?: { id: EventId; atNs: Nanoseconds }; toNs: Nanoseconds; limit: number };
@@ -286,8 +291,8 @@ export interface TraceQueries {
   /** Returns the first 1,000 findings. */
   findings: { params: object; answer: { findings: FindingRow[] } };
   /**
-   * Returns the operations in a time range. With `allOrNone`, it returns no rows if there are more than
-   * `limit`.
+   * Returns the operations in a time range. If `allOrNone` is true and there are more than `limit`, no rows
+   * are returned.
    */
   operations: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; limit: number; allOrNone?: boolean };
@@ -326,8 +331,8 @@ export interface TraceQueries {
     };
   };
   /**
-   * Returns marks for membership changes, snapshots, transfers and lost leases, at most one per kind, node
-   * and bucket. Large ranges use precomputed time slots.
+   * Returns timeline markers for membership changes, snapshots, leadership transfers and lost leases, at most
+   * one per kind, node and bucket. Large ranges use precomputed time slots.
    */
   marks: {
     params: { fromNs: Nanoseconds; toNs: Nanoseconds; buckets: number };
@@ -354,9 +359,10 @@ export interface TraceQueries {
   /** Returns the bookmarks in time order. */
   bookmarks: { params: object; answer: { bookmarks: BookmarkRow[] } };
   /**
-   * Returns a digest of up to `limit` steps of a source's outline (see `run-outline.ts`), starting after the event
-   * `after` and no earlier than `fromNs`. If `steps` is true, it also returns the steps. `last` is the cursor
-   * for the next range, or null if there were no steps.
+   * Returns a digest of up to `limit` of a source's significant events, for comparing two runs (see
+   * `run-outline.ts`). The range starts after the cursor event (`after`) and no earlier than `fromNs`. If
+   * `steps` is true, the events themselves are also returned. `last` is the cursor for the next range, or
+   * null if the range was empty.
    */
   course: {
     params: {

@@ -13,8 +13,8 @@ export function reduceConfiguration(node: NodeState, event: EventOfKind<'configu
     // An older configuration can be committed while a newer one is already active.
     const active = node.configuration;
     if ((active?.index ?? 0) > index) return;
-    // After a restart, the index of the active configuration is unknown, and older configurations are
-    // committed again.
+    // After a restart, the node commits older configurations again and the index of its active one is
+    // unknown, so compare the contents instead.
     if (active?.index === null && !isSame(active.configuration, configuration)) return;
     node.configuration = { configuration, index, committed: true };
     dropRemovedPeers(node, configuration);
@@ -62,8 +62,8 @@ export function reduceSnapshot(node: NodeState, event: EventOfKind<'snapshot'>):
       node.incoming = { from: peer ?? '', index, bytes: event.bytes ?? 0, total: event.total ?? 0 };
       break;
     case 'abandoned':
-      // With a peer, this is the leader, which will resend the snapshot. Without one, the follower discards
-      // what it received.
+      // If `peer` is set, this node is the leader and will resend the snapshot. Otherwise it is the follower,
+      // which discards the chunks that it received.
       if (peer === undefined) node.incoming = null;
       break;
     case 'installed':

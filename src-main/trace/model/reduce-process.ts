@@ -62,8 +62,8 @@ export function enterStatus(node: NodeState, status: NodeStatus, atNs: number): 
 }
 
 /**
- * The log to show if the trace does not record appends, because the initial contents would soon be out of
- * date.
+ * The empty log that is shown if the trace does not record appends. Showing the log loaded at startup would
+ * be misleading, because it would never change.
  */
 const UNRECORDED_LOG = { lastIndex: 0, applied: 0, log: [] };
 

@@ -57,7 +57,10 @@ export const STATE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'link',
 ]);
 
-/** Whether the query `changes` returns events of this kind. A gap counts, because it hides changes. */
+/**
+ * True if the `changes` query returns events of this kind. `gap` events are included, because the missing
+ * events may have changed the state.
+ */
 export function isStateChange(kind: EventKind): boolean {
   return STATE_KINDS.has(kind) || kind === 'gap';
 }

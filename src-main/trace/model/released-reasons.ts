@@ -1,6 +1,7 @@
 /**
- * The reason texts that the lab wrote before reasons had codes (trace version 5 and earlier). This is the only place that reads such a text.
- * The patterns describe stored files, so they must not change when the lab's texts are reworded.
+ * Parses the human-readable reason texts in old traces (version 5 and earlier), which have no reason codes.
+ * No other code reads these texts. The patterns describe stored files, so they must not change when the
+ * current texts are reworded.
  */
 import type { ReasonFacts } from '../../consensus/reasons.ts';
 import type { EventKind, EventPayload } from './events.ts';
@@ -16,9 +17,9 @@ const BALLOT_NUMBER = /\b(ballot|below|this is) (\d{3,})\b(?!\.n\d)/g;
 export const CODED_KINDS: readonly EventKind[] = ['role', 'refuse', 'answer', 'ballot'];
 
 /**
- * Returns the code for a released reason text, or undefined if the text has none.
+ * Returns the reason code for a reason text from an old trace, or undefined if the text matches none.
  *
- * @param source the node that recorded the event
+ * @param source The node that recorded the event.
  */
 export function releasedReasonFacts(kind: string, source: string, reason: string): ReasonFacts | undefined {
   switch (kind) {

@@ -62,8 +62,8 @@ export interface ElectionRow {
   /** The last time a leader could commit. Null if no leader was lost or the time is unknown. */
   lostNs: Nanoseconds | null;
   /**
-   * The start of the election: `lostNs` if known, and otherwise the first candidacy. The first election
-   * starts when a majority of the voters has started, if that is earlier.
+   * The start of the election: `lostNs` if known, and otherwise the first candidacy. For the run's first
+   * election, it is the time at which a majority of the voters had started, if that is earlier.
    */
   startedNs: Nanoseconds;
   /**
@@ -74,7 +74,10 @@ export interface ElectionRow {
   electedNs: Nanoseconds;
   /** The new leader's first commit in its own term, or null if there was none. */
   firstCommitNs: Nanoseconds | null;
-  /** The first phase of the leaderless time. `campaignMs` and `firstCommitMs` are the other two. */
+  /**
+   * The time to detect the loss of the leader, which is the first phase of the leaderless time. `campaignMs`
+   * and `firstCommitMs` are the other two phases.
+   */
   detectionMs: number;
   campaignMs: number;
   /** Null if the leader never committed or had nothing to commit. */
@@ -119,8 +122,8 @@ export interface FaultRow {
   parameters: object;
   event: EventId;
   /**
-   * When the first node applied the fault (`liftedNs`: lifted it). If not recorded, the fault was active from
-   * `fromNs` to `toNs`.
+   * When the first node applied the fault, and (`liftedNs`) when the first node lifted it. If these are not
+   * recorded, the fault was active from `fromNs` to `toNs`.
    */
   appliedNs?: Nanoseconds | null;
   liftedNs?: Nanoseconds | null;

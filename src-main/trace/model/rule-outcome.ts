@@ -1,6 +1,6 @@
 /**
- * The outcome of a rule as shown to users. Unlike the verdict in JSON, it distinguishes a rule that held from
- * one that was never exercised.
+ * The outcome of checking a rule, as shown to users. Unlike the verdict in JSON output, it distinguishes a
+ * rule that held from one that the run never exercised.
  */
 import type { LiveRule } from './live-snapshot.ts';
 

@@ -40,8 +40,8 @@ export interface RunCosts {
   /** The client downtime around the election that replaced a leader lost to a fault. */
   downtimeMs: number | null;
   /**
-   * The messages of that election: votes or promises, and the catch-up that the new leader needed before it
-   * could lead.
+   * The number of messages in the election that replaced the lost leader: votes or promises, plus any
+   * catch-up that the new leader needed before it could lead.
    */
   changeMessages: number | null;
   changeBytes: number | null;

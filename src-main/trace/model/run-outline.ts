@@ -1,7 +1,7 @@
 /**
- * The outline of a run: for each source, the sequence of events that matter when two runs are compared. It
- * keeps what each node did, in which order and on which entries, and omits times, process ids, causes and
- * reason texts. Pure.
+ * The outline of a run is, for each event source (such as a node), the sequence of events that matter when
+ * two runs are compared. It keeps what each node did, in which order and on which entries, and omits times,
+ * process ids, causes and reason texts. Pure.
  */
 import type { EventId, EventKind, Nanoseconds, TraceEvent } from './events.ts';
 
@@ -14,9 +14,9 @@ export type OutlineScope = 'elections' | 'everything';
 export interface OutlineStep {
   id: EventId;
   atNs: Nanoseconds;
-  /** The comparison key. Equivalent steps have equal keys. */
+  /** The key by which events are compared between runs. Equivalent events have equal keys. */
   key: string;
-  /** A one-sentence description of the step. */
+  /** A one-sentence description of the event. */
   text: string;
 }
 
@@ -44,12 +44,12 @@ const LOG_KINDS = [
   'compact',
 ] as const satisfies readonly EventKind[];
 
-/** Returns the kinds of events that can be steps of an outline. */
+/** Returns the kinds of events that are compared between two runs. */
 export function outlineEventKinds(scope: OutlineScope): readonly EventKind[] {
   return scope === 'elections' ? ELECTION_KINDS : [...ELECTION_KINDS, ...LOG_KINDS];
 }
 
-/** Returns an event's comparison key, or undefined if the event is not part of the outline. */
+/** Returns the key by which an event is compared between two runs, or undefined if the event is ignored. */
 export function outlineKey(event: TraceEvent, scope: OutlineScope): string | undefined {
   return electionKey(event) ?? (scope === 'everything' ? logKey(event) : undefined);
 }

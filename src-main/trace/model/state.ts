@@ -1,6 +1,6 @@
 /**
- * The state of a cluster at one point in time, as computed by the reducer. It is plain JSON, so keyframes can
- * store it directly.
+ * The state of a cluster at one point in time, as computed by the reducer. It is plain JSON, so it can be
+ * stored in a trace directly, as a keyframe.
  */
 import type { ComparedLogs } from '../../consensus/reasons.ts';
 import type {
@@ -56,7 +56,7 @@ export interface IncomingSnapshot {
   total: number;
 }
 
-/** A message that the inbound fault filter holds until it is released. */
+/** A message that a fault is holding back at the receiver until it is released. */
 export interface HeldMessage {
   id: MessageId;
   from: NodeId;
@@ -96,7 +96,7 @@ export interface NodeState {
   /** The applied index. For display use `getAppliedIndex`, because some traces do not record it. */
   applied: LogIndex;
   lastIndex: LogIndex;
-  /** The chain hash after the last append, or 0 if unknown. */
+  /** The hash of the whole log after the last append, or 0 if unknown. */
   lastHash: ChainHash;
   /** The last index known to be on disk. */
   durableIndex: LogIndex;
@@ -174,7 +174,7 @@ export interface ClusterState {
   nodes: NodeState[];
   faults: ActiveFault[];
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number };
-  /** How many of the acknowledged operations were marked `isRead`; absent while there is none. */
+  /** The number of acknowledged operations that were reads. Absent until the first one. */
   acknowledgedReads?: number;
   /** The current number of workload clients. */
   clients: number;

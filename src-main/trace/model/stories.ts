@@ -44,8 +44,8 @@ export interface StoryStep {
   atNs: Nanoseconds;
   event: EventId;
   /**
-   * The message that caused this stage or that announces it to other nodes. In the second case, its id equals
-   * `event`.
+   * The message that caused this stage, or that announces it to other nodes. An announcing message has the
+   * same id as `event`.
    */
   message: MessageId | null;
   /** The outcome of a reply or completion, such as `ok`, `refused` or `unknown`. Null for other stages. */
@@ -60,9 +60,9 @@ export interface StoryStep {
   text: string;
 }
 
-/** A step that never happened, with the reason if the trace shows one. */
+/** An expected stage of an entry or operation that never happened, with the reason if the trace shows one. */
 export interface MissingStep {
-  /** The node that did not take the step, or null if no node took it. */
+  /** The node that did not reach the stage, or null if no node reached it. */
   node: NodeId | null;
   text: string;
 }

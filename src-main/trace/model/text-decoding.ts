@@ -37,7 +37,7 @@ const MARKS = [
 /**
  * Detects a file's encoding and the length of its byte order mark from its first bytes.
  *
- * @throws NotText if the bytes belong to a known unsupported format.
+ * @throws TextDecodingError if the bytes belong to a known unsupported format.
  */
 export function detectEncoding(first: Uint8Array): {
   readonly encoding: TextEncoding;
@@ -58,7 +58,7 @@ export function detectEncoding(first: Uint8Array): {
 /**
  * Decodes a whole file.
  *
- * @throws NotText with the line number and a suggested fix.
+ * @throws TextDecodingError with the line number and a suggested fix.
  */
 export function decodeTextFile(bytes: Uint8Array): string {
   const { encoding, markBytes } = detectEncoding(bytes);
@@ -70,7 +70,7 @@ export function decodeTextFile(bytes: Uint8Array): string {
 /**
  * Decodes complete lines that have no byte order mark. `firstLine` is the number of the first one.
  *
- * @throws NotText with the line number and a suggested fix.
+ * @throws TextDecodingError with the line number and a suggested fix.
  */
 export function decodeText(bytes: Uint8Array, encoding: TextEncoding, firstLine = 1): string {
   let text: string;
@@ -134,7 +134,11 @@ function lineAt(text: string, at: number, firstLine: number): number {
   return firstLine + text.slice(0, Math.max(0, at)).split('\n').length - 1;
 }
 
-/** @param signature The expected bytes, one per character. */
+/**
+ * True if the bytes start with the signature.
+ *
+ * @param signature The expected bytes, one per character.
+ */
 function startsWith(bytes: Uint8Array, signature: string): boolean {
   return [...signature].every((character, at) => bytes[at] === character.charCodeAt(0));
 }

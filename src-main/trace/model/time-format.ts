@@ -1,11 +1,12 @@
-/** The formats in which the window, the command line and reports show timestamps and durations. */
+/** Formats timestamps and durations for the UI, the command line and reports. */
 import { formatInteger } from './amounts.ts';
 
 /**
- * Formats a time since the start of the run: `2.478 s`, then `1:04.500` from one minute and `1:04:09.500` from
- * one hour.
+ * Formats a time since the start of the run: `2.478 s`, then `1:04.500` from one minute and `1:04:09.500`
+ * from one hour.
  *
- * @param decimals Pass another precision only if it follows a zoom level or a playback speed.
+ * @param decimals The number of decimal places. Keep the default unless the precision depends on a zoom level
+ *   or playback speed.
  */
 export function formatTimestamp(atNs: number, decimals = 3): string {
   const unit = 10 ** (9 - decimals);
@@ -46,7 +47,10 @@ export function formatEstimate(ns: number): string {
   return formatSeconds(ns, 0);
 }
 
-/** Formats a duration that must stay in milliseconds to match its neighbours: `0.16 ms`, `59,296 ms`. */
+/**
+ * Formats a duration in milliseconds however long it is, so that values shown together share a unit:
+ * `0.16 ms`, `59,296 ms`.
+ */
 export function formatMilliseconds(ms: number): string {
   return `${formatMillisecondsValue(ms)} ms`;
 }
@@ -65,7 +69,11 @@ export function getMillisecondsDecimals(ms: number): number {
   return Math.round(ms * 10) < 1_000 ? 1 : 0;
 }
 
-/** @param decimals The number of decimal places for durations under a minute. */
+/**
+ * Formats a duration in seconds, or in larger units from one minute.
+ *
+ * @param decimals The number of decimal places for durations under a minute.
+ */
 function formatSeconds(ns: number, decimals: number): string {
   const seconds = Math.round((ns / 1e9) * 10 ** decimals) / 10 ** decimals;
   if (seconds < 60) return `${seconds.toFixed(decimals)} s`;

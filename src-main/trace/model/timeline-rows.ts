@@ -1,4 +1,4 @@
-/** The data that timelines and charts draw: time ranges, marks and counts per bucket. */
+/** The data that timelines and charts draw: time ranges, event markers and counts per time bucket. */
 import type { NodeId, Role, Term } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds } from './events.ts';
 import type { NodeStatus } from './state.ts';
@@ -22,7 +22,10 @@ export interface LeasePeriod {
   toNs: Nanoseconds | null;
 }
 
-/** The classes of messages in a drawing, most important first. `entries` includes snapshots and reads. */
+/**
+ * The classes into which the timeline groups messages, most important first. `entries` includes snapshots and
+ * reads.
+ */
 export type MessageClass = 'elections' | 'entries' | 'heartbeats';
 
 /** Message counts per bucket, for one message class on one directed link. */
@@ -61,7 +64,7 @@ export interface DensityBucket {
   operations: number;
 }
 
-/** The kinds of marks on a node's timeline lane, other than roles and messages. */
+/** The kinds of event markers in a node's row of the timeline. Roles and messages are drawn separately. */
 export type LaneMarkKind =
   | 'configuration-adopted'
   | 'configuration-committed'
@@ -76,7 +79,7 @@ export type LaneMarkKind =
 export interface LaneMark {
   node: NodeId;
   kind: LaneMarkKind;
-  /** The time of the first event, if the mark represents several. */
+  /** The time of the first event, if the marker represents several. */
   atNs: Nanoseconds;
   id: EventId;
   /** The description of the event. */

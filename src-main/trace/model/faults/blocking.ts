@@ -1,6 +1,6 @@
 /**
- * Identifies the faults that block messages on a link. `resources/sql/who-could-commit.sql` deliberately has
- * its own copy, as an independent check.
+ * Identifies the faults that block messages on a link. `resources/sql/who-could-commit.sql` deliberately
+ * reimplements this logic, as an independent check.
  */
 
 /** A fault as a trace records it. The trace may be external, so nothing is assumed about the parameters. */
