@@ -9,6 +9,8 @@ import { playRecorded } from '../../../src-main/exercises/play-recorded.ts';
 import { Journal } from '../../../src-main/simulation/engine/journal.ts';
 import { addReasonCodes } from '../../../src-main/trace/migrate/reason-codes.ts';
 import type { EventPayload } from '../../../src-main/trace/model/events.ts';
+import { formatBallot } from '../../../src-main/consensus/paxos/ballots.ts';
+import { PAXOS_VOCABULARY } from '../../../src-main/trace/model/protocol-vocabulary.ts';
 import { withReasonCode } from '../../../src-main/trace/model/released-reasons.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { MEASURE_QUERIES } from '../../../src-main/experiments/measures/sql.ts';
@@ -122,5 +124,20 @@ describe('a reason that was stored without a code', () => {
     expect(JSON.parse(event ?? '')).toMatchObject({ reasonCode: 'log-behind', logs });
     expect(JSON.parse(state ?? '')).toMatchObject({ nodes: [{ refusedLogs: logs }] });
     expect(damaged).toBe('{"reason"');
+  });
+});
+
+describe('a Paxos reason', () => {
+  it.each([0, 101, 502, 10_599])('uses the same notation for ballot %i as the window', (ballot) => {
+    expect(formatBallot(ballot)).toBe(PAXOS_VOCABULARY.number(ballot));
+  });
+
+  it('is displayed unchanged if its ballots are already formatted, even with a three-digit round', () => {
+    for (const reason of ['n2 is the leader of ballot 105.n2', 'ballot 5.n2 is below 1005.n3'])
+      expect(PAXOS_VOCABULARY.reason(reason)).toBe(reason);
+  });
+
+  it('has the encoded ballots of an older trace formatted', () => {
+    expect(PAXOS_VOCABULARY.reason('ballot 502 is below 10502')).toBe('ballot 5.n2 is below 105.n2');
   });
 });
