@@ -227,7 +227,7 @@ async function losePower(lab: WindowsLab): Promise<void> {
 /** Windows has no reaper process, so the children must notice by themselves that the lab is gone. */
 async function killTheLab(lab: WindowsLab): Promise<void> {
   const child = lab.start(['run', 'leader-crash']);
-  await until('a leader', () => readFileSync(lab.path('stderr'), 'utf8').includes('leads'));
+  await until('a leader', () => readFileSync(lab.path('stderr'), 'utf8').includes('is the leader'));
   const running = lab.processes.length;
   child.kill('SIGKILL');
   await lab.allExited('run leader-crash');

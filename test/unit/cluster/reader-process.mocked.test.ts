@@ -14,7 +14,7 @@ interface FakeChild {
 const children = vi.hoisted((): FakeChild[] => []);
 vi.mock('../../../src-main/cluster/child.ts', () => ({
   READY_MS_MAX: 30_000,
-  Child: class {
+  LabChildProcess: class {
     readonly pid = 1;
     readonly running = true;
     readonly signals: string[] = [];
@@ -54,7 +54,12 @@ it('starts the timeout of each query when its turn comes, not when it is sent', 
   expect(child?.signals).toEqual(['SIGKILL']);
   expect(await outcomes).toMatchObject([
     { status: 'fulfilled', value: { elections: [] } },
-    { status: 'rejected', reason: { message: expect.stringContaining('"faults" within 15 s') as string } },
+    {
+      status: 'rejected',
+      reason: {
+        message: expect.stringContaining('"faults" query on run.qlab timed out after 15 s') as string,
+      },
+    },
   ]);
 });
 

@@ -95,7 +95,7 @@ describe('an existing trace that the run was going to replace', () => {
     moveTraceToBackup(traceFile, older);
     begunTrace('another');
     const told = await settle();
-    expect(told).toEqual([expect.stringContaining(`is now ${older}`)]);
+    expect(told).toEqual([expect.stringContaining(`is now at ${older}`)]);
     expect(readFileSync(older, 'utf8')).toBe('older');
   });
 

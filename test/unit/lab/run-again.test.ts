@@ -119,7 +119,7 @@ describe('a simulated scenario, run again with Paxos', () => {
   it('is rejected with a reason if Paxos does not support a step', async () => {
     await simulateScenario(CRASH.replace('- { wait', '- { add: { node: n4, as: voter } }\n  - { wait'), 1);
     await expect(again({ protocol: 'paxos' })).rejects.toThrow(
-      /^"A crash" cannot be run with Paxos: Paxos has no step "add": who takes part in Paxos is settled/,
+      /^"A crash" cannot be run with Paxos: Paxos does not support the step "add": Paxos membership is fixed/,
     );
   });
 });
@@ -162,7 +162,7 @@ describe('a random schedule, run again with Paxos', () => {
     } as const;
     await write(plainSchedule({ actions: [{ atNs: 900 * MS, kind: 'operator', command: change }] }));
     await expect(again({ protocol: 'paxos' })).rejects.toThrow(
-      '“A sample” cannot be run with Paxos: who takes part in Paxos is settled when the cluster begins.',
+      '“A sample” cannot be run with Paxos: Paxos membership is fixed when the cluster starts.',
     );
   });
 });
@@ -209,7 +209,7 @@ describe('a manually operated run', () => {
   it('is rejected if Paxos does not support one of its commands', async () => {
     await byHand({ kind: 'transfer', node: 'n2' });
     await expect(again({ protocol: 'paxos' })).rejects.toThrow(
-      /^“A sample” cannot be run with Paxos: Paxos has no step "transfer": in Paxos nobody hands over/,
+      /^“A sample” cannot be run with Paxos: Paxos does not support the step "transfer": Paxos has no leadership transfer/,
     );
     expect((await again({ protocol: 'raft' })).simulated).toBe(false);
   });

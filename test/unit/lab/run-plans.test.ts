@@ -65,7 +65,7 @@ describe('a new cluster', () => {
     expect(options).toMatchObject({ electionTimeoutMs, heartbeatMs, checkQuorum });
     expect(profile.options).toHaveProperty('preVote');
     expect(options).not.toHaveProperty('preVote');
-    expect(leftOut).toMatch(/^Options ignored because Paxos does not have them: .*\bpreVote\b/);
+    expect(leftOut).toMatch(/^Options ignored because Paxos does not have them: .*\bpreVote\b.*\.$/);
     expect(planRun({ nodes: 3, profile: 'etcd' }).leftOut).toBeUndefined();
   });
 

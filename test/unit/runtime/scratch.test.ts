@@ -27,9 +27,9 @@ const source = new URL('../../../src-main/runtime/scratch.ts', import.meta.url).
 /** A script that creates scratch folders in two places and starts writing a file, as a running lab does. */
 const script = `
   import { mkdirSync, writeFileSync } from 'node:fs';
-  import { claimFiles, makeScratch } from ${JSON.stringify(source)};
-  writeFileSync(makeScratch('run').folder + '/spool', 'much');
-  writeFileSync(makeScratch('disks', process.argv[1]).folder + '/log', 'much');
+  import { claimFiles, createScratchFolder } from ${JSON.stringify(source)};
+  writeFileSync(createScratchFolder('run').folder + '/spool', 'much');
+  writeFileSync(createScratchFolder('disks', process.argv[1]).folder + '/log', 'much');
   claimFiles(process.argv[1] + '/.out.part');
   writeFileSync(process.argv[1] + '/.out.part', 'half');
   writeFileSync(process.argv[1] + '/.out.part-journal', 'half');

@@ -16,7 +16,12 @@ it.each([
 });
 
 it.each([
-  ...[[0, '0.0 s'] as const, [59.94, '59.9 s'] as const, [59.96, '1 min 0 s'] as const],
+  ...[
+    [0, '0 ms'] as const,
+    [10, '10.0 s'] as const,
+    [59.94, '59.9 s'] as const,
+    [59.96, '1 min 0 s'] as const,
+  ],
   ...[[119.4, '1 min 59 s'] as const, [119.6, '2 min 0 s'] as const, [3_599.4, '59 min 59 s'] as const],
   ...[[3_599.6, '1 h 0 min'] as const, [7_169, '1 h 59 min'] as const, [7_171, '2 h 0 min'] as const],
 ])('formats %d seconds as %s', (seconds, text) => {

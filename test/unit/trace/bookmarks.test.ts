@@ -101,7 +101,7 @@ describe('a bookmark in a trace of an earlier version', () => {
     const earlier = trace.prepare('SELECT run_id FROM run').pluck().get() as string;
     trace.close();
     expect(() => writeBookmark(file, earlier, { kind: 'add', bookmark: bookmark(1) })).toThrow(
-      /cannot be written.*Copy it/,
+      /is not writable\. Copy it/,
     );
     const before = bookmarksOf(file);
     expect(before.map(({ title }) => title)).toEqual(['Here it began', 'and here']);
@@ -145,6 +145,8 @@ describe('API validation of bookmarks', () => {
     ];
     for (const bad of refused)
       expect(() => parseCall('addBookmark', { runId, bookmark: bad })).toThrow(InvalidCallError);
-    expect(() => parseCall('removeBookmark', { runId, id: '1; DROP TABLE bookmark' })).toThrow('is a UUID');
+    expect(() => parseCall('removeBookmark', { runId, id: '1; DROP TABLE bookmark' })).toThrow(
+      'must be a UUID',
+    );
   });
 });

@@ -11,7 +11,7 @@ const cases: [source: string, payload: EventPayload, sentence: string][] = [
   [
     'n3',
     { kind: 'role', from: 'candidate', to: 'candidate', term: 6, reason: 'election timeout' },
-    'n3 stands again, in term 6: election timeout',
+    'n3 starts another election, in term 6: election timeout',
   ],
   [
     'n2',
@@ -21,19 +21,19 @@ const cases: [source: string, payload: EventPayload, sentence: string][] = [
   [
     'n3',
     { kind: 'tally', term: 5, voter: 'n2', granted: true, votes: 2, needed: 3 },
-    'n3 counts the vote of n2 in term 5: 2 of 3 needed',
+    "n3 counts n2's vote in term 5: 2 of 3 needed",
   ],
   [
     'n2',
     { kind: 'refuse', what: 'RequestVote', peer: 'n3', reason: 'log 7@3 behind 9@3' },
-    'n2 refuses RequestVote of n3: log 7@3 behind 9@3',
+    'n2 rejects RequestVote from n3: log 7@3 behind 9@3',
   ],
   ['n1', { kind: 'append', first: 4, last: 6, term: 2, hash: 1 }, 'n1 appends entries 4–6 of term 2'],
   ['n1', { kind: 'commit', from: 4, to: 5, hash: 1 }, 'n1 commits entry 5'],
   [
     'lab',
     { kind: 'process-exited', node: 'n1', of: 1, reason: 'killed', code: null, signal: 'SIGKILL' },
-    'n1 is dead: killed by SIGKILL',
+    'n1 is killed by SIGKILL',
   ],
   [
     'lab',
@@ -46,52 +46,48 @@ const cases: [source: string, payload: EventPayload, sentence: string][] = [
       signal: null,
       error: 'row 3 is damaged',
     },
-    'n1 has failed (exit code 1): row 3 is damaged',
+    'n1 failed (exit code 1): row 3 is damaged',
   ],
   [
     'lab',
     { kind: 'fault-started', fault: 'f1', type: 'loss', targets: ['n1>n2'], parameters: { share: 0.1 } },
-    'fault f1 begins: loss of 10 % on n1>n2',
+    'Fault f1 starts: loss of 10% on n1>n2',
   ],
   [
     'lab',
     { kind: 'fault-started', fault: 'f2', type: 'loss', targets: ['n1>n2'], parameters: {} },
-    'fault f2 begins: loss on n1>n2',
+    'Fault f2 starts: loss on n1>n2',
   ],
   [
     'lab',
     { kind: 'fault-started', fault: 'f3', type: 'flood', targets: ['n1>n2'], parameters: { metres: 3 } },
-    'fault f3 begins: flood on n1>n2',
+    'Fault f3 starts: flood on n1>n2',
   ],
-  [
-    'lab',
-    { kind: 'operator', command: { kind: 'kill', node: 'n1' }, origin: 'window' },
-    'window asks: kill n1',
-  ],
+  ['lab', { kind: 'operator', command: { kind: 'kill', node: 'n1' }, origin: 'window' }, 'You killed n1'],
   [
     'lab',
     { kind: 'operator', command: { kind: 'workload', clients: 8 }, origin: 'scenario', refused: 'no load' },
-    'scenario asks: workload clients 8 – refused: no load',
+    'The scenario could not set the workload to 8 clients: no load',
   ],
   [
     'lab',
     { kind: 'operator', command: { kind: 'stepping', on: true }, origin: 'checker' },
-    'checker asks: freeze the cluster',
+    'The checker froze the cluster',
   ],
   [
     'load',
     { kind: 'complete', operation: 'c1/2', outcome: 'unknown', attempts: 3, error: 'timeout' },
-    'operation c1/2 ends: unknown (timeout)',
+    'Operation c1/2 completes: unknown (timeout)',
   ],
   [
     'recorder',
     { kind: 'gap', of: 'n1', ofIncarnation: 2, fromSeq: 5, toSeq: 5 },
-    'the recording lacks event 5 of n1, incarnation 2',
+    'The trace is missing event 5 of n1, incarnation 2',
   ],
   [
     'recorder',
     { kind: 'forgotten', fromNs: 0, toNs: 61.25e9 },
-    'only the course of the run was kept from here to 61.3 s, where no finding was near',
+    'Detailed events from here to 1:01.250 were discarded, because there was no finding nearby',
   ],
   [
     'lab',
@@ -103,7 +99,7 @@ const cases: [source: string, payload: EventPayload, sentence: string][] = [
         { rule: 'monotonic', verdict: 'violated', checked: 9, violations: 2 },
       ],
     },
-    'checked while it went on: 1 rule holds; violated: monotonic',
+    'Result of the live checks: 1 rule holds; violated: monotonic',
   ],
 ];
 

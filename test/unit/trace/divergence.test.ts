@@ -94,7 +94,7 @@ describe('the divergence of two runs', () => {
     expect(found?.partings.map(({ source }) => source)).toEqual(['n2', 'n1']);
     expect(found?.first).toMatchObject({ a: { key: 'y' }, b: null });
     expect(found && describeSourceDifference(found.first, { a: 'A', b: 'B' })).toBe(
-      'A: does y. B: nothing more of n2.',
+      'A: does y. B: n2 has no further events.',
     );
   });
 

@@ -264,7 +264,7 @@ function transferLeadership(run: SampleRun): void {
     origin: 'window',
   });
   run.record('n1', { kind: 'transfer', stage: 'started', to: 'n4', reason: 'an operator asked for it' });
-  run.record('n1', { kind: 'lease', held: false, forMs: 0, reason: 'handing over to n4' });
+  run.record('n1', { kind: 'lease', held: false, forMs: 0, reason: 'transferring leadership to n4' });
   run.at(TIMES.transfer + 10).record('n1', {
     kind: 'transfer',
     stage: 'timeout-now',
@@ -272,8 +272,10 @@ function transferLeadership(run: SampleRun): void {
     reason: 'n4 holds the log up to 15',
   });
   const handed = run.message('n1', 'n4', 'TimeoutNow', 1, {});
-  run.at(TIMES.elected - 10).record('n4', { kind: 'term', from: 1, to: 2, reason: 'n1 hands over' }, handed);
-  const reason = 'n1 hands over';
+  run
+    .at(TIMES.elected - 10)
+    .record('n4', { kind: 'term', from: 1, to: 2, reason: 'leadership transfer from n1' }, handed);
+  const reason = 'leadership transfer from n1';
   run.record('n4', { kind: 'role', from: 'follower', to: 'candidate', term: 2, reason }, handed);
   run.record('n4', { kind: 'vote', term: 2, candidate: 'n4', reason }, handed);
   run.record('n4', { kind: 'tally', term: 2, voter: 'n4', granted: true, votes: 1, needed: 2 }, handed);

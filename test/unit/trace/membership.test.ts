@@ -326,7 +326,7 @@ describe('event descriptions', () => {
         term: 4,
         reason: 'election timeout',
       }),
-    ).toBe('n1 asks whether it could win term 5: election timeout');
+    ).toBe('n1 starts a pre-vote for term 5: election timeout');
     expect(
       told({
         ...head,
@@ -338,12 +338,12 @@ describe('event descriptions', () => {
         votes: 2,
         needed: 2,
       }),
-    ).toBe('n1 counts the promise of n2 in term 5: 2 of 2 needed');
+    ).toBe("n1 counts n2's pre-vote in term 5: 2 of 2 needed");
   });
 
   it('name the members of a configuration and the requested change', () => {
     expect(told({ ...head, kind: 'configuration', stage: 'adopted', index: 14, configuration: JOINT })).toBe(
-      'n1 adopts the joint configuration of entry 14: n1 n2 n3 → n2 n3 n4',
+      'n1 adopts the joint configuration in entry 14: n1 n2 n3 → n2 n3 n4',
     );
     const command = {
       kind: 'change-membership',
@@ -353,10 +353,10 @@ describe('event descriptions', () => {
       ],
     };
     expect(told({ ...head, source: 'lab', kind: 'operator', command, origin: 'window' })).toBe(
-      'window asks: change-membership add-voter n4, remove n1',
+      'You asked the leader to make n4 a voter and remove n1',
     );
     expect(told({ ...head, kind: 'answer', operation: 'c1/3', outcome: 'ok', index: 9, read: 'lease' })).toBe(
-      'n1 answers operation c1/3, a read by the lease: ok',
+      'n1 replies to operation c1/3 (lease read): ok',
     );
   });
 });

@@ -12,7 +12,7 @@ import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 let refusal = '';
 vi.mock('../../../src-main/trace/migrate/migrate-file.ts', async (load) => ({
   ...(await load<typeof MigrateFile>()),
-  migrateFile: () => {
+  migrateTraceFile: () => {
     throw Object.assign(new Error('attempt to write a readonly database'), { code: refusal });
   },
 }));

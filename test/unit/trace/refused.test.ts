@@ -61,24 +61,24 @@ describe('an invalid trace file is rejected with its name and a remedy:', () => 
 
   it('a folder', () => {
     mkdirSync(file);
-    expect(refusal()).toMatch(/is a folder, not a trace\. Choose a trace/);
+    expect(refusal()).toMatch(/is a folder, not a trace\. Choose a \.qlab file/);
   });
 
   it('an empty file', () => {
     writeFileSync(file, '');
-    expect(refusal()).toMatch(/run\.qlab is empty\. Choose a trace/);
+    expect(refusal()).toMatch(/run\.qlab is empty\. Choose a \.qlab file/);
   });
 
   it('a text file', () => {
     writeFileSync(file, 'Not a trace at all, but long enough to hold the head of one.'.repeat(10));
-    expect(refusal()).toMatch(/run\.qlab is not a trace: it is not an SQLite file\. Choose a trace/);
+    expect(refusal()).toMatch(/run\.qlab is not a trace: it is not an SQLite file\. Choose a \.qlab file/);
   });
 
   it('another program’s database', () => {
     const database = openDatabase(file);
     database.exec('CREATE TABLE event (id INTEGER)');
     database.close();
-    expect(refusal()).toMatch(/run\.qlab is an SQLite file, but not a trace\. Choose a trace/);
+    expect(refusal()).toMatch(/run\.qlab is an SQLite file, but not a trace\. Choose a \.qlab file/);
   });
 
   it('a trace of a later version', async () => {
@@ -141,7 +141,7 @@ describe('an invalid trace file is rejected with its name and a remedy:', () => 
       `${file}-journal`,
       Buffer.from(`d9d505f920a163d7${'00'.repeat(504)}d9d505f920a163d7`, 'hex'),
     );
-    expect(refusal()).toMatch(/run\.qlab-journal names other files, .*\. Remove it/);
+    expect(refusal()).toMatch(/run\.qlab-journal refers to other files, .*\. Remove it/);
   });
 
   it('and no files are left next to it', () => {

@@ -12,7 +12,7 @@ const folder = new Folder();
 afterAll(() => folder.remove());
 
 const NOTE = 'the old leader still answers';
-const DELETED = 'a note that nobody shall read';
+const DELETED = 'a note that was deleted';
 const title = 'As it is called by now';
 
 function marked(number: number, note: string): Parameters<TraceRecording['bookmark']>[0] {

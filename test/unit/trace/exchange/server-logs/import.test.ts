@@ -293,7 +293,7 @@ describe('the logs of servers that use hashicorp/raft', () => {
         follows(10_500, ''),
     );
     expect(leadersIn(out)).toEqual(['eve 2', 'bob 3', 'ada 4']);
-    expect(notes?.filter((note) => /was set|ahead|behind/.test(note))).toEqual([]);
+    expect(notes?.filter((note) => /was changed|ahead|behind/.test(note))).toEqual([]);
   });
 
   describe('explain why a leader was replaced:', () => {
