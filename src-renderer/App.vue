@@ -110,8 +110,8 @@ onUnmounted(() => {
         <RunNotices />
         <SampleGuide v-if="view.needsRun" />
         <ExercisePanel v-if="view.needsRun && view.name !== 'compare'" />
-        <!-- The run summary is hidden while the sample guide shows captions, and in Compare, which shows
-             two runs. -->
+        <!-- The run summary is hidden while the guided tour of the sample run shows captions, and in the
+             Compare view, which shows two runs. -->
         <RunSummaryBar v-if="view.needsRun && view.name !== 'compare' && sample.caption === null" />
         <main ref="main" class="min-h-0 flex-1 outline-none" tabindex="-1">
           <component :is="current" />

@@ -5,7 +5,7 @@ import type { LabBridge } from '../../src-main/api/index.ts';
  */
 export type ConnectionState = 'connecting' | 'connected' | 'lost';
 
-/** The lab API as the window uses it, together with the state of the connection. */
+/** The API through which the UI calls the backend, together with the state of the connection. */
 export interface WindowBridge extends LabBridge {
   readonly connection: ConnectionState;
   onConnection(listener: (state: ConnectionState) => void): () => void;

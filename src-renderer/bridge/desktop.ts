@@ -23,7 +23,8 @@ declare global {
 }
 
 /**
- * Creates the bridge for the desktop app. It lives as long as the window, so its connection is never lost.
+ * Creates the backend connection for the desktop app. It lasts as long as the app window, so it never reports
+ * a lost connection.
  */
 export function createDesktopBridge(lab: PreloadBridge): WindowBridge {
   return {

@@ -1,13 +1,16 @@
-/** Helpers for saving files that the window generates. */
+/** Helpers for saving files that the UI generates. */
 
-/** Downloads `content` as a file, through the host's save dialog or into its download folder. */
+/**
+ * Downloads `content` as a file. The desktop app or browser either shows a save dialog or uses its download
+ * folder.
+ */
 export function downloadFile(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');
   link.href = url;
   link.download = name;
   link.click();
-  // Revoke the URL later, because some hosts read the blob only after the current task has finished.
+  // Revoke the URL later, because some browsers read the blob only after the current task has finished.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
 

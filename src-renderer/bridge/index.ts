@@ -10,8 +10,8 @@ export type { ConnectionState, WindowBridge } from './connection.ts';
 const HIDDEN_ACK_MS = 1_000;
 
 /**
- * Opens the bridge to the lab: the preload API in the desktop app, otherwise a WebSocket to the server that
- * served the page.
+ * Connects the UI to the backend: through the preload API in the desktop app, or else through a WebSocket to
+ * the server that served the page.
  */
 export function openBridge(): WindowBridge {
   return window.quorumLab ? createDesktopBridge(window.quorumLab) : socketBridge(window.location);
@@ -23,7 +23,7 @@ function socketBridge(location: Location): WindowBridge {
     openSocket: () => new WebSocket(url) as Socket,
     upload,
     download: (name, html) => downloadFile(name, new Blob([html], { type: 'text/html' })),
-    // Uses a timer, because requesting an animation frame forces layout and paint even if nothing has
+    // Use a timer instead of `requestAnimationFrame`, which would force layout and paint even if nothing has
     // changed.
     afterSnapshot: (task) => setTimeout(task, document.hidden ? HIDDEN_ACK_MS : 0),
     later: (task, ms) => setTimeout(task, ms),

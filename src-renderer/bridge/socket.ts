@@ -26,7 +26,7 @@ export interface SocketEnvironment {
   /** Saves an HTML page as a download. */
   download(name: string, html: string): void;
   /**
-   * Runs `task` once the window has processed a snapshot. While the window is hidden, the task is delayed.
+   * Runs `task` once the UI has processed a state snapshot. While the page is hidden, the task is delayed.
    */
   afterSnapshot(task: () => void): void;
   later(task: () => void, ms: number): void;
@@ -56,10 +56,10 @@ const OPEN_WAIT_MS = 5_000;
 const LOST = 'Cannot reach the lab. Check that the server is still running. Trying to reconnect…';
 
 /**
- * Implements the lab API over a single WebSocket. After a disconnect, it reconnects and renews its
- * subscriptions. Calls that were in flight are rejected, because their outcome is unknown. Each snapshot is
- * acknowledged after the window has processed it, and a hidden window delays its acknowledgements to slow the
- * stream down.
+ * Implements the backend API over a single WebSocket. After a disconnect, it reconnects and renews its
+ * subscriptions. Calls that were in flight are rejected, because their outcome is unknown. Each state
+ * snapshot is acknowledged after the UI has processed it, and a hidden page delays its acknowledgements to
+ * slow the stream down.
  */
 export class SocketBridge implements WindowBridge {
   readonly host = 'browser';
@@ -217,7 +217,7 @@ export class SocketBridge implements WindowBridge {
   }
 }
 
-/** Parses a WebSocket message from the lab. Returns undefined if it does not have the expected shape. */
+/** Parses a WebSocket message from the backend. Returns undefined if it does not have the expected shape. */
 function decode(data: unknown): LabMessage | undefined {
   if (typeof data !== 'string') return undefined;
   const value = parseLabResponse(data);

@@ -1,6 +1,4 @@
-/**
- * Keys that are only modifiers. Shortcuts are named like `Ctrl+K`, `Shift+ArrowLeft`, `Space`, `?` or `E`.
- */
+/** Modifier keys, which never form a shortcut on their own. */
 
 const MODIFIERS = new Set(['Control', 'Shift', 'Alt', 'Meta']);
 
@@ -51,7 +49,7 @@ export function keyLabel(key: string): string {
 }
 
 const TEXT_INPUTS = new Set(['text', 'search', 'number', 'email', 'url', 'password', 'tel', 'date', 'time']);
-/** ARIA roles that consume all keys, because they accept typing or overlay the page. */
+/** ARIA roles of widgets that handle all keys themselves, because they accept typing or overlay the page. */
 const CONSUMES_ALL_KEYS =
   '[role=menu],[role=menuitem],[role=listbox],[role=option],[role=dialog],[role=alertdialog]';
 /** ARIA roles that use the arrow keys, Home and End to navigate, and Space or Enter to select. */

@@ -74,7 +74,10 @@ export const listedCommands = computed<ListedCommand[]>(() =>
   })),
 );
 
-/** Returns the result of the command's `when` (reactive if `when` is), or false if the id is unknown. */
+/**
+ * Returns true if a command can run, a string with the reason if it is disabled, and false if it does not
+ * apply or the id is unknown. The result is reactive if the command's `when` callback is.
+ */
 export function commandState(id: string): boolean | string {
   const definition = commands.get(id);
   if (!definition) return false;
@@ -88,8 +91,8 @@ export function commandKey(id: string): string | undefined {
 }
 
 /**
- * Runs a command, or announces why it is disabled. Returns true if the command was started. If it fails, its
- * error message is announced.
+ * Runs a command and returns true if it was started. If the command is disabled or fails, the reason is shown
+ * to the user.
  */
 export function runCommand(id: string): boolean {
   const definition = commands.get(id);

@@ -3,8 +3,8 @@
 defineProps<{
   title?: string;
   /**
-   * The time that the section describes. It is separate from `title` because headings are upper-cased and
-   * units must not be.
+   * The timestamp that the section describes. It is separate from `title` because the title is shown in upper
+   * case, which would garble units such as `ms`.
    */
   at?: string;
 }>();

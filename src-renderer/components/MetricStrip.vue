@@ -9,7 +9,7 @@ defineProps<{
     about?: string | undefined;
     /** Why the value may be unreliable. */
     warning?: string | null;
-    /** Navigates to the point in the run that the value comes from. */
+    /** Navigates to the time in the run at which the value was measured. */
     go?: (() => unknown) | undefined;
   }[];
 }>();

@@ -4,8 +4,8 @@ import { useSettingsStore } from '../stores/settings.ts';
 import SplitHandle from './SplitHandle.vue';
 
 /**
- * The layout of a run view: a toolbar, the main content, and an inspector that is 320–480 px wide. All views
- * share the saved inspector width.
+ * The layout shared by the views of a run: a toolbar, the main content, and an inspector panel that is
+ * 320–480 px wide. All views share the saved inspector width.
  */
 defineProps<{ inspectorLabel: string }>();
 

@@ -5,24 +5,27 @@ import { clearTextWidthCache } from '../drawing/text-width.ts';
 import { useAppearanceStore } from '../stores/appearance.ts';
 
 /**
- * The size of a drawing in logical pixels (16 per rem), so that drawings scale with the UI density
- * automatically.
+ * The size of a drawing in logical pixels. One rem is always 16 logical pixels, so drawings scale
+ * automatically with the UI.
  */
 export interface SurfaceSize {
   readonly widthPx: number;
   readonly heightPx: number;
 }
 
-/** Returns the number of CSS pixels per logical drawing pixel: 1, or 1.5 at projector density. */
+/**
+ * Returns the number of CSS pixels per logical drawing pixel: normally 1, or 1.5 when the UI is enlarged for
+ * a projector.
+ */
 export function useDrawingScale(): ComputedRef<number> {
   const appearance = useAppearanceStore();
   return computed(() => appearance.tokens.rem / 16);
 }
 
 /**
- * Returns the 2D context for a canvas that is redrawn every frame. Chromium reuses the compositor buffers of
- * a desynchronized canvas. Without a GPU, any other canvas gets a new buffer per frame, and allocating it
- * takes longer than drawing.
+ * Returns the 2D context for a canvas that is redrawn every frame. The `desynchronized` option makes Chromium
+ * reuse its compositor buffers. Without that option and without a GPU, Chromium allocates a new buffer per
+ * frame, which takes longer than the drawing itself.
  */
 export function getAnimationContext(canvas: HTMLCanvasElement): CanvasRenderingContext2D | null {
   return canvas.getContext('2d', { desynchronized: true });

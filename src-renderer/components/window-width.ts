@@ -4,8 +4,8 @@ import { computed, type ComputedRef } from 'vue';
 import { useAppearanceStore } from '../stores/appearance.ts';
 
 /**
- * Returns the window width in pixels at normal density. Projector density scales everything by 1.5, so the
- * result is smaller.
+ * Returns the width of the app window in logical pixels. When the UI is enlarged 1.5 times for a projector,
+ * less content fits, so the result is correspondingly smaller.
  */
 export function useEffectiveWindowWidth(): ComputedRef<number> {
   const { width } = useWindowSize();

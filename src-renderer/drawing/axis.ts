@@ -16,7 +16,10 @@ export type TimelineOrder = 'time' | 'causal';
 export interface TimelineAxis {
   readonly arrangement: TimelineOrder;
   readonly widthPx: number;
-  /** Returns the x position of a timestamp on a node's lane. Omit `node` for items that belong to no lane. */
+  /**
+   * Returns the x position of a timestamp in a node's lane (its row in the Timeline). Omit `node` for items
+   * that belong to no node.
+   */
   x(atNs: number, node?: NodeId): number;
   /** Returns the timestamp at an x position on a node's lane, or outside the lanes if `node` is omitted. */
   timeAt(x: number, node?: NodeId): number;

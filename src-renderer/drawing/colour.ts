@@ -48,13 +48,15 @@ export function contrastRatio(a: Rgb, b: Rgb): number {
 
 const TEXT_CONTRAST_MIN = 4.5;
 /**
- * How much a fill may be darkened or lightened to suit one text colour before the next text colour is tried.
+ * The most that a fill colour may be darkened or lightened to get enough contrast with one text colour.
+ * Beyond this, the next text colour is tried.
  */
 const MAX_FILL_ADJUSTMENT = 0.2;
 
 /**
- * Chooses a text colour from `inks` and adjusts `fill` until their contrast is 4.5:1. Returns the first pair
- * that changes the fill by at most 20%, or else the pair that changes it least.
+ * Chooses a text colour from the candidates in `inks`, and adjusts the background colour `fill` until their
+ * contrast is 4.5:1. Returns the first pair that changes the background by at most 20%, or else the pair that
+ * changes it least.
  */
 export function ensureReadable(fill: Rgb, inks: readonly Rgb[]): { fill: Rgb; ink: Rgb } {
   let best: { fill: Rgb; ink: Rgb; moved: number } | undefined;

@@ -8,7 +8,7 @@ import { GREY, formatColour, ensureReadable, mixColours, parseColour } from './c
 import type { Rgb } from './colour.ts';
 import type { ColourName, DesignTokens } from './tokens.ts';
 
-/** The three variants of a term's colour. */
+/** The three variants of the colour that identifies a Raft term. */
 export interface TermColours {
   /** For lines and markers. */
   readonly hue: string;
@@ -22,7 +22,10 @@ export interface Palette extends Record<Exclude<ColourName, 'on-term'>, string> 
   readonly onTerm: string;
   /** The terminology of the run's protocol, which determines term colours and role names. */
   readonly words: ProtocolVocabulary;
-  /** What the trace records. Decides whether a label shows a value, a lower bound or "unknown". */
+  /**
+   * Which kinds of data the trace contains. Determines whether a label shows an exact value, a lower bound or
+   * "unknown".
+   */
   readonly coverage: Coverage;
   term(term: number): TermColours;
   /** CSS font shorthands for `context.font`. */

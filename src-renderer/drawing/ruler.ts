@@ -19,8 +19,8 @@ export const RULER_MODE_LABELS: Record<RulerMode, string> = {
 export interface TimeScale {
   readonly mode: RulerMode;
   /**
-   * The run time that is displayed as zero. For wall-clock time it is the previous midnight, so it is usually
-   * negative.
+   * The time, relative to the start of the run, that is displayed as zero. For wall-clock time this is the
+   * preceding midnight, so it is usually negative.
    */
   readonly zeroNs: number;
   /** A short label for the scale. */
@@ -87,8 +87,8 @@ export function createWallClockScale(startedAt: string): TimeScale {
 }
 
 /**
- * Formats a time of day, wrapping at 24 hours. Rounds once, to an integer, so that a carry reaches the
- * seconds and minutes.
+ * Formats a time of day, wrapping at 24 hours. Rounds before splitting into fields, so that 59.9996 s becomes
+ * the next minute instead of `60.000`.
  */
 function formatClock(sinceMidnightNs: number, decimals: number): string {
   const perSecond = 10 ** decimals;

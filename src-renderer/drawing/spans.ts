@@ -38,19 +38,25 @@ export function stackSpans<T>(
 }
 
 /**
- * Finds an election by its number, or by the id of the event in which its winner became leader (as selected
- * by stepping).
+ * Finds an election by its number, or by the id of the event in which its winner became leader. Stepping
+ * through events selects elections by that event id.
  */
 export function findElection(elections: readonly ElectionRow[], id: string): ElectionRow | undefined {
   return elections.find((row) => String(row.number) === id || row.event === id);
 }
 
-/** Finds a fault by its id, or by the id of the event that started it (as selected by stepping). */
+/**
+ * Finds a fault by its id, or by the id of the event that started it. Stepping through events selects faults
+ * by that event id.
+ */
 export function findFault(faults: readonly FaultRow[], id: string): FaultRow | undefined {
   return faults.find((row) => row.id === id || row.event === id);
 }
 
-/** Returns the time at which an election's leaderless period ends. */
+/**
+ * Returns the time at which the cluster has a working leader again after an election: the first commit or, if
+ * there is none, the time the winner was elected.
+ */
 export function electionEndNs({ firstCommitMs, firstCommitNs, electedNs }: ElectionRow): number {
   return firstCommitMs === null ? electedNs : (firstCommitNs ?? electedNs);
 }

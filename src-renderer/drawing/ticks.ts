@@ -43,8 +43,8 @@ export function chooseTickInterval(
 }
 
 /**
- * Returns the ticks within the view, in order, at times that are round on `scale`. There are none before the
- * start of the run.
+ * Returns the ticks within the view, in order, at times that `scale` displays as round numbers. There are
+ * none before the start of the run.
  */
 export function chooseTicks(view: Viewport, widthPx: number, scale: TimeScale = RUN_TIME_SCALE): Tick[] {
   if (widthPx <= 0) return [];
@@ -61,8 +61,8 @@ export function chooseTicks(view: Viewport, widthPx: number, scale: TimeScale = 
 const BUCKETS_MAX = 2_000;
 
 /**
- * Covers a time range with aligned buckets of a round width (at least `leastNs`), so that bucket edges stay
- * fixed while the view moves.
+ * Divides a time range into buckets whose width is a round number of at least `leastNs`. Bucket edges are
+ * multiples of the width, so they stay fixed while the view scrolls.
  */
 export function alignBuckets(
   window: Viewport,

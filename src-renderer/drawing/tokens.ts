@@ -28,14 +28,14 @@ export const TERM_HUES = 6;
 /** The resolved design tokens, for canvases and charts. */
 export interface DesignTokens {
   colour: Record<ColourName, string>;
-  /** Returns the colour of a term. The colours repeat every six terms. */
+  /** Returns the colour that identifies a Raft term. The colours repeat every six terms. */
   term(term: number): string;
   /**
-   * Returns the colour of a chart series, numbered from 1. Series reuse the term colours, because the role
-   * and fault colours are reserved.
+   * Returns the colour of a chart series, numbered from 1. Series reuse the colours of Raft terms, because
+   * the other colours are reserved for node roles and faults.
    */
   curve(number: number): string;
-  /** Pixels per rem: 16, or 24 at projector density. */
+  /** Pixels per rem: normally 16, or 24 when the UI is enlarged for a projector. */
   rem: number;
 }
 
@@ -56,8 +56,8 @@ export function readTokens(): DesignTokens {
 }
 
 /**
- * Reads the tokens of the given theme, for exports. The theme is switched and restored synchronously, so the
- * page never paints in it.
+ * Reads the design tokens of the given theme, for exported images. The page's theme is switched and restored
+ * synchronously, so the user never sees the change.
  */
 export function readThemeTokens(theme: 'dark' | 'light'): DesignTokens {
   const root = document.documentElement;
@@ -78,7 +78,7 @@ export function readPrintTokens(): DesignTokens {
   return { ...tokens, colour: { ...colour, s0: '#ffffff', s1: '#ffffff', t2: colour.t1, t3: colour.t1 } };
 }
 
-/** Returns the colour of a term as a CSS `var()` expression. */
+/** Returns the colour that identifies a Raft term, as a CSS `var()` expression. */
 export function termCssColour(term: number): string {
   return term < 1 ? 'var(--t3)' : `var(--term-${((term - 1) % TERM_HUES) + 1})`;
 }

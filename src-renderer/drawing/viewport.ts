@@ -83,8 +83,8 @@ const GLIDE_SHARE = 0.7;
 
 /**
  * Scrolls the viewport during playback, after the cursor has moved from `beforeNs` to `atNs`. Scrolling
- * starts once the cursor passes `GLIDE_SHARE`, and never exceeds the cursor's own movement, so the view does
- * not jump back after the user has panned.
+ * starts once the cursor is more than the fraction `GLIDE_SHARE` across the view. The view never moves
+ * further than the cursor did, so it does not jump back after the user has panned.
  */
 export function scrollWithCursor(view: Viewport, beforeNs: number, atNs: number, endNs: number): Viewport {
   const forward = atNs >= beforeNs;

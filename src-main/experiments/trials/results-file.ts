@@ -13,7 +13,7 @@ import { experimentFingerprint, hasEquivalentScenarios } from './fingerprint.ts'
 import type { Noise } from './noise.ts';
 import type { TrialKey, TrialResult } from './trial.ts';
 
-/** `QLex` in ASCII. */
+/** The SQLite `application_id` that identifies a results file: `QLex` in ASCII. */
 const APPLICATION_ID = 0x514c6578;
 const VERSION = 1;
 
@@ -60,7 +60,8 @@ const STATEMENTS = [
 ];
 
 /**
- * The settings needed to resume a run: the trials per point, the selected point indexes and the quantiles.
+ * The settings needed to resume an experiment: the number of trials per grid point, the indexes of the
+ * selected grid points, and the quantiles to report.
  */
 export const runSettingsSchema = z.object({
   trials: z.union([
@@ -96,7 +97,7 @@ export class ResultsFile {
 
   /**
    * Creates the file, or reopens one that contains trials of the same experiment. Throws {@link
-   * ResultsRefused}.
+   * ResultsFileError} otherwise.
    */
   static open(file: string, experiment: Experiment, head: ResultsMetadata): ResultsFile {
     const isNew = !existsSync(file);
@@ -119,7 +120,10 @@ export class ResultsFile {
     return this.#database.prepare('SELECT finished_at FROM experiment').pluck().get() as string | null;
   }
 
-  /** Returns the numbers of a point's completed trials. There may be gaps. */
+  /**
+   * Returns the trial numbers that have been completed for a grid point. They are not necessarily
+   * consecutive.
+   */
   done(point: number): ReadonlySet<number> {
     const numbers = this.#database.prepare('SELECT trial FROM trial WHERE point = ?').pluck().all(point);
     return new Set(numbers as number[]);
@@ -141,7 +145,10 @@ export class ResultsFile {
     })();
   }
 
-  /** Returns the completed trials among the first `count` of a point, in order. */
+  /**
+   * Returns the results of trials 1 to `count` of a grid point, in order, skipping any that have not been
+   * completed.
+   */
   read(point: number, count: number): TrialResult[] {
     return readTrials(this.#database, point, count);
   }
@@ -158,8 +165,8 @@ export class ResultsFile {
   }
 
   /**
-   * Marks the experiment as finished and stores the trial count of each point. A count of 0 means that the
-   * point was not selected.
+   * Marks the experiment as finished and stores the number of trials for each grid point. A count of 0 means
+   * that the grid point was not selected to run.
    */
   finish(trials: readonly number[]): void {
     const set = this.#database.prepare('UPDATE point SET trials = ? WHERE point = ?');
@@ -171,7 +178,7 @@ export class ResultsFile {
     })();
   }
 
-  /** The number of trials included in each point's statistics, or null while the point is incomplete. */
+  /** For each grid point, the number of trials included in its statistics, or null while it is incomplete. */
   get counted(): (number | null)[] {
     return this.#database.prepare('SELECT trials FROM point ORDER BY point').pluck().all() as (
       | number
@@ -245,7 +252,10 @@ function isOfExperiment(
   );
 }
 
-/** Returns the completed trials among the first `count` of a point, in order. */
+/**
+ * Returns the results of trials 1 to `count` of a grid point, in order, skipping any that have not been
+ * completed.
+ */
 export function readTrials(database: SqliteDatabase, point: number, count: number): TrialResult[] {
   const readings = new Map<number, Record<string, MeasureReading>>();
   const values = database
@@ -279,8 +289,9 @@ export function storeTracePath(file: string, { point, number }: TrialKey, trace:
 }
 
 /**
- * Classifies an interrupted run that no process is writing: `same` if it is of this experiment, or `changed`
- * if the experiment's file, a profile or the lab has changed since. Returns undefined for any other file.
+ * Checks whether a results file holds an interrupted run that can be resumed. Returns `same` if it belongs to
+ * this experiment, and `changed` if the experiment file, a profile or Quorum Lab itself has changed since.
+ * Returns undefined for any other file, including one that a process is still writing.
  */
 export function classifyInterruptedRun(file: string, experiment: Experiment): 'same' | 'changed' | undefined {
   let database: SqliteDatabase | undefined;

@@ -1,4 +1,7 @@
-/** Runs an experiment's missing trials, applies its stopping rule, and keeps the interesting traces. */
+/**
+ * Runs an experiment's remaining trials, adds more if the results are not yet precise enough, and keeps the
+ * traces of typical, outlying and failed trials.
+ */
 import path from 'node:path';
 import type { ResultsFile } from './results-file.ts';
 import { runTrialPool } from './worker-pool.ts';
@@ -27,7 +30,9 @@ export interface ExperimentRun {
 
 export interface ExperimentProgress {
   readonly done: number;
-  /** The total number of trials so far. It can grow if the experiment has a stopping rule. */
+  /**
+   * The planned number of trials. It can grow if the experiment runs until its results are precise enough.
+   */
   readonly wanted: number;
   readonly secondsLeft: number;
 }
@@ -60,8 +65,8 @@ export async function runExperiment(run: ExperimentRun): Promise<boolean> {
 }
 
 /**
- * Increases the trial count by 50% until the primary measure is precise enough. The rule is checked only
- * between stages, so that results do not depend on thread timing.
+ * Returns the trial count for the next stage: 50% more, unless the primary measure is already precise enough.
+ * Precision is checked only between stages, so that results do not depend on thread timing.
  */
 function nextStage(experiment: Experiment, results: ResultsFile, point: number, count: number): number {
   const { trials, measures } = experiment;
@@ -72,8 +77,8 @@ function nextStage(experiment: Experiment, results: ResultsFile, point: number, 
 }
 
 /**
- * Returns the missing trials, interleaved across points so that the progress so far predicts the remaining
- * time.
+ * Returns the trials that still have to run. They are interleaved across grid points, so that the average
+ * speed so far is a good predictor of the remaining time.
  */
 function missingTrials(results: ResultsFile, wanted: readonly number[]): TrialKey[] {
   const missing = wanted.flatMap((count, point) => {
@@ -110,7 +115,8 @@ async function runTrials(
   }
   for (const key of missing) {
     const result = await runProcessTrial(experiment, key, folder, signal).catch((error: unknown) => {
-      // Ctrl-C also reaches the nodes and kills any that are still starting, so ignore errors after an abort.
+      // Ctrl-C is also delivered to the node processes and kills any that are still starting, so errors after
+      // an abort are expected and ignored.
       if (signal?.aborted !== true) throw error;
       return undefined;
     });
@@ -126,7 +132,7 @@ async function runTrials(
 
 const ORDER_TRIALS = 10;
 
-/** Groups trials into small batches, each for a single point. */
+/** Groups trials into small batches, each for a single grid point. */
 function toBatches(keys: readonly TrialKey[], record: boolean): TrialBatch[] {
   const batches = new Map<string, { point: number; numbers: number[]; record: boolean }>();
   for (const { point, number } of keys) {
@@ -139,8 +145,9 @@ function toBatches(keys: readonly TrialKey[], record: boolean): TrialBatch[] {
 }
 
 /**
- * Keeps only the selected traces. Simulated trials are run again with a recorder. On real processes every
- * trial was recorded, so the other traces are deleted.
+ * Keeps only the traces of the selected trials. Simulated trials run without recording, so the selected ones
+ * are run again to record them. On real processes every trial is recorded, so the unwanted traces are
+ * deleted.
  */
 async function keepTraces(run: ExperimentRun, wanted: readonly number[]): Promise<void> {
   const { experiment, results, folder, threads, signal } = run;

@@ -1,6 +1,6 @@
 /**
- * Runs one trial in virtual time, with the same replicas and host loop as a real node. Events are written to
- * disk only if a trace is needed.
+ * Runs one trial in virtual time, using the same protocol code and event loop as a real node. Events are
+ * written to disk only if a trace is needed.
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';

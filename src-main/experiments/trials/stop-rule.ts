@@ -3,7 +3,8 @@ import { sortedValues } from './values.ts';
 import type { TrialResult } from './trial.ts';
 
 /**
- * True if the 95% confidence interval of a measure's median is within the fraction `within` of the median.
+ * True if a measure's median is known precisely enough to stop: both ends of its 95% confidence interval
+ * differ from it by at most the fraction `within`.
  */
 export function isMedianPrecise(trials: readonly TrialResult[], measure: string, within: number): boolean {
   const values = sortedValues(trials, measure);

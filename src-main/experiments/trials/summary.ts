@@ -25,19 +25,19 @@ export interface PointSummary {
   readonly censoredAt: number | null;
   /** The number of trials that did not produce the primary measure. */
   readonly failed: number;
-  /** The reason why the first of them failed. */
+  /** The reason why the first failed trial failed. */
   readonly failure: string | null;
   readonly figures: Readonly<Record<string, MeasureStatistics>>;
   /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
   readonly rates: Readonly<Record<string, number>>;
   /**
-   * The relative precision that the stopping rule required for the median, if the trial limit was reached
-   * first. Otherwise null.
+   * Set if the trial limit was reached before the median was known precisely enough. The value is the
+   * requested relative precision, such as 0.05. Otherwise null.
    */
   readonly medianNotWithin: number | null;
   /**
-   * The largest distance from the published curve, at its known quantiles below the earliest timeout. Null if
-   * there is no curve.
+   * The Kolmogorov–Smirnov distance from the published reference distribution, evaluated only at the
+   * published quantiles that lie below the earliest trial timeout. Null if there is no such distribution.
    */
   readonly ksDistance: number | null;
   readonly noise: NoiseSummary | null;
@@ -47,9 +47,9 @@ export interface PointSummary {
 type SummarisedExperiment = Pick<Experiment, 'measures' | 'quantiles' | 'trials' | 'closedForm'>;
 
 /**
- * Summarizes the completed trials, using at most `counted` per point.
+ * Summarizes the completed trials of each grid point, ignoring any beyond the trial count stored for it.
  *
- * @param reference The index of the point that the others are compared with.
+ * @param reference The index of the grid point that the others are compared with.
  */
 export function summarizeExperiment(
   experiment: Experiment,
@@ -113,7 +113,10 @@ export function summarizePoint(
   };
 }
 
-/** Compares only the quantiles up to the earliest timeout. */
+/**
+ * Returns the largest distance between the measured and the published distribution. Only quantiles up to the
+ * earliest trial timeout (`allSeenTo`) are compared, because the measured distribution is unknown beyond it.
+ */
 function distanceTo({ quantiles }: PublishedCurve, values: Float64Array, allSeenTo: number): number {
   return distanceToQuantiles(
     values,

@@ -25,7 +25,8 @@ export function buildTimeoutExperiment(ranges: readonly TimeoutRange[]): {
     range: Object.fromEntries(ranges.map((range, at) => [names[at], timersOf(range)])),
   });
   document.set('trials', TRIALS);
-  // The published curves and `onlySimulated` apply only to the built-in ranges.
+  // The `published` and `onlySimulated` fields refer to the template's own timeout ranges, so they do not
+  // apply to the user's ranges.
   for (const field of ['published', 'onlySimulated']) document.delete(field);
   return { file: `timeouts-${names.join('-and-')}.yaml`, text: document.toString({ lineWidth: 0 }) };
 }

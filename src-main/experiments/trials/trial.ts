@@ -4,7 +4,7 @@ import type { Experiment } from './experiment.ts';
 import type { ExperimentPoint } from './points.ts';
 import type { Noise } from './noise.ts';
 
-/** Identifies one trial of one grid point. */
+/** Identifies one trial of one grid point (parameter combination) of an experiment. */
 export interface TrialKey {
   /** The index of the grid point, starting at 0. */
   readonly point: number;
@@ -14,7 +14,7 @@ export interface TrialKey {
 
 export interface TrialResult extends TrialKey {
   readonly seed: number;
-  /** The readings, keyed by measure id. */
+  /** The measured values, keyed by measure id. */
   readonly readings: Readonly<Record<string, MeasureReading>>;
   /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;

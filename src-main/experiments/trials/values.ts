@@ -18,8 +18,8 @@ export function sortedLowerBounds(trials: readonly TrialResult[], measure: strin
 }
 
 /**
- * Returns the smallest value at which a trial timed out, or Infinity if none did. Below it, every trial was
- * fully observed.
+ * Returns the smallest value at which a trial timed out, or Infinity if none did. The distribution is known
+ * exactly below this value.
  */
 export function earliestTimeout(trials: readonly TrialResult[], measure: string): number {
   return trials.reduce((least, { readings }) => {

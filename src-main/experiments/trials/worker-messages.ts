@@ -10,7 +10,10 @@ export interface TrialWorkerData {
   readonly scratch: string;
 }
 
-/** A batch of trials at one grid point for a worker thread. With `record`, each trial writes a trace. */
+/**
+ * A batch of trials for a worker thread to run, all at the same grid point. If `record` is true, each trial
+ * writes a trace.
+ */
 export interface TrialBatch {
   readonly point: number;
   readonly numbers: readonly number[];

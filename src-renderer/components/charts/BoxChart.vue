@@ -17,7 +17,8 @@ export interface BoxRow {
   readonly name: string;
   readonly colour: string;
   /**
-   * The box statistics. A value that falls on a timed-out trial is Infinity and is drawn at the right edge.
+   * The box statistics. A statistic that is unknown because trials timed out is Infinity and is drawn at the
+   * right edge.
    */
   readonly box: BoxPlotStats;
   /** The same statistics with each timed-out trial counted at its timeout, which gives a lower bound. */
@@ -26,7 +27,7 @@ export interface BoxRow {
   readonly outliers: readonly number[];
   /** The number of trials that timed out. */
   readonly open: number;
-  /** The published quartiles and median, if there are any. */
+  /** The quartiles and median from a published paper, drawn for comparison. Null if there are none. */
   readonly published: {
     readonly quarter: number;
     readonly median: number;
@@ -156,7 +157,8 @@ function whiskers({ colour, scale }: ChartStyle): Plugin<'bar'> {
         line(x(box.low), y - half / 2, x(box.low), y + half / 2);
         if (box.high !== Infinity) line(x(box.high), y - half / 2, x(box.high), y + half / 2);
         else {
-          // An arrowhead shows that the upper end is unknown.
+          // The upper whisker ends at a timed-out trial, so draw an arrowhead to show that the true value is
+          // larger.
           line(x(box.high) - half / 2, y - half / 2, x(box.high), y);
           line(x(box.high) - half / 2, y + half / 2, x(box.high), y);
         }

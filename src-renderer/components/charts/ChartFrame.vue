@@ -34,14 +34,14 @@ const props = defineProps<{
   /** Loads the raw data of the chart, with one row per trial. */
   raw?: () => Promise<ChartTable>;
   asTable: boolean;
-  /** An SQL query that returns the same data. `sqlOf` names the file to run it on. */
+  /** An SQL query that returns the chart's data. The `sqlOf` prop names the database file to run it on. */
   sql: string;
   sqlOf: string;
   /** The source of the data, which is printed on exported images. */
   source?: string | undefined;
   /** The prefix for the names of exported files. */
   file: string;
-  /** The chart in the slot, or null if there is nothing to draw. */
+  /** The chart component that is rendered in the slot, or null if there is nothing to draw. */
   chart?: { drawn(): RenderedChart | null } | null;
 }>();
 

@@ -22,7 +22,8 @@ export interface DistributionSeries {
   /** The label drawn on the curve, if any. */
   readonly label?: string;
   /**
-   * True for published results. They are dashed and drawn only as a CDF, because only a few points are known.
+   * True for results from a published paper. They are drawn dashed and never as a histogram, because only a
+   * few points are known.
    */
   readonly published?: boolean;
 }
@@ -58,7 +59,7 @@ function configuration(): ChartConfiguration<'line'> {
       onClick: (event, items, chart) => {
         const axis = chart.scales['x'];
         const [item] = items;
-        // The datasets after the series are confidence bands, which cannot be selected.
+        // The datasets that follow the data series are confidence bands, so ignore clicks on them.
         if (axis && item && item.datasetIndex < props.series.length && event.x !== null)
           emit('choose', item.datasetIndex, Number(axis.getValueForPixel(event.x)));
       },

@@ -7,8 +7,8 @@ import { tooltipStyle, useChartStyle } from './chart-style.ts';
 import { useChart } from './chart.ts';
 
 /**
- * One election in a stacked bar chart of the detection, campaign and first commit phases. Clicking a bar goes
- * to that election.
+ * One bar in a stacked bar chart of elections. Its segments are the time to detect the failure, to win the
+ * vote and to commit the first entry. Clicking the bar goes to that election.
  */
 export interface PhaseBar {
   /** The axis label below the bar. */

@@ -14,8 +14,8 @@ import type { TimePoint } from './operation-series.ts';
 import { decadeRange } from './statistics.ts';
 
 /**
- * A time-series chart of a run, with faults and elections in the background and the shared cursor on top.
- * Clicking moves the cursor.
+ * A time-series chart of a run, with faults and elections in the background and the playback cursor on top.
+ * Clicking the chart moves the cursor.
  */
 const props = defineProps<{
   label: string;

@@ -85,7 +85,7 @@ export function useChart<T extends ChartType>(
   };
 }
 
-/** Gives print resolution for a chart of about 800 px in a printed column of about 8 cm. */
+/** Enough for print resolution when a chart of about 800 px is printed about 8 cm wide. */
 const PIXEL_RATIO = 3;
 
 /** Renders the chart again at print resolution. */
@@ -105,7 +105,7 @@ function renderBitmap<T extends ChartType>(
   copy.width = canvas.width;
   copy.height = canvas.height;
   copy.getContext('2d')?.drawImage(canvas, 0, 0);
-  // Destroying the chart clears its canvas, hence the copy above.
+  // Destroying the chart clears its canvas, which is why the image was copied first.
   chart.destroy();
   return copy;
 }
@@ -142,7 +142,8 @@ function renderMarkup<T extends ChartType>(
   });
   const chart = createOffscreenChart(context.canvas as unknown as HTMLCanvasElement, configuration, 1);
   update(chart);
-  // Without `segment`, Chart.js draws lines as `Path2D` objects, whose contents cannot be read.
+  // Setting `segment` makes Chart.js draw lines with individual calls that can be recorded. Otherwise it uses
+  // `Path2D` objects, whose contents cannot be read back.
   for (const dataset of chart.data.datasets) Object.assign(dataset, { segment: {} });
   const begun = context.markup.length;
   chart.update('none');

@@ -1,6 +1,6 @@
 /**
- * Draws labels directly on curves, as close to their ends as space allows, so that readers need not match
- * colours.
+ * Draws labels directly on curves, as close to their ends as space allows, so that readers do not have to
+ * match colours against a legend.
  */
 import type { Chart, Plugin } from 'chart.js';
 import type { ChartStyle } from './chart-style.ts';
@@ -118,8 +118,8 @@ export function curveLabelsPlugin(
         ctx.globalAlpha = 1;
         ctx.fillStyle = colour.t1;
         ctx.fillText(name, box.left, box.top + box.height / 2);
-        // The text uses the normal text colour, because some hues are hard to read. The underline has the
-        // curve's colour.
+        // Draw the label in the normal text colour, because some curve colours are hard to read as text, and
+        // underline it in the curve's colour.
         ctx.fillStyle = dataset.borderColor as string;
         ctx.fillRect(box.left, box.top + box.height - 1, box.width, 2 * scale);
       }

@@ -11,8 +11,9 @@ export interface CurvePoint {
 export type Curve = readonly CurvePoint[];
 
 /**
- * Builds the CDF of `values`. `open` is the number of additional samples that timed out, which rank above all
- * values.
+ * Builds the empirical CDF of `values`.
+ *
+ * @param open The number of additional samples that timed out. They rank above all of `values`.
  */
 export function cdfFromValues(values: readonly number[], open = 0): Curve {
   const sorted = Float64Array.from(values).sort();
@@ -71,7 +72,7 @@ export function cumulativeFractionAt(curve: Curve, value: number): number {
   return curve[low - 1]?.share ?? 0;
 }
 
-/** Returns the quantile for the fraction `share`, or null if it falls among the samples that timed out. */
+/** Returns the quantile for the fraction `share`, or null if too many samples timed out to determine it. */
 export function curveQuantile(curve: Curve, share: number): number | null {
   return curve.find((point) => point.share >= share - 1e-9)?.value ?? null;
 }
@@ -141,8 +142,8 @@ export function findNearestIndex(values: readonly (number | null)[], value: numb
 }
 
 /**
- * Returns the Kolmogorov–Smirnov distance between two complete CDFs. The maximum is always at a point of one
- * of them.
+ * Returns the Kolmogorov–Smirnov distance between two empirical CDFs. Both are step functions, so it is
+ * enough to compare them at each step.
  */
 export function ksDistance(one: Curve, other: Curve): number | null {
   if (one.length === 0 || other.length === 0) return null;

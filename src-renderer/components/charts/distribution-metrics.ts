@@ -25,7 +25,8 @@ export function metricLabel(
 }
 
 /**
- * Returns the length in milliseconds of each leaderless period that has ended, with or without an election.
+ * Returns the length in milliseconds of each completed period without a leader, whether it ended with an
+ * election or with the old leader recovering.
  */
 export function leaderlessTimes(periods: readonly LeaderlessRow[]): number[] {
   return periods.flatMap(({ fromNs, toNs }) => (toNs === null ? [] : [(toNs - fromNs) / 1e6]));
@@ -33,7 +34,7 @@ export function leaderlessTimes(periods: readonly LeaderlessRow[]): number[] {
 
 /**
  * Returns one metric of an election that replaced a leader. Returns null for the first election of a run,
- * whose detection time is only the nodes' startup.
+ * because it follows startup rather than a leader failure.
  */
 export function getElectionMetric(row: ElectionRow, subject: ElectionMetric): number | null {
   if (row.previousLeader === null) return null;

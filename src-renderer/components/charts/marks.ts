@@ -14,8 +14,8 @@ export interface ChartMarks {
 }
 
 /**
- * Creates a Chart.js plugin that draws faults and elections behind a chart whose x axis is in seconds.
- * `marks` is called on every draw.
+ * Creates a Chart.js plugin that draws faults and elections behind a chart whose x axis is in seconds. The
+ * `marks` callback supplies them and is called on every draw.
  */
 export function marksPlugin<T extends 'line' | 'bar'>(
   marks: () => ChartMarks,

@@ -1,6 +1,6 @@
 /**
- * Converts buckets of operations into the latency and throughput series for the Latency view, the Cluster
- * view and the report.
+ * Converts time buckets of client operations into the latency and throughput series for the Latency view, the
+ * Cluster view and the report.
  */
 import type { OperationBucket } from '../../../src-main/api/index.ts';
 import { TICK_INTERVALS_NS } from '../../drawing/ticks.ts';
@@ -23,7 +23,10 @@ export interface ThroughputInterval {
 export interface OperationSeries {
   readonly p50: TimePoint[];
   readonly p99: TimePoint[];
-  /** Acknowledged operations per second, one point per bucket. All buckets of an interval have its rate, so the line shows steps. */
+  /**
+   * Acknowledged operations per second, with one data point per time bucket. The rate is averaged over
+   * intervals of several buckets, so the line looks like a staircase.
+   */
   readonly perSecond: TimePoint[];
   readonly intervals: ThroughputInterval[];
   /** The width of a full interval: a multiple of the width of a bucket. */
@@ -31,15 +34,21 @@ export interface OperationSeries {
 }
 
 const SECOND_NS = 1e9;
-/** With this many operations in an interval, one operation more or less changes the rate by only 5%. */
+/**
+ * The target number of operations per throughput interval. At this size, one operation more or less changes
+ * the rate by only 5%.
+ */
 const OPERATIONS_PER_INTERVAL = 20;
 /**
- * The minimum for intervals of a second or more. It is lower because wider intervals would hide an outage,
- * and client rates are usually whole numbers per second.
+ * The minimum number of operations per throughput interval when the interval is a second or longer. It is
+ * lower than the usual target, because even wider intervals would hide outages. Client rates are usually
+ * whole numbers per second, so the line still looks smooth.
  */
 const OPERATIONS_PER_LONG_INTERVAL = 4;
 const INTERVALS_MIN = 8;
-/** A latency line breaks at a gap that is this many times as long as the median gap. */
+/**
+ * The latency line is interrupted wherever the time between data points exceeds this multiple of the median.
+ */
 const GAP_FACTOR = 3;
 
 /**
@@ -50,7 +59,7 @@ const GAP_FACTOR = 3;
 export function buildOperationSeries(buckets: readonly OperationBucket[], endNs: number): OperationSeries {
   const recorded = buckets.filter(({ fromNs }) => fromNs < endNs);
   const served = recorded.filter(({ acknowledged }) => acknowledged > 0);
-  // For each bucket with operations, the time since the previous one.
+  // For each bucket that contains operations, the time since the previous such bucket.
   const gaps = served.slice(1).map(({ fromNs, acknowledged }, at) => ({
     ns: fromNs - (served[at]?.fromNs ?? 0),
     acknowledged,
@@ -84,7 +93,10 @@ function middleOf({ fromNs, toNs }: OperationBucket, endNs: number): number {
   return (fromNs + Math.min(toNs, endNs)) / 2 / SECOND_NS;
 }
 
-/** Under a light load many buckets are empty. The line continues across those, and breaks only at an unusually long gap. */
+/**
+ * Builds the line for one latency percentile. Under a light load many buckets are empty, so the line
+ * continues across them and is interrupted only by a gap longer than `breakNs`.
+ */
 function latencyLine(
   served: readonly OperationBucket[],
   percentile: 'p50Ms' | 'p99Ms',
@@ -121,8 +133,8 @@ function intervalWidth(buckets: readonly OperationBucket[], spacingNs: number | 
 }
 
 /**
- * Computes the rate in each interval. An interval at either end counts only its recorded time, and is omitted
- * if less than half of it was recorded.
+ * Computes the throughput in each interval. The first and last intervals may be only partly recorded. Their
+ * rate uses the recorded part, and they are omitted if that is less than half.
  */
 function throughput(
   buckets: readonly OperationBucket[],

@@ -5,7 +5,10 @@ import { leaderlessTimes } from './distribution-metrics.ts';
 
 export interface ElectionSummary {
   readonly elections: number;
-  /** The median length of all leaderless periods that have ended, with or without an election. */
+  /**
+   * The median length of all completed periods without a leader, including those that ended without an
+   * election.
+   */
   readonly medianLeaderlessMs: number | null;
   readonly downtimeMaxMs: number | null;
   readonly splitVotes: number;

@@ -1,4 +1,7 @@
-/** Merges the full check, the live checker and the recorded findings into the rows of the Checks view. */
+/**
+ * Builds the rows of the Checks view from three sources: the check of the whole trace, the checker that runs
+ * during a live run, and the violations recorded in the trace.
+ */
 import type {
   Evidence,
   FindingRow,
@@ -25,9 +28,9 @@ export interface RuleRow extends LiveRule {
 }
 
 export interface ListedFinding extends FindingRow {
-  /** Descriptions of `events`. Absent if only their ids are known. */
+  /** A description of each event involved in the violation. Absent if only the event ids are known. */
   readonly evidence?: readonly Evidence[];
-  /** For a linearizability finding, the operation that fits no valid order. */
+  /** For a linearizability violation, the operation that cannot be placed in any valid order. */
   readonly operation?: OperationId;
 }
 
@@ -38,8 +41,8 @@ export function selectionForFinding({ event, operation }: ListedFinding): Select
 }
 
 /**
- * Returns the rules sorted by outcome, violated rules first, then in documentation order. Live results take
- * precedence because they are newer than any check.
+ * Returns one row per rule, with violated rules first and otherwise in documentation order. Results from the
+ * live checker take precedence, because they are newer than any check of the whole trace.
  */
 export function buildRuleRows(check: TraceCheck | null, live: LiveChecks | null): readonly RuleRow[] {
   const reasons = new Map(check?.rules.map(({ id, reason }) => [id, reason]));
@@ -70,7 +73,9 @@ function linearizabilityRow({ linearizability }: TraceCheck): RuleRow {
   };
 }
 
-/** Merges the findings of the check with those stored in the trace, in time order. */
+/**
+ * Merges the violations found by checking the whole trace with those recorded during the run, in time order.
+ */
 export function mergeFindings(
   check: TraceCheck | null,
   recorded: readonly FindingRow[],
@@ -96,8 +101,8 @@ function placeOf({ rule, atNs }: FindingRow): string {
 }
 
 /**
- * True if a recorded finding falls within the check's contradiction. The live checker may have cited other
- * operations of the same violation.
+ * True if a linearizability violation recorded during the run is the same one that the check of the whole
+ * trace explains. They are matched by time, because the two checkers may cite different operations.
  */
 function isExplainedBy(check: TraceCheck | null, { rule, atNs }: FindingRow): boolean {
   const few = check?.linearizability.explanation?.contradiction ?? [];
