@@ -1,9 +1,10 @@
 /**
- * Records a disk's last write in a file outside the disk, to detect rollback. An older copy of the disk has
- * the right storage id and a valid log prefix, so nothing on it shows that votes and entries are missing.
- * Sealed storage uses the same idea, with a counter that the storage cannot roll back.
+ * Detects that a node's disk was rolled back to an older copy, by recording its last write in a "witness"
+ * file outside the disk. An older copy has the right storage id and a valid log prefix, so nothing on the
+ * disk itself shows that votes and entries are missing. Sealed storage uses the same idea, with a counter
+ * that cannot be rolled back.
  *
- * Before each commit, the witness stores the old and the new digest of the rows (`LastRows`). After the
+ * Before each commit, the witness file stores the old and the new digest of the rows (`LastRows`). After the
  * commit, it stores only the new one. The disk must match a stored digest. The file is not synced: a kill
  * leaves it intact, and a power loss that reverts it also reverts the writes.
  */
@@ -25,8 +26,8 @@ export class DiskWitness {
   }
 
   /**
-   * True if a disk with this digest can be the one that was written last. A missing, torn or damaged witness
-   * accepts any digest.
+   * True if this digest matches the disk's last recorded write, which means that the disk was not rolled
+   * back. If the witness file is missing, torn or damaged, any digest is accepted.
    */
   vouchesFor(digest: number): boolean {
     const bytes = Buffer.alloc(noteBytes);
@@ -36,7 +37,7 @@ export class DiskWitness {
     return bytes.readUInt32LE(4) === digest || bytes.readUInt32LE(8) === digest;
   }
 
-  /** The raw contents of the witness file. */
+  /** The raw contents of the file that records the disk's last write. */
   get bytes(): Buffer {
     const bytes = Buffer.alloc(noteBytes);
     return bytes.subarray(0, readSync(this.#note, bytes, 0, noteBytes, 0));
@@ -47,7 +48,10 @@ export class DiskWitness {
     this.#now = digest;
   }
 
-  /** Records that the disk is about to have this digest. */
+  /**
+   * Records the digest that the disk will have after the next commit. Until `confirm` is called, the previous
+   * digest stays valid too.
+   */
   announce(digest: number): void {
     this.#write(this.#now, digest);
     this.#now = digest;

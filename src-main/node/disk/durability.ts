@@ -20,7 +20,10 @@ export interface LogDurabilityOptions {
   readonly folder: string;
   readonly databaseFile: string;
   readonly pageBytes: number;
-  /** The path of the witness file, outside the data folder (see `DiskWitness`). */
+  /**
+   * The path of a file outside the data folder that records the last write, to detect a rolled-back disk (see
+   * `DiskWitness`).
+   */
   readonly witness?: string;
   readonly faults?: DiskFaults;
   /** Kills the process immediately, as a power loss would. */
@@ -28,9 +31,10 @@ export interface LogDurabilityOptions {
 }
 
 /**
- * Makes commits to the log durable and tracks how much is durable: in the synced mark next to the log, in the
- * witness outside the disk, and in the state that would survive a power loss. It also injects the disk
- * faults: lying fsync, failed fsync, full disk and power loss.
+ * Syncs commits to the node's log database and records how much is durable. It keeps three records: a marker
+ * file next to the log (`SyncedMark`), a file outside the disk that detects rollback (`DiskWitness`), and the
+ * state that would survive a simulated power loss. It also injects the disk faults: skipped fsync, failed
+ * fsync, full disk and power loss.
  */
 export class LogDurability {
   readonly #folder: string;
@@ -43,8 +47,8 @@ export class LogDurability {
   readonly #die: () => void;
   #syncedFrames = 0;
   /**
-   * What is really synced, if the disk is lying about fsync or has not synced since it did. Undefined if
-   * everything reported is synced.
+   * The state that has really been synced, while a fault makes fsync do nothing and until the next real
+   * fsync. Undefined if all writes reported as durable are synced.
    */
   #reallySynced: SyncedDiskState | undefined;
   #syncs = true;
@@ -60,12 +64,15 @@ export class LogDurability {
     this.#die = die ?? killOwnProcess;
   }
 
-  /** What the synced mark says has been synced. */
+  /** How much of the write-ahead log has been synced, according to the marker file `log.synced`. */
   get claim(): SyncedClaim | undefined {
     return this.#mark.read();
   }
 
-  /** True if a disk whose rows have this digest can be the one that was written last. */
+  /**
+   * True if this digest of the rows matches the disk's last recorded write, which means that the disk was not
+   * rolled back.
+   */
   vouchesFor(digest: number): boolean {
     return this.#witness?.vouchesFor(digest) ?? true;
   }
@@ -100,7 +107,7 @@ export class LogDurability {
     this.#witness?.announce(digest);
   }
 
-  /** Makes the last commit durable, unless the disk is lying. Throws if the fsync fails. */
+  /** Syncs the last commit, unless an injected fault turns fsync into a no-op. Throws if the fsync fails. */
   sync(): void {
     if (this.#syncs) this.#wal?.sync(walHeaderBytes + this.#syncedFrames * this.#frameBytes);
   }
@@ -161,8 +168,8 @@ export class LogDurability {
     this.#syncs = !lying;
     database.pragma(`synchronous = ${lying ? 'OFF' : 'NORMAL'}`);
     if (!lying || this.#reallySynced !== undefined) return;
-    // Any number of the following commits may survive. The witness is not synced either, so treat it as
-    // empty.
+    // While fsync is skipped, any number of the following commits may survive a power loss. The
+    // rollback-detection (witness) file is not synced either, so record it as empty, which accepts any disk.
     this.#reallySynced = { ...this.#platter(), witness: this.#witness === undefined ? null : '' };
     saveSyncedState(this.#folder, this.#reallySynced, false);
   }

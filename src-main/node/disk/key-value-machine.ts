@@ -20,7 +20,10 @@ export interface KeyValueMachineOptions {
    * deleted.
    */
   readonly reliedOn: () => LogIndex;
-  /** Enables the planted bug that stores the applied index before the state. */
+  /**
+   * Enables a deliberately injected bug: the applied index is stored before the state, in a separate
+   * transaction.
+   */
   readonly storesApart?: boolean;
   readonly failpoints?: Failpoints;
 }
@@ -43,14 +46,14 @@ export class KeyValueMachine implements StateMachine {
   readonly #failpoints: Failpoints;
   readonly #dirtyKeys = new DirtySet();
   readonly #dirtyClients = new DirtySet();
-  /** While true, the host gives it no entries to apply. */
+  /** While true, no committed entries are passed to this state machine. */
   busy = false;
   /** The timer for the next write. It is set while there are unsaved changes. */
   #storing: NodeJS.Timeout | undefined;
 
   /**
-   * Opens `state.db`. If a crash left it behind the snapshot that the log depends on, it is restored from
-   * that snapshot.
+   * Opens `state.db`. If a crash left it older than the snapshot that the log starts from, the state is
+   * restored from that snapshot.
    *
    * @throws DamagedDiskError if the file is corrupt or that snapshot is missing.
    */
@@ -66,7 +69,7 @@ export class KeyValueMachine implements StateMachine {
     this.#store = new KeyValueStore(sessions);
     this.#snapshots = new SnapshotFolder(folder, reliedOn, () => this.applied);
     const snapshot = reliedOn();
-    // Verify the snapshot now, even if it is not needed until a follower asks for it.
+    // Verify the snapshot at startup, so that damage is found now and not only when a follower needs it.
     const image = snapshot === 0 ? undefined : this.#snapshots.read(snapshot);
     this.#file = new StateFile(folder, storesApart);
     try {

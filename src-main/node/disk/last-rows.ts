@@ -6,14 +6,14 @@ interface LastRow {
 }
 
 /**
- * Tracks the last row of each space and combines their checksums into one digest. The last log row contains
- * the chain hash of the whole log, so two files with the same digest have the same term, vote, log and
- * snapshot.
+ * Tracks the last row of each table ("space") and combines their checksums into one digest. The last log row
+ * contains the chain hash of the whole log, so two databases with the same digest have the same term, vote,
+ * log and snapshot.
  */
 export class LastRows {
   readonly #bySpace = new Map<string, LastRow | undefined>();
 
-  /** True if the range `from..to` includes the last row of the space. */
+  /** True if the key range `from..to` includes the last row of the given table (`space`). */
   includes(space: string, from: number, to: number): boolean {
     const last = this.#bySpace.get(space);
     return last !== undefined && from <= last.key && last.key <= to;
@@ -24,7 +24,7 @@ export class LastRows {
     if (last === undefined || key >= last.key) this.#bySpace.set(space, { key, checksum });
   }
 
-  /** Sets the last row of a space after a deletion. Undefined means that the space is empty. */
+  /** Sets the last row of a table (`space`) after a deletion. Undefined means that the table is empty. */
   replace(space: string, last: LastRow | undefined): void {
     this.#bySpace.set(space, last);
   }

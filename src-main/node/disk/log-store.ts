@@ -23,7 +23,7 @@ import { syncFolder } from './sync-folder.ts';
 export interface LogStoreOptions {
   /** The node's data folder. It is created if missing. */
   readonly folder: string;
-  /** The id that the disk must have. A new disk is assigned this id. */
+  /** The expected id of the disk. An empty disk is initialized with this id. */
   readonly storageId: string;
   /** The protocol whose rows are stored. */
   readonly protocol: ProtocolId;
@@ -31,7 +31,10 @@ export interface LogStoreOptions {
   readonly node: string;
   /** If false, an empty disk is rejected, because a disk with this id was written before. */
   readonly mayBeEmpty: boolean;
-  /** Enables the planted bug that accepts any disk. An unexpectedly empty disk gets a new random id. */
+  /**
+   * Enables a deliberately injected bug: the disk id is not checked, and an unexpectedly empty disk gets a
+   * new random id.
+   */
   readonly anyDisk?: boolean;
   /**
    * A file outside the data folder that records the last write, to detect a disk that was rolled back to an
@@ -65,7 +68,7 @@ const format = { format: 'quorum-lab-log', version: 2 };
  */
 export class LogStore implements Disk {
   readonly file: string;
-  /** All rows found when the store was opened, ordered by space and key. */
+  /** All rows found when the store was opened, ordered by table and key. */
   readonly rows: readonly Row[];
   readonly #database: SqliteDatabase;
   readonly #durability: LogDurability;
@@ -81,7 +84,7 @@ export class LogStore implements Disk {
    * Opens and verifies the store.
    *
    * @throws DamagedDiskError that names the file, the location and the remedy.
-   * @throws ForeignDiskError if the disk is unexpectedly empty or belongs to another node.
+   * @throws WrongDiskError if the disk is unexpectedly empty or belongs to another node.
    */
   constructor(options: LogStoreOptions) {
     const { folder, storageId, protocol, node, mayBeEmpty, anyDisk = false } = options;
@@ -174,7 +177,8 @@ export class LogStore implements Disk {
   }
 
   /**
-   * Closes the store as a crash would, without updating the synced mark, for a process that keeps running.
+   * Closes the store as a crash would, without updating the record of how much is synced. Use it to simulate
+   * a crash without exiting the process.
    */
   abandon(): void {
     this.#durability.release();
@@ -192,7 +196,10 @@ export class LogStore implements Disk {
     for (let at = 0; at < puts.length;) at = this.#putRun(puts, at);
   }
 
-  /** Inserts the consecutive rows of one space that start at `from`. Returns the position of the next row. */
+  /**
+   * Inserts the rows from position `from` in `puts` onwards, as long as they belong to the same table.
+   * Returns the position of the first row that was not inserted.
+   */
   #putRun(puts: readonly Row[], from: number): number {
     const space = puts[from]?.space ?? '';
     let end = from + 1;
@@ -204,7 +211,9 @@ export class LogStore implements Disk {
     return end;
   }
 
-  /** Returns the column values of the rows as a flat list, and updates the last row of each space. */
+  /**
+   * Returns the column values of the rows as a flat list, and updates the record of each table's last row.
+   */
   #columnsOf(puts: readonly Row[], from: number, end: number): (number | string)[] {
     const columns: (number | string)[] = [];
     for (let at = from; at < end; at++) {
@@ -238,7 +247,8 @@ export class LogStore implements Disk {
     const found = this.#database.prepare('SELECT sql FROM sqlite_schema ORDER BY rowid').pluck().all();
     if (found.length === 0) {
       if (!mayBeEmpty && !anyDisk) throw createLostDiskError(this.file, node, storageId);
-      // Register the spaces in the same order as when reopening, because the digest depends on it.
+      // Register the tables in the same order as when the file is reopened, because their order affects the
+      // digest.
       for (const space of spaces) this.#lastRows.replace(space, undefined);
       this.#makeTables(tables, mayBeEmpty ? storageId : randomUUID());
       return [];
@@ -295,8 +305,8 @@ export class LogStore implements Disk {
 }
 
 /**
- * Creates the error for a rolled-back disk. Its storage id and log are valid, and only the witness shows that
- * it is out of date.
+ * Creates the error for a disk that was rolled back to an older copy. Its storage id and log are valid: only
+ * the record of the last write, kept outside the disk, shows that it is out of date.
  */
 function createRollbackError(file: string, node: string): DamagedDiskError {
   const found = `it is a valid but older copy of what ${node} wrote, so all later writes are missing`;
@@ -316,8 +326,7 @@ function configureDurability(database: SqliteDatabase, file: string): void {
   const journal: unknown = database.pragma('journal_mode = WAL', { simple: true });
   enableFullSync(database);
   database.pragma('wal_autocheckpoint = 0');
-  // Clear deleted rows, so that free space holds no stale copies in which a flipped byte would look like
-  // damage.
+  // Overwrite deleted rows with zeros, so that free space in the file holds no stale copies of rows.
   database.pragma('secure_delete = FAST');
   const synchronous: unknown = database.pragma('synchronous', { simple: true });
   if (journal !== 'wal' || synchronous !== 2) {

@@ -1,7 +1,7 @@
 /**
  * Simulates a power loss on a node's disk. A kill keeps everything that was passed to the operating system. A
  * power loss keeps only what was synced, plus an arbitrary part of the rest. The node records how much of its
- * write-ahead log is synced, and after it dies, the lab truncates the log at some later byte.
+ * write-ahead log is synced. After the node dies, the supervisor truncates the log at or after that position.
  *
  * The main file and the snapshots need no truncation: checkpoints and snapshots are always synced, and
  * checkpoints are disabled during the fault. `state.db` is never assumed to be synced, so its write-ahead log
@@ -15,11 +15,11 @@ import { committedWalBytes } from './disk-damage.ts';
 export interface SyncedDiskState {
   /** The number of synced bytes in `log.db-wal`. */
   readonly walBytes: number;
-  /** The contents of `log.synced` at that time, in base64. */
+  /** The contents of the marker file `log.synced` at the last real fsync, in base64. */
   readonly mark: string;
   /**
-   * The contents of the witness at that time, in base64. Empty if it has no digest, and null if there is no
-   * witness.
+   * The contents of the rollback-detection file (see `DiskWitness`) at the last real fsync, in base64. Empty
+   * if it has no digest, and null if the node has no such file.
    */
   readonly witness: string | null;
 }
@@ -47,10 +47,10 @@ export function readSyncedState(folder: string): SyncedDiskState | undefined {
 }
 
 /**
- * Records the synced state of a disk.
+ * Records which part of a disk would survive a power loss.
  *
- * @param lost True if the power is lost now. False if the disk only stops syncing, without the node's
- *   knowledge.
+ * @param lost True if the power loss is happening now. False if the disk has only begun to skip fsyncs
+ *   silently.
  */
 export function saveSyncedState(folder: string, platter: SyncedDiskState, lost: boolean): void {
   const note = join(folder, noteName);
@@ -69,7 +69,7 @@ export function clearSyncedState(folder: string): void {
  * another way.
  *
  * @param kept The fraction of unsynced bytes that survive, from 0 to 1.
- * @param witness The path of the node's witness file.
+ * @param witness The path of the node's rollback-detection file (see `DiskWitness`).
  */
 export function applyPowerLoss(folder: string, kept: number, witness?: string): PowerLoss | undefined {
   const note = readNote(folder);

@@ -17,7 +17,7 @@ export class RaftDiskFacts implements DiskFacts {
     for (const row of rows) this.#put(row);
   }
 
-  /** Updates the facts with a write that has become durable. */
+  /** Updates the summary of the disk with a write that has become durable. */
   absorb({ deletes, puts }: PersistRequest): void {
     for (const { space, from, to } of deletes) {
       if (space === 'log' && from <= this.lastIndex && this.lastIndex <= to) this.lastIndex = from - 1;

@@ -1,6 +1,6 @@
 /**
- * The SQLite layout of replica rows: one table per space, with a checksum on each row because SQLite pages
- * have none. Values are JSON, so any SQLite tool can read a node's log.
+ * How a replica's rows are stored in SQLite: one table per kind of row ("space"), with a checksum on each row
+ * because SQLite pages have none. Values are JSON, so any SQLite tool can read a node's log.
  */
 import { crc32 } from 'node:zlib';
 import type { Row } from '../../consensus/replica.ts';
@@ -14,18 +14,18 @@ export function createTableSql(space: string): string {
   return `CREATE TABLE ${space} (key INTEGER PRIMARY KEY, value TEXT NOT NULL, checksum INTEGER NOT NULL) STRICT`;
 }
 
-/** Returns the query for the key and checksum of the last row in a space. */
+/** Returns the SQL query for the key and checksum of the last row in a table. */
 export function lastRowSql(space: string): string {
   return `SELECT key, checksum FROM ${space} ORDER BY key DESC LIMIT 1`;
 }
 
-/** Returns a CRC32 of the space, key and value, which detects both moved and altered rows. */
+/** Returns a CRC32 of the table name, key and value, which detects both moved and altered rows. */
 export function rowChecksum(space: string, key: number, value: string): number {
   return crc32(`${space}/${key}/${value}`);
 }
 
 /**
- * Reads and verifies all rows of a space, in key order.
+ * Reads and verifies all rows of a table, in key order.
  *
  * @throws DamagedDiskError that names the row.
  */

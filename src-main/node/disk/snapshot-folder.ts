@@ -17,9 +17,9 @@ const snapshotRemedy =
   "The node was stopped, because this snapshot is its only copy of the compacted entries. Restore the node's folder from a copy made while it was stopped. Alternatively, start the node with an empty folder and a new storage id, remove it from the cluster and add it again as a learner.";
 
 /**
- * Manages a node's snapshot files, named `snapshot-<index>.bin`. It keeps the latest two, the one that the
- * log depends on, and any that are ahead of the state machine. Those came from a leader and are waiting to be
- * restored, and a slow link can deliver several at once.
+ * Manages a node's snapshot files, named `snapshot-<index>.bin`. It keeps the latest two and the one that the
+ * log depends on. It also keeps any snapshot that is ahead of the state machine, because that one came from a
+ * leader and has yet to be restored. A slow link can deliver several such snapshots at once.
  */
 export class SnapshotFolder {
   readonly #folder: string;

@@ -44,7 +44,8 @@ export class StateFile {
   readonly #setApplied: SqliteStatement;
 
   /**
-   * @param apart Enables the planted bug that stores the applied index in a separate, earlier transaction.
+   * @param apart Enables a deliberately injected bug: the applied index is stored in a separate, earlier
+   *   transaction.
    * @throws DamagedDiskError if the file is corrupt.
    */
   constructor(folder: string, apart = false) {

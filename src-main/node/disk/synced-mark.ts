@@ -1,12 +1,13 @@
 /**
- * Records how much of the write-ahead log has been synced, to distinguish a damaged last commit from a torn
- * tail. Every frame up to the mark was acknowledged to the replica, so a shorter log has lost data.
+ * A marker file that records how much of the write-ahead log has been synced. It distinguishes a damaged last
+ * commit from an unsynced write that a crash cut short. All frames that it counts were acknowledged to the
+ * replica, so a shorter log has lost data.
  *
- * The mark is written after each fsync but is not synced itself. After a power loss it may lag, but it never
- * claims unsynced frames. It is cleared, with an fsync, before a checkpoint restarts the log.
+ * The marker is written after each fsync but is not synced itself. After a power loss it may be out of date,
+ * but it never counts unsynced frames. It is cleared, with an fsync, before a checkpoint restarts the log.
  *
- * The mark also holds a digest of the rows. If another program, such as SQLite's own tools, has checkpointed
- * and removed the log, the digest shows whether anything was lost.
+ * The marker also holds a digest of the rows. If another program, such as SQLite's own tools, has
+ * checkpointed and removed the log, the digest shows whether anything was lost.
  */
 import { closeSync, constants, fdatasyncSync, openSync, readSync, writeSync } from 'node:fs';
 import { endianness } from 'node:os';
@@ -15,7 +16,7 @@ import { crc32 } from 'node:zlib';
 export interface SyncedClaim {
   readonly salt1: number;
   readonly salt2: number;
-  /** The number of synced frames. 0 makes no claim. */
+  /** The number of write-ahead log frames known to be synced. 0 means that nothing is known. */
   readonly frames: number;
   /** The digest of the rows as of the last synced frame (see `LastRows`). */
   readonly digest: number;
@@ -36,13 +37,13 @@ export class SyncedMark {
   readonly #bytes = Buffer.alloc(markBytes);
   readonly #index = Buffer.alloc(indexHeaderBytes);
 
-  /** Opens or creates the mark. `walIndexFile` is the database's `-shm` file. */
+  /** Opens or creates the marker file. `walIndexFile` is the database's `-shm` file. */
   constructor(file: string, walIndexFile: string) {
     this.#mark = openSync(file, constants.O_RDWR | constants.O_CREAT, 0o644);
     this.#walIndexFile = walIndexFile;
   }
 
-  /** Returns the last claim, or undefined if the mark is missing, torn or damaged. */
+  /** Returns the recorded sync position, or undefined if the marker file is missing, torn or damaged. */
   read(): SyncedClaim | undefined {
     const bytes = Buffer.alloc(markBytes);
     if (readSync(this.#mark, bytes, 0, markBytes, 0) !== markBytes) return undefined;
@@ -56,7 +57,7 @@ export class SyncedMark {
     };
   }
 
-  /** The raw contents of the mark file. */
+  /** The raw contents of the marker file. */
   get bytes(): Buffer {
     const bytes = Buffer.alloc(markBytes);
     return bytes.subarray(0, readSync(this.#mark, bytes, 0, markBytes, 0));
@@ -84,7 +85,7 @@ export class SyncedMark {
     return nativeLittleEndian ? index.readUInt32LE(indexMaxFrame) : index.readUInt32BE(indexMaxFrame);
   }
 
-  /** Durably clears the claim. */
+  /** Clears the recorded sync position and syncs the marker file. */
   withdraw(): void {
     this.#write(0, 0, 0, 0);
     fdatasyncSync(this.#mark);

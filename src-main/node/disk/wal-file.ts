@@ -1,6 +1,9 @@
 import { closeSync, fdatasyncSync, fstatSync, openSync, writeSync } from 'node:fs';
 
-/** The file grows by about 60 frames at a time, so only an occasional commit is slower. */
+/**
+ * The write-ahead log file is extended in steps of this size (about 60 frames), so that only an occasional
+ * commit pays for growing it.
+ */
 const stepBytes = 256 * 1024;
 
 /**
@@ -23,7 +26,8 @@ export class WalFile {
    */
   sync(usedBytes: number): void {
     if (usedBytes + stepBytes / 4 > this.#bytes) this.#lengthen();
-    // SQLite's own fsync would also flush the file's timestamps, which costs an extra write.
+    // Use fdatasync, because the full fsync that SQLite would call also flushes the file's timestamps, which
+    // costs an extra write.
     fdatasyncSync(this.#fd);
   }
 

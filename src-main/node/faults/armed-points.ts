@@ -7,13 +7,13 @@ import { matchesCrashPoint, type CrashPointMatchers } from './crash-points.ts';
 interface ArmedPoint {
   readonly id: string;
   readonly point: FailpointName;
-  /** The process dies when this count reaches 0. */
+  /** How many more times execution must reach the crash point before the process is killed. */
   left: number;
 }
 
 /**
- * The armed crash points of a process (`kill` faults with a `point`), each with the number of passes left
- * before it triggers.
+ * The crash points (named places in the code) at which this process is set to kill itself, as requested by
+ * `kill` faults. Each one triggers after it has been reached a given number of times.
  */
 export class ArmedCrashPoints implements Failpoints {
   armed = false;
@@ -30,7 +30,7 @@ export class ArmedCrashPoints implements Failpoints {
     this.#die = die;
   }
 
-  /** Replaces the active faults. Points that remain armed keep their counts. */
+  /** Replaces the active faults. A crash point that stays enabled keeps its countdown. */
   set(faults: readonly InjectedFault[]): void {
     this.#points = faults.flatMap(({ id, fault }) => {
       if (fault.type !== 'kill' || fault.point === undefined) return [];
@@ -52,6 +52,6 @@ export class ArmedCrashPoints implements Failpoints {
 /** Kills this process like `kill -9`, without flushing or notifying anything. */
 export function killOwnProcess(): never {
   process.kill(process.pid, 'SIGKILL');
-  // SIGKILL cannot be survived, but execution must not continue even if it somehow is.
+  // SIGKILL should never return, but abort as a safeguard so that execution cannot continue.
   process.abort();
 }

@@ -1,4 +1,7 @@
-/** Maps each named crash point to the hook in the host at which it triggers. */
+/**
+ * Maps each named crash point (a place at which a node can be made to crash) to the failpoint hook in the
+ * node's main loop that triggers it.
+ */
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
@@ -10,8 +13,9 @@ import { RAFT_CRASH_POINTS } from './raft-crash-points.ts';
 export interface CrashPointContext {
   readonly self: NodeId;
   /**
-   * The index of the last snapshot received from the leader, or 0. Writing the metadata of that snapshot is
-   * an installation, and writing any other is a compaction.
+   * The index of the last snapshot received from the leader, or 0. It distinguishes two kinds of snapshot
+   * writes: a write for this index installs the leader's snapshot, and a write for any other index compacts
+   * the node's own log.
    */
   readonly kept: LogIndex;
 }
@@ -21,7 +25,7 @@ export interface CrashPointMatcher {
   readonly is?: (seam: FailpointSite, context: CrashPointContext) => boolean;
 }
 
-/** The crash points of one protocol. A point that is not listed never triggers. */
+/** The crash points of one protocol, by name. A crash point that is not listed never triggers. */
 export type CrashPointMatchers = Readonly<Partial<Record<FailpointName, CrashPointMatcher>>>;
 
 export const CRASH_POINT_MATCHERS: Readonly<Record<ProtocolId, CrashPointMatchers>> = {

@@ -7,8 +7,8 @@ const PARETO_TIMES_MAX = 100;
 const Z_95 = 1.645;
 
 /**
- * Returns the distribution's quantile at Φ(`z`), where `z` is standard normal. The result is in milliseconds
- * and never negative.
+ * Maps a standard normal value `z` to the value at the same percentile of the given distribution. The result
+ * is in milliseconds and never negative.
  */
 export function quantileAt(distribution: Distribution, z: number): number {
   switch (distribution.kind) {
@@ -30,8 +30,9 @@ export function quantileAt(distribution: Distribution, z: number): number {
 }
 
 /**
- * Returns the spread as a standard deviation. For other shapes, such as a heavy tail, it uses a normal
- * distribution with the same central 90% range.
+ * Returns the width of a distribution as a standard deviation, in milliseconds. For a distribution that is
+ * not normal, it returns the standard deviation of a normal distribution with the same 5th to 95th percentile
+ * range.
  */
 export function spreadMs(distribution: Distribution): number {
   if (distribution.kind === 'fixed') return 0;

@@ -5,7 +5,7 @@ interface Strobe {
   readonly id: string;
   readonly byMs: Milliseconds;
   readonly everyMs: Milliseconds;
-  /** When the strobe started, in real time. */
+  /** The real time at which the `clock-strobe` fault, which makes the clock jump back and forth, started. */
   readonly sinceMs: Milliseconds;
 }
 
@@ -19,8 +19,8 @@ export class FaultyTime {
   /** The clock's offset from real time, used while the rate is 1. */
   #aheadMs: Milliseconds = 0;
   /**
-   * The clock's reading at real time `#sinceMs`, used while the rate is not 1. Neither value includes the
-   * strobe.
+   * The clock's reading at real time `#sinceMs`, used while the rate is not 1. The jumps caused by a
+   * `clock-strobe` fault are not included.
    */
   #shownMs: Milliseconds = 0;
   #sinceMs: Milliseconds = 0;
@@ -40,8 +40,8 @@ export class FaultyTime {
   }
 
   /**
-   * Returns the real time at which the clock will read `at`, or an earlier time at which to ask again.
-   * Returns Infinity while the clock is frozen.
+   * Returns the real time at which the clock will read `at`. If the clock will jump before then, it may
+   * return an earlier time, at which the caller should ask again. Returns Infinity while the clock is frozen.
    */
   realAt(at: Milliseconds): Milliseconds {
     const realMs = this.#read();
@@ -79,7 +79,7 @@ export class FaultyTime {
     return true;
   }
 
-  /** Returns the total offset of the clock steps that have just started. */
+  /** Returns the total amount by which newly started `clock-step` faults move the clock. */
   #steppedMs(acting: readonly ActingClockFault[]): Milliseconds {
     let steppedMs = 0;
     const steps = new Set<string>();
@@ -96,7 +96,10 @@ export class FaultyTime {
     return this.#rate === 1 ? realMs + this.#aheadMs : this.#shownMs + (realMs - this.#sinceMs) * this.#rate;
   }
 
-  /** Returns the strobe's offset, which applies during every other interval. */
+  /**
+   * Returns the current offset caused by a `clock-strobe` fault. It alternates between 0 and `byMs`,
+   * switching every `everyMs`.
+   */
   #strobeMs(realMs: Milliseconds): Milliseconds {
     if (this.#strobe === undefined) return 0;
     const { byMs, everyMs, sinceMs } = this.#strobe;

@@ -8,8 +8,8 @@ import type { LinkFilterEnvironment } from './link-filter-environment.ts';
 import { LinkFilter, type ActiveLinkFault, type HeldEnvelope } from './link-filter.ts';
 
 /**
- * The fault filters (doors) on all inbound links of a node. A message on a link without faults passes
- * immediately.
+ * Applies network faults to a node's incoming messages, with one filter per inbound link. A message on a link
+ * without faults passes immediately.
  */
 export class InboundFilters implements InboundFilter {
   readonly #to: NodeId;
@@ -56,7 +56,7 @@ export class InboundFilters implements InboundFilter {
     }
   }
 
-  /** Releases held messages and returns how many were released. */
+  /** Delivers or drops messages that a fault is holding back, and returns their number. */
   release(which: HeldMessageSelector, how: ReleaseAction, cause?: EventId): number {
     let released = 0;
     for (const held of this.#chosen(which))
@@ -64,7 +64,7 @@ export class InboundFilters implements InboundFilter {
     return released;
   }
 
-  /** The arrival time of the oldest held message, or undefined if none is held. */
+  /** The arrival time of the oldest message that a fault is holding back, or undefined if there is none. */
   get heldSinceNs(): Nanoseconds | undefined {
     return this.#held()[0]?.sinceNs;
   }

@@ -1,14 +1,14 @@
-/** Lanes are FIFO stages on a link. Each delays the messages that pass through it without reordering them. */
+/** FIFO queues on a network link. Each adds latency or limits bandwidth without reordering messages. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultOf } from '../../trace/model/faults/fault.ts';
 import { SmoothRandomDelay } from './smooth-random-delay.ts';
 
 export interface LinkLane {
-  /** The message types that use this lane, or undefined for all types. */
+  /** The message types that pass through this queue, or undefined for all types. */
   readonly messages: readonly string[] | undefined;
-  /** When the most recent message leaves the lane. */
+  /** The time at which the most recently queued message leaves this queue. */
   readonly lastNs: Nanoseconds;
-  /** Returns when a message that enters at `atNs` leaves the lane. Calls must be in time order. */
+  /** Returns when a message that enters the queue at `atNs` leaves it. Calls must be in time order. */
   leave(atNs: Nanoseconds, bytes: number): Nanoseconds;
 }
 
@@ -53,8 +53,8 @@ export class DelayLane implements LinkLane {
 }
 
 /**
- * A lane whose fault has ended. It adds no delay, but keeps new messages from overtaking those that are still
- * delayed.
+ * Replaces a delay queue after its fault has ended. It adds no delay, but keeps new messages from overtaking
+ * those that are still delayed.
  */
 export class DrainingLane implements LinkLane {
   readonly messages: readonly string[] | undefined;

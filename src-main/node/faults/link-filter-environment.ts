@@ -1,8 +1,8 @@
 import type { EventId, EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 
 /**
- * The environment that inbound fault filters (doors) need. A node process provides real time, and the
- * simulation provides virtual time.
+ * The clock, scheduler, randomness and recorder that a link's fault filter needs. A node process provides
+ * real time, and the simulation provides virtual time.
  */
 export interface LinkFilterEnvironment {
   /** Returns monotonic nanoseconds. Faults on the node's clock do not affect it. */

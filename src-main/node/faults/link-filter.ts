@@ -26,7 +26,7 @@ const NONE: readonly never[] = [];
 /** Once a queue reaches this length, messages that have already left are pruned from it. */
 const LINE_LENGTH = 256;
 
-/** A message that is delayed in a lane. */
+/** A message that is waiting in a delay or rate-limit queue. */
 interface DelayedMessage extends WaitingMessage {
   isOut: boolean;
 }
@@ -38,16 +38,17 @@ export interface HeldEnvelope extends WaitingMessage {
 }
 
 /**
- * The fault filter (door) on one inbound link. Faults apply to a message in this order:
+ * Applies network faults to the messages that arrive on one link. Faults apply in this order:
  *
- * 1. `partition` and `loss` drop it.
- * 2. `replay` and `duplicate` copy it. A replayed copy enters after `duplicate`.
- * 3. `rate` and then `delay` hold it back without reordering.
- * 4. `reorder` delays it and lets others overtake it.
- * 5. On exit, `partition` is checked again, followed by `clog` and `hold`.
+ * - `partition` and `loss` drop the message.
+ * - `replay` and `duplicate` copy it. A replayed copy is not duplicated again.
+ * - `rate` and then `delay` hold it back without reordering.
+ * - `reorder` delays it and lets other messages overtake it.
+ * - Just before delivery, `partition` is checked again, followed by `clog` and `hold`.
  *
  * Delays are measured from the send time, so the observed delay matches the requested one regardless of
- * loopback latency. They happen in the receiver, so a message can outlive its sender.
+ * loopback latency. The message waits in the receiving process, so it can still be delivered after its sender
+ * has died.
  */
 export class LinkFilter {
   readonly #link: string;
@@ -63,7 +64,7 @@ export class LinkFilter {
   #holds: readonly Acting<'hold'>[] = [];
   readonly #lanes = new Map<FaultId, LinkLane>();
   #draining: LinkLane[] = [];
-  /** The number of message copies waiting in lanes. */
+  /** The number of messages, including duplicates, that are currently being delayed. */
   #inFlight = 0;
   /** The messages queued by each rate limit. They are released when the limit ends. */
   readonly #slowed = new Map<FaultId, DelayedMessage[]>();
@@ -90,7 +91,8 @@ export class LinkFilter {
    * limit, are delivered in order unless a partition drops them. Delayed messages keep their delivery time.
    */
   set(faults: readonly ActiveLinkFault[]): void {
-    // Most fault changes in a cluster affect other links.
+    // Return early if this link's faults are unchanged. That is the usual case, because most changes affect
+    // other links.
     const isSame = ({ id }: ActiveLinkFault, at: number): boolean => this.#faults[at]?.id === id;
     if (faults.length === this.#faults.length && faults.every(isSame)) return;
     const over = this.#faults.filter(({ id }) => !faults.some((fault) => fault.id === id));
@@ -250,7 +252,8 @@ export class LinkFilter {
   }
 
   /**
-   * Updates the lanes. Rate limits come first because they are the bottleneck of a link, followed by delays.
+   * Updates the queues that implement rate limits and delays. A message passes the rate limit first, because
+   * that is the link's bottleneck, and then the delay.
    */
   #openLanes(): void {
     const nowNs = this.#world.nowNs();

@@ -1,7 +1,10 @@
 import type { Distribution } from '../../trace/model/faults/fault.ts';
 import { quantileAt, spreadMs, sampleStandardNormal } from './distribution.ts';
 
-/** The sampling interval as a multiple of the distribution's spread. See {@link SmoothRandomDelay}. */
+/**
+ * The time between random samples of the delay, as a multiple of the distribution's standard deviation. See
+ * {@link SmoothRandomDelay}.
+ */
 const INTERVAL_IN_SPREADS = 5;
 
 /**
@@ -9,9 +12,10 @@ const INTERVAL_IN_SPREADS = 5;
  * delay must change gradually, like that of a queue. If each delay were independent, messages would wait
  * behind slow ones, and 20 ms ± 5 ms would become 24.5 ms ± 3.2 ms at one message per millisecond.
  *
- * The class therefore samples a standard normal variable once every five spreads and interpolates between
- * samples. The squares of the weights add up to 1, so the result is standard normal at all times. In about 1
- * case in 1,000, the delay falls so fast that a message would overtake another, and that message waits.
+ * The class therefore samples a standard normal variable at intervals of five times the delay's standard
+ * deviation, and interpolates between samples. The squares of the interpolation weights add up to 1, so the
+ * result is standard normal at all times. In about 1 case in 1,000, the delay falls so fast that a message
+ * would overtake another, and that message waits.
  */
 export class SmoothRandomDelay {
   readonly #distribution: Distribution;

@@ -54,8 +54,8 @@ export class TaskScheduler {
 
   #runDue(): void {
     this.#timerNs = Infinity;
-    // Read the time only once. Otherwise, a task that keeps rescheduling itself within the slack would block
-    // the process forever.
+    // Read the time only once. Otherwise, a task that keeps rescheduling itself less than `SLACK_NS` ahead
+    // would keep this loop running forever.
     const untilNs = this.#nowNs() + SLACK_NS;
     for (;;) {
       const first = this.#tasks[0];

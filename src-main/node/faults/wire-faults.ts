@@ -6,7 +6,9 @@ import type { LinkFilterEnvironment } from './link-filter-environment.ts';
 
 /** Controls a node's inbound connections. */
 export interface InboundConnections {
-  /** Applies a disturbance to the current and future connections from a node. Undefined removes it. */
+  /**
+   * Applies fault effects to the current and future connections from a node. Passing undefined removes them.
+   */
   disturb(from: NodeId, disturbance: ConnectionFaultEffects | undefined): void;
   /** Resets the connection from that node, if there is one. */
   reset(from: NodeId, reason: string): void;

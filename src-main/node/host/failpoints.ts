@@ -1,6 +1,7 @@
 /**
- * The hooks at which a node process can be made to crash. They are independent of the protocol: the code that
- * arms a crash point inspects the rows, message or entries to decide whether it matches.
+ * The hooks at which a node process can be made to crash. The hooks are the same for all protocols.
+ * Protocol-specific code inspects the rows, message or entries passed to a hook to decide whether to crash
+ * there.
  */
 import type { Entry, LogIndex, Message, PersistRequest } from '../../consensus/replica.ts';
 
@@ -12,7 +13,10 @@ export type FailpointSite =
    * `write-durable`: it is synced but not yet reported.
    */
   | { readonly at: 'write-begin' | 'write-open' | 'write-durable'; readonly batch: readonly PersistRequest[] }
-  /** The send is recorded. `send` is before the message is passed to the network, and `sent` is after. */
+  /**
+   * A message is being sent, and its event is already recorded. `send` is just before the message is passed
+   * to the network, and `sent` is just after.
+   */
   | { readonly at: 'send' | 'sent'; readonly message: Message }
   /** Committed entries are about to be applied. */
   | { readonly at: 'apply'; readonly entries: readonly Entry[] }

@@ -54,12 +54,13 @@ interface OperatorCommand {
 }
 
 /**
- * The turn loop, which runs a replica and executes its effects. It depends only on the replica contract and
- * the ports, so node processes and the simulation share it.
+ * The main loop of a node, which runs a replica and executes its effects. It depends only on interfaces, so
+ * real node processes and the simulation share it.
  *
- * In each turn, the host steps the replica once per input and sends the messages that need no write. It then
- * makes all of the turn's writes durable together, sends the messages that waited for them, applies committed
- * entries and replies to clients. All output goes through the outbox, which records it first.
+ * In each iteration ("turn"), it passes all pending inputs to the replica and sends the messages that need no
+ * disk write. It then makes all requested writes durable together, sends the messages that waited for them,
+ * applies committed entries and replies to clients. All output goes through the `Outbox`, which first records
+ * it in the trace.
  */
 export class Host<P extends PackedMessage = PackedMessage> {
   readonly #replica: Replica;
@@ -130,7 +131,10 @@ export class Host<P extends PackedMessage = PackedMessage> {
     this.#clock.soon();
   }
 
-  /** Runs one turn. The clock calls this, and it is safe to call when there is nothing to do. */
+  /**
+   * Runs one iteration of the main loop. The clock calls this, and it is safe to call when there is nothing
+   * to do.
+   */
   turn(): void {
     this.#stepMessages();
     this.#stepRequests();
@@ -160,7 +164,7 @@ export class Host<P extends PackedMessage = PackedMessage> {
     }
   }
 
-  /** Combines all client proposals since the last turn into one input, and all reads into another. */
+  /** Passes all pending client proposals to the replica as one input, and all pending reads as another. */
   #stepRequests(): void {
     if (this.#requests.length === 0) return;
     const requests = this.#requests;
@@ -220,8 +224,9 @@ export class Host<P extends PackedMessage = PackedMessage> {
   }
 
   /**
-   * Executes the effects of this turn's steps, and any effects that those cause. Output that is ready is sent
-   * before the next write starts, so that peers write in parallel and no client waits for an unrelated write.
+   * Executes the replica's pending effects, and any further effects that they cause. Messages and replies
+   * that are ready are sent before the next disk write starts, so that peers can write in parallel and no
+   * client waits for an unrelated write.
    */
   #executeEffects(): void {
     do {
@@ -233,7 +238,8 @@ export class Host<P extends PackedMessage = PackedMessage> {
       this.#outbox.release();
       if (batch !== undefined && begun !== undefined) this.#write(batch, begun);
     } while (this.#writes.hasWork(this.#machine.busy !== true));
-    // Flush the events that caused no output. The others were flushed before their output was sent.
+    // Flush the remaining trace events. Events that led to a message or reply were already flushed before it
+    // was sent.
     this.#recorder.flush();
   }
 
@@ -247,7 +253,8 @@ export class Host<P extends PackedMessage = PackedMessage> {
     this.#disk.write(batch.persists, () => {
       this.#onWriteCompleted(batch, begun, startedNs);
       if (!returned) return;
-      // The write completed asynchronously, outside any turn, so continue from here.
+      // The write completed asynchronously, outside the main loop, so execute the effects that were waiting
+      // for it now.
       this.#executeEffects();
       this.#clock.alarm(this.#replica.deadline);
     });
@@ -273,7 +280,8 @@ export class Host<P extends PackedMessage = PackedMessage> {
     const messages = this.#writes.takeMessages();
     if (messages.length === 0) return;
     for (const { message, step, cause } of messages) this.#outbox.stageMessage(message, step, cause);
-    // Send these before applying entries, because the leader is waiting for them.
+    // Send the messages that were waiting for the write before applying entries, because the leader needs
+    // these acknowledgements to commit.
     this.#outbox.release();
   }
 
@@ -361,7 +369,9 @@ export class Host<P extends PackedMessage = PackedMessage> {
     else this.#recorder.record(transition, step, cause);
   }
 
-  /** Records a timer, converting its deadline from the node's clock to the run's clock. */
+  /**
+   * Records a timer in the trace, converting its deadline from the node's own clock to the trace's time base.
+   */
   #recordTimer(
     { timer, deadline, timeoutMs }: TimerTransition,
     now: Milliseconds,
@@ -384,7 +394,10 @@ export class Host<P extends PackedMessage = PackedMessage> {
     return this.#replica.timer ?? this.#armedTimer;
   }
 
-  /** Reads the node's clock for the replica. A backward jump appears as a freeze. */
+  /**
+   * Reads the node's clock, but never returns less than the previous reading. If the clock jumps backwards,
+   * the replica sees it stop until it catches up.
+   */
   #readClock(): Milliseconds {
     this.#now = Math.max(this.#now, this.#clock.now());
     return this.#now;

@@ -17,8 +17,9 @@ interface StagedAnswer {
 }
 
 /**
- * The only path by which messages and replies leave a node. Staging records an event. `release` flushes the
- * events and only then passes the output to the network, so nothing can be sent without being recorded.
+ * The only path by which messages and replies leave a node. Queuing ("staging") one records a trace event.
+ * `release` flushes those events and only then passes the output to the network, so nothing can be sent
+ * without being recorded.
  */
 export class Outbox<P extends PackedMessage> {
   readonly #recorder: Recorder;
@@ -55,7 +56,7 @@ export class Outbox<P extends PackedMessage> {
     });
   }
 
-  /** Stages a reply. If the client has disconnected, the reply is neither recorded nor sent. */
+  /** Queues a reply to a client. If the client has disconnected, the reply is neither recorded nor sent. */
   stageAnswer(client: ClientLink, answer: ClientReply, step: number, cause: EventId | undefined): void {
     if (client.gone) return;
     this.#recorder.record(answerPayload(answer), step, cause);
@@ -80,8 +81,8 @@ export class Outbox<P extends PackedMessage> {
   }
 
   /**
-   * Sends and flushes one item at a time, so that a crash point cleanly separates what was sent from what was
-   * not.
+   * Sends and flushes one message or reply at a time, so that a crash injected between two of them loses
+   * exactly the later ones.
    */
   #releaseOneByOne(messages: readonly StagedMessage<P>[], answers: readonly StagedAnswer[]): void {
     for (const staged of messages) {

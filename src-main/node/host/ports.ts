@@ -1,6 +1,7 @@
 /**
- * The interfaces that the turn loop needs from its environment. A node process provides real ones (monotonic
- * clock, SQLite, TCP, spool), and the simulation provides virtual ones. They are the same for all protocols.
+ * The interfaces that a node's main loop needs from its environment. A node process provides real
+ * implementations (monotonic clock, SQLite, TCP, trace file), and the simulation provides virtual ones. They
+ * are the same for all protocols.
  */
 import type { ReasonCode } from '../../consensus/reasons.ts';
 import type {
@@ -23,11 +24,11 @@ export interface Clock {
    */
   now(): Milliseconds;
   /**
-   * Schedules the host's `turn` for time `at` on this clock, or soon after. It replaces the previous alarm,
-   * and undefined cancels it.
+   * Schedules an iteration of the node's main loop for time `at` on this clock, or soon after. It replaces
+   * the previous alarm, and undefined cancels it.
    */
   alarm(at: Milliseconds | undefined): void;
-  /** Schedules one `turn`, to run after all input that is currently arriving. */
+  /** Schedules one iteration of the node's main loop, to run after all input that is currently arriving. */
   soon(): void;
 }
 
@@ -63,7 +64,10 @@ export interface StateMachineResult {
   readonly value: string | null;
   /** A human-readable reason for a failure. */
   readonly reason?: string;
-  /** Set if the command failed but may have been applied earlier. The session no longer remembers it. */
+  /**
+   * Set on a failed retry whose original attempt may have been applied. The client's session no longer holds
+   * that attempt's result.
+   */
   readonly uncertain?: true;
   /**
    * Set if the operation is a duplicate. Nothing changed, and this is the original result (dissertation
@@ -75,7 +79,10 @@ export interface StateMachineResult {
 /** The replicated state machine and its snapshot images. */
 export interface StateMachine {
   readonly applied: LogIndex;
-  /** While true, committed entries wait. The code that clears it must ask the clock for a turn. */
+  /**
+   * While true, committed entries are not applied. The code that clears this flag must also wake the main
+   * loop with `Clock.soon`.
+   */
   readonly busy?: boolean;
   /**
    * Applies the entries in index order and returns one result per entry. The state and the applied index are
@@ -124,7 +131,7 @@ export interface Envelope {
   readonly sentNs: Nanoseconds;
 }
 
-/** A client's connection, which is opaque to the host. */
+/** A handle to a client's connection. The main loop uses it only to address replies. */
 export interface ClientLink {
   /** True once the connection has closed and replies can no longer be delivered. */
   readonly gone: boolean;
@@ -165,7 +172,7 @@ export interface ClientReply {
   readonly read: ClientReadMode;
 }
 
-/** A serialized message that does not have its id yet. */
+/** A serialized message to which the id of its `send` event has not been added yet. */
 export interface PackedMessage {
   readonly bytes: number;
 }
@@ -181,7 +188,7 @@ export interface Network<P extends PackedMessage = PackedMessage> {
 }
 
 /**
- * A door is the inbound fault filter of a node. It decides whether and when an arriving message reaches the
+ * Applies network faults on the receiving side. It decides whether and when an arriving message reaches the
  * replica.
  */
 export interface InboundFilter {

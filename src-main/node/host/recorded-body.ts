@@ -2,8 +2,8 @@ import type { Entry, LogIndex, Message, Term } from '../../consensus/replica.ts'
 import type { TermRun } from '../../consensus/status.ts';
 
 /**
- * A summary of log entries for the trace: their indexes and terms, without payloads. There may be gaps
- * between runs.
+ * A summary of log entries for the trace: their indexes and terms, without payloads. The indexes need not be
+ * consecutive.
  */
 export interface RecordedEntries {
   readonly count: number;
@@ -25,8 +25,8 @@ export function recordedBody(message: Message): object {
 }
 
 /**
- * Groups entries into runs. If they carry the ballot in which they were accepted, a change of ballot also
- * ends a run.
+ * Groups entries into ranges of consecutive indexes with the same term. If the entries carry the ballot in
+ * which they were accepted, it must be the same too.
  */
 function recordedEntries(entries: readonly (Entry & { readonly ballot?: Term })[]): RecordedEntries {
   const terms: { first: LogIndex; last: LogIndex; term: Term; ballot?: Term }[] = [];

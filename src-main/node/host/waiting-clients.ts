@@ -54,7 +54,7 @@ export class WaitingClients<P extends PackedMessage> {
     return true;
   }
 
-  /** Sends a reply, unless the operation's client is connected to another node. */
+  /** Sends a reply if the operation's client is waiting on this node. Otherwise, it does nothing. */
   #answer(answer: ClientReply, step: number, cause: EventId | undefined): void {
     const client = this.#waiting.get(answer.operation);
     if (client === undefined) return;

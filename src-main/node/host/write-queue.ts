@@ -33,11 +33,13 @@ export interface WriteBatch {
   readonly persists: readonly PersistRequest[];
   readonly ids: readonly PersistId[];
   readonly rows: number;
-  /** The cause of the step that requested the first write. */
+  /** The trace event that caused the first write in this batch. */
   readonly cause: EventId | undefined;
 }
 
-/** An item that waits until write `barrier`, the last one requested before it, is durable. */
+/**
+ * An item that waits for earlier writes to become durable. `barrier` is the id of the last of those writes.
+ */
 interface Held<T> {
   readonly barrier: PersistId;
   readonly what: T;
@@ -71,8 +73,8 @@ export class WriteQueue {
   }
 
   /**
-   * True if no write is in flight and there is work to do. `changes` says whether the state machine currently
-   * accepts changes.
+   * True if no write is in flight and there is work to do. Pending state machine changes count as work only
+   * if the `changes` argument is true.
    */
   hasWork(changes: boolean): boolean {
     if (this.#writing) return false;

@@ -9,8 +9,8 @@ import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import type { AcceptorFacts, RestoredNode, SlotPromise } from './restore-messages.ts';
 
 /**
- * The value in a slot. `term` is the ballot in which it was first proposed and identifies it, and `ballot` is
- * the one in which it was accepted.
+ * Identifies the value in a slot. `term` is the ballot in which the value was first proposed, which is unique
+ * to it. `ballot` is the ballot in which this node accepted it.
  */
 export interface SlotValue {
   readonly term: Term;
@@ -35,8 +35,8 @@ type Change = (contents: AcceptorDiskContents) => void;
 type EventOf<Kind extends EventKind> = Extract<TraceEvent, { kind: Kind }>;
 
 /**
- * The ballot of every snapshot, keyed by `node/index`. A node that installs a snapshot inherits the sender's
- * ballot.
+ * The highest accepted ballot covered by each snapshot, keyed by `node/index`. A node that installs a
+ * snapshot takes this value from the sender.
  */
 export type SnapshotBallots = Map<string, Term>;
 
@@ -49,13 +49,13 @@ export class AcceptorDisk {
   #writing: Change[] = [];
   /** The end of the chosen prefix and the chain hash there. */
   #chosen: { index: LogIndex; hash: ChainHash } = { index: 0, hash: 0 };
-  /** The step in which a slot was last written. */
+  /** The number of the replica step in which a slot was last written. */
   #step = -1;
   readonly #promisesBySlot: boolean;
   /** The highest durable promise. */
   promise: Term = 0;
 
-  /** @param written The node's initial state, if the run is itself a fork. */
+  /** @param written The node's initial state, if this run was forked from another run. */
   constructor(ballots: SnapshotBallots, promisesBySlot: boolean, written?: RestoredNode) {
     this.#ballots = ballots;
     this.#promisesBySlot = promisesBySlot;
@@ -118,7 +118,8 @@ export class AcceptorDisk {
         if (event.stage === 'begun') this.#promise(event.slot, event.ballot);
         break;
       case 'accept':
-        // An acceptance implies a promise. All slots in the run were accepted in the same ballot.
+        // Accepting a value also promises its ballot. All slots in this event were accepted in the same
+        // ballot.
         for (let slot = event.first; slot <= event.last; slot++) this.#promise(slot, event.ballot);
         this.#hold(event);
         break;
@@ -149,13 +150,14 @@ export class AcceptorDisk {
   }
 
   /**
-   * Handles a node start. The previous incarnation may have died during a write, and what this one found
-   * shows whether the write reached the disk.
+   * Handles a `node-started` event. The node may have died in the middle of a write, and the state that it
+   * found at startup shows whether that write reached the disk.
    */
   #start(event: EventOf<'node-started'>): void {
     const written = copyOf(this.#disk);
     for (const change of this.#writing) change(written);
-    // If the log matches both cases, assume that the write completed. Keeping an extra promise is safe.
+    // If the log found at startup is consistent with both outcomes, assume that the write completed. At worst
+    // this keeps an extra promise, which is safe.
     const found = [written, this.#disk].find((contents) => isAsFound(contents, event));
     this.#disk =
       found ?? asFound(this.#disk, event, this.#ballots.get(`${event.source}/${event.snapshot?.index ?? 0}`));
@@ -212,7 +214,8 @@ export class AcceptorDisk {
     this.#change((contents) => {
       contents.snapshot = { index, ballot };
       contents.start = index;
-      // The chosen values may differ from the ones that this node had.
+      // Forget the values in the slots that the snapshot covers, because the chosen values may differ from
+      // those that this node had accepted.
       for (let slot = known + 1; slot <= index && slot < contents.slots.length; slot++)
         contents.slots[slot] = undefined;
     });
@@ -284,8 +287,8 @@ function asFound(
     start,
     chosenTo: applied === 0 ? null : applied,
     snapshot: snapshot === undefined ? null : { index, ballot: ballot ?? snapshot.term },
-    // Drop promises above the highest one found. Keep the rest, because it is unknown which of them were
-    // lost.
+    // The node found no promise higher than `term`, so drop those. Keep all lower promises, because the trace
+    // does not show which of them were lost.
     promises: new Map([...promises].filter(([, promised]) => promised <= term)),
   };
 }

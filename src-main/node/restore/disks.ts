@@ -12,7 +12,7 @@ import type { RestoredNode } from './restore-messages.ts';
 type ReadDisks = (
   trace: SqliteDatabase,
   atNs: Nanoseconds,
-  /** The nodes' initial states, if the run is itself a fork. */
+  /** The nodes' initial states, if this run was forked from another run. */
   written: ReadonlyMap<NodeId, RestoredNode>,
 ) => DiskReconstruction;
 

@@ -1,5 +1,6 @@
 /**
- * Builds the `inherited` events of a forked run, which list every entry of the restored logs exactly once.
+ * Builds the `inherited` events at the start of a forked run's trace. They list each log entry carried over
+ * from the original run exactly once.
  */
 import type { Entry } from '../../consensus/replica.ts';
 import type { HashedEntry } from '../../trace/entry-tree.ts';
@@ -38,7 +39,10 @@ function settledRuns(logs: Logs): HashedEntry[][] {
   );
 }
 
-/** Returns the values that were not known to be chosen. Each is identified by its slot and ballot. */
+/**
+ * Returns the accepted values that were not yet known to be chosen, grouped into ranges of consecutive slots.
+ * Each value is identified by its slot and ballot.
+ */
 function openRuns(nodes: readonly ReconstructedNode[], logs: Logs): Entry[][] {
   const known = new Set<string>();
   return nodes.flatMap(({ open }) =>

@@ -1,6 +1,6 @@
 /**
- * The entry point of the process that restores disks from a trace. It sends the inherited log entries before
- * its result.
+ * The entry point of the process that restores disks from a trace. It first sends the log entries that the
+ * forked run inherits, and then its result.
  */
 import { handleSingleRequest } from '../../runtime/forked.ts';
 import type { RestoreResponse, RestoreRequest } from './restore-messages.ts';

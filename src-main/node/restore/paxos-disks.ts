@@ -41,7 +41,10 @@ export const BASIC_PAXOS_DISK_KINDS: ReadonlySet<EventKind> = new Set<EventKind>
   'ballot',
 ]);
 
-/** The disks of all Paxos nodes. Feed it every event of the kinds above, up to the fork point. */
+/**
+ * Reconstructs the disks of all Paxos nodes. Pass it every event whose kind is in `PAXOS_DISK_KINDS` (or
+ * `BASIC_PAXOS_DISK_KINDS`), up to the time at which the run is forked.
+ */
 export class PaxosDisks implements DiskReconstruction {
   readonly #disks = new Map<NodeId, AcceptorDisk>();
   readonly #ballots: SnapshotBallots = new Map();
@@ -58,8 +61,9 @@ export class PaxosDisks implements DiskReconstruction {
   readonly #promisesBySlot: boolean;
 
   /**
-   * @param written The nodes' initial states, if the run is itself a fork.
-   * @param promisesBySlot True for basic Paxos. Otherwise, one promise covers the whole log.
+   * @param written The nodes' initial states, if this run was forked from another run.
+   * @param promisesBySlot True for basic Paxos, which has one promise per slot. Otherwise, one promise covers
+   *   the whole log.
    */
   constructor(written: ReadonlyMap<NodeId, RestoredNode>, promisesBySlot = false) {
     this.#promisesBySlot = promisesBySlot;
@@ -82,7 +86,8 @@ export class PaxosDisks implements DiskReconstruction {
     const { id, status, role, commit } = node;
     const disk = this.#diskOf(id);
     const { slots, start, snapshot } = disk.contents;
-    // A snapshot counts as applied, even if the node had not restored it yet.
+    // Treat the entries in the snapshot as applied, even if the node had not yet loaded it into its state
+    // machine.
     const applied = Math.max(node.applied, snapshot?.index ?? 0);
     const log = this.#logOf(id, disk, applied);
     const facts: RestoredNode = {

@@ -48,7 +48,8 @@ function nodeAtMoment(state: NodeState, configuration: Configuration, tree: Entr
   const { id, term, votedFor, lastIndex, compacted, snapshot, role, commit } = state;
   const storageId = requireStorageId(state);
   const log = logOf(state, tree);
-  // A snapshot counts as applied, even if the node had not restored it yet.
+  // Treat the entries in the snapshot as applied, even if the node had not yet loaded it into its state
+  // machine.
   const applied = Math.max(state.applied, snapshot?.index ?? 0);
   if (applied > lastIndex)
     throw new NotRestorableError(

@@ -25,13 +25,13 @@ export interface DiskReconstruction {
   /**
    * Reconstructs a node's disk.
    *
-   * @throws NotRestorable if the trace lacks data that the node had.
+   * @throws NotRestorableError if the trace lacks data that the node had.
    */
   of(node: NodeState, configuration: Configuration): ReconstructedNode;
   /**
-   * Returns the unchanged initial disk of a node that a forked run never started.
+   * Returns the initial disk of a node that was never started in this forked run, so its disk is unchanged.
    *
-   * @throws NotRestorable if the trace lacks data that the node had.
+   * @throws NotRestorableError if the trace lacks data that the node had.
    */
   asWritten(facts: RestoredNode): ReconstructedNode;
   /** Describes, for the user, what happens to writes that these nodes had not reported as durable. */
@@ -64,7 +64,7 @@ export function createMissingEntryError(id: string, what: string): NotRestorable
 /**
  * Returns the id of the node's disk.
  *
- * @throws NotRestorable if the trace does not record it.
+ * @throws NotRestorableError if the trace does not record it.
  */
 export function requireStorageId({ id, storageId }: NodeState): string {
   if (storageId !== null) return storageId;
