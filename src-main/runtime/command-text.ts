@@ -2,7 +2,10 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 
-/** Both sources and build output are two folders below the project root. A package has no sources. */
+/**
+ * True in a source checkout, and false in a package, which ships no sources. This file is two folders below
+ * the project root in both the sources and the build output.
+ */
 const hasSources = existsSync(path.resolve(import.meta.dirname, '../../src-main'));
 
 export function isCheckout(): boolean {
@@ -17,10 +20,13 @@ export function commandText(command: string): string {
   return `${isCheckout() ? IN_CHECKOUT : INSTALLED} ${command}`;
 }
 
-/** Matches the command before a subcommand, at the start of inline code or of a line. */
+/** Matches `quorum-lab` followed by a subcommand, at the start of a line or of inline code. */
 const COMMAND_IN_MANUAL = /(^ *|`)quorum-lab (?=[a-z-]+\b)/gm;
 
-/** Rewrites the commands in a manual page, so that they work as shown for this copy. */
+/**
+ * Rewrites the `quorum-lab` commands in a manual page to their `npm run` form if the app is running from a
+ * source checkout.
+ */
 export function rewriteCommandsForThisCopy(text: string): string {
   return isCheckout() ? text.replace(COMMAND_IN_MANUAL, `$1${IN_CHECKOUT} `) : text;
 }

@@ -1,12 +1,14 @@
 /**
- * Support for processes that the lab forks. Such a process sends messages to the lab and never outlives it.
+ * Support for child processes of the supervisor. Each child can send messages to its parent, and exits when
+ * the parent does.
  */
 import module from 'node:module';
 import { getErrorMessage } from './error-message.ts';
 
 export interface LabChannel<Message> {
   /**
-   * Sends a message, or silently does nothing if the lab has exited. `then` runs once the message is sent.
+   * Sends a message, or silently does nothing if the parent process has exited. The `then` callback runs once
+   * the message is sent.
    */
   say(message: Message, then?: () => void): void;
   /** Sends a final message and exits. */
@@ -14,22 +16,23 @@ export interface LabChannel<Message> {
 }
 
 /**
- * Connects this process to the lab. Call it once at startup. The process exits when the lab does, for any
- * reason.
+ * Connects this process to its parent, the supervisor. Call it once at startup. The process exits when the
+ * parent does, for any reason.
  *
  * @param gone Called before the process exits. It must finish quickly.
  */
 export function connectToLab<Message extends { readonly kind: string }>(
   gone: () => void = () => undefined,
 ): LabChannel<Message> {
-  // Node.js saves its compile cache only on exit, and reader processes are always killed. Electron 33 has no
-  // such cache.
+  // Save the compile cache now. Node.js would save it only on a normal exit, but trace reader processes are
+  // always killed. The call is optional because Electron 33 lacks this API.
   module.flushCompileCache?.();
   const say: LabChannel<Message>['say'] = (message, then) => {
     if (process.connected && process.send !== undefined) process.send(message, () => then?.());
     else then?.();
   };
-  // Ctrl+C in a terminal reaches the whole process group, and the lab handles it.
+  // Ignore Ctrl+C. The terminal sends it to the whole process group, and the parent process coordinates the
+  // shutdown.
   process.on('SIGINT', () => undefined);
   process.on('disconnect', () => {
     gone();
@@ -39,8 +42,8 @@ export function connectToLab<Message extends { readonly kind: string }>(
 }
 
 /**
- * Handles one request, sends the response and exits. If `answer` throws, `failed` converts the error to a
- * response.
+ * Handles one request, sends the response and exits. If the `answer` callback throws, the `failed` callback
+ * converts the error to a response.
  */
 export function handleSingleRequest<Request, Message extends { readonly kind: string }>(
   answer: (request: Request, lab: LabChannel<Message>) => Message | Promise<Message>,

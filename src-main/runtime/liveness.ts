@@ -5,7 +5,10 @@
 import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 
-/** Returns a token that identifies this process together with its pid. */
+/**
+ * Returns a token that, together with the pid, distinguishes this process from a later one that reuses the
+ * pid.
+ */
 export function recorderToken(): string {
   return tokenOf(process.pid) ?? `host ${hostname()}`;
 }
@@ -18,8 +21,8 @@ export function isRecorderAlive(pid: number | null, token: string | null): boole
 }
 
 /**
- * Returns an id of digits and dots that distinguishes this process from all others that ever shared a folder
- * with it.
+ * Returns a unique id for this process, made of digits and dots. It stays unique when pids are reused or
+ * containers share a folder.
  */
 export function uniqueProcessName(): string {
   return [process.pid, pidNamespace(), startOf(process.pid)].filter((part) => part !== undefined).join('.');
@@ -35,7 +38,10 @@ export function mayBeRunning(name: string): boolean {
   return space !== pidNamespace() || start === startOf(Number(pid));
 }
 
-/** Returns the id of the pid namespace. The host's own namespace has the same id after every boot. */
+/**
+ * Returns the id of this process's Linux pid namespace. Outside containers, the id is the same after every
+ * boot.
+ */
 function pidNamespace(): string | undefined {
   try {
     return /\d+/.exec(readlinkSync('/proc/self/ns/pid'))?.[0];

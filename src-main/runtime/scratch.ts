@@ -1,6 +1,6 @@
 /**
- * Temporary files and folders. A killed process cannot clean up, so each folder name identifies its owner,
- * and the next lab removes the leftovers of dead processes.
+ * Temporary files and folders. A killed process cannot clean up, so each folder's name identifies the process
+ * that owns it, and a later process removes the folders of dead owners.
  */
 import { randomBytes } from 'node:crypto';
 import {
@@ -23,7 +23,10 @@ export interface ScratchFolder {
 }
 
 const NAME = /^quorum-lab-[a-z]+-([\d.]+)-[^-]+$/;
-/** The name of a file, in its own temporary folder, that points to files stored elsewhere. */
+/**
+ * The name of a marker file that lists unfinished files elsewhere on disk, so that they can be removed if
+ * their owner dies. It is stored in its own temporary folder.
+ */
 const CLAIM = 'claim.json';
 
 /**
@@ -69,7 +72,8 @@ export function claimFiles(beginning: string, whole?: string): { release(): void
       JSON.stringify([beginning, ...(whole === undefined ? [] : [whole])].map((file) => path.resolve(file))),
     );
   } catch {
-    // Continue without a claim. Files are left behind only if the process is killed.
+    // Continue without registering the files for cleanup. They are then left behind only if the process is
+    // killed.
     scratch?.remove();
   }
   return { release: () => scratch?.remove() };
@@ -99,13 +103,14 @@ export function removeAbandonedScratch(): void {
       if (claimed !== undefined) removeBeginningWith(claimed);
       rmSync(left, { recursive: true, force: true });
     } catch {
-      // The folder cannot be removed now, or another lab has already removed it.
+      // The folder cannot be removed now, or another process has already removed it.
     }
   }
 }
 
 /**
- * True if the current user owns the folder. Another user could otherwise plant a claim that names our files.
+ * True if the current user owns the folder. Without this check, another user could create a cleanup marker
+ * that makes this process delete our files.
  */
 function isOurs(folder: string): boolean {
   const found = lstatSync(folder);
@@ -113,8 +118,8 @@ function isOurs(folder: string): boolean {
 }
 
 /**
- * Returns the claimed path prefix to remove. An incomplete claim gives undefined, because its owner had not
- * created any files yet.
+ * Returns the path prefix of the files that a folder's cleanup marker lists for removal. Returns undefined if
+ * the marker is incomplete, because its owner had not created any files yet.
  */
 function claimIn(folder: string): string | undefined {
   const file = path.join(folder, CLAIM);

@@ -28,7 +28,10 @@ const CLIENTS = 8;
 const EVENTS_PER_OPERATION_MIN = 12;
 const EVENTS_PER_SECOND_MIN = 2_000;
 
-/** Returns a schedule that produces at least `events` events. The same seed gives the same schedule. */
+/**
+ * Returns a simulation schedule that produces at least the given number of trace events. The same seed gives
+ * the same schedule.
+ */
 export function generateLongSchedule(seed: number, events: number): Schedule {
   const streams = new RandomStreams(seed);
   const options = PROTOCOLS.raft.options.resolve({
@@ -103,7 +106,10 @@ function generateClients(dice: RandomChoices, events: number): ClientPlan[] {
   }));
 }
 
-/** Generates one call. Some pauses are long, so that the load varies over the run. */
+/**
+ * Generates one client call and the pause before it. Some pauses are long, so that the load varies over the
+ * run.
+ */
 function generateCall(dice: RandomChoices, number: number): PlannedCall {
   const call = dice.weighted({ put: 6, get: 3, cas: 1 });
   const afterNs = Math.round((dice.chance(0.01) ? dice.between(100, 1_500) : dice.between(0, 8)) * MS);
@@ -117,7 +123,8 @@ function generateCall(dice: RandomChoices, number: number): PlannedCall {
 }
 
 /**
- * Runs the schedule until `events` events have been recorded. Each is passed to `keep` and then discarded.
+ * Runs the schedule until the given number of events has been recorded. Each event is passed to the `keep`
+ * callback and then discarded.
  *
  * @throws Error if a node fails, for example on a violated invariant.
  */

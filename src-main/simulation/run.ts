@@ -1,4 +1,4 @@
-/** Runs one schedule to completion and returns the result. */
+/** Simulates one schedule (a plan of client calls and faults) to completion and returns the result. */
 import { createChecks } from '../checks/model/checks.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import type { EventHead, EventPayload, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
@@ -20,7 +20,7 @@ export interface RunResult {
 }
 
 /**
- * Runs a schedule while checking the rules.
+ * Simulates a schedule while checking the safety and liveness rules.
  *
  * @param keep Receives every event, for writing a trace.
  */
@@ -101,7 +101,10 @@ class Run {
     this.#endsNs = this.#schedule.untilNs;
   }
 
-  /** Adds a client that writes during the stable phase, so that there is something to commit. */
+  /**
+   * Adds a client that writes during the final phase of the run, so that the liveness check has commits to
+   * observe.
+   */
   #probe({ settleWithinNs, calmNs, probeNs }: StablePhase, healthy: readonly string[]): void {
     const calls = Math.ceil((settleWithinNs + calmNs) / probeNs);
     const plan = {

@@ -64,7 +64,10 @@ class Search {
     });
   }
 
-  /** Runs ddmin, which removes the largest chunks that it can. */
+  /**
+   * Runs the delta debugging algorithm (ddmin), which removes the largest chunks of the schedule that it can
+   * while the violation still occurs.
+   */
   leaveOut(): void {
     let items = itemsOf(this.schedule);
     let parts = 2;
@@ -79,8 +82,8 @@ class Search {
   }
 
   /**
-   * Turns off background loss, duplication and stragglers on all links, if the violation still occurs without
-   * them.
+   * Turns off background message loss, duplication and long delays on all links, if the violation still
+   * occurs without them.
    */
   simplify(): void {
     const { environment } = this.schedule;

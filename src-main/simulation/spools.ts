@@ -1,9 +1,12 @@
-/** Writes the events of a simulated run as real processes would, with one spool file per incarnation. */
+/**
+ * Writes the events of a simulated run to spool files (per-process event logs) as real processes would, with
+ * a new file after each restart.
+ */
 import type { TraceEvent } from '../trace/model/events.ts';
 import { eventId } from '../trace/model/events.ts';
 import { SpoolWriter } from '../trace/spool/writer.ts';
 
-/** The maximum number of events per spool frame. */
+/** The maximum number of events in one frame (batch) of a spool file. */
 const FRAME_EVENTS_MAX = 1_000;
 
 interface OpenSpool {
@@ -19,15 +22,15 @@ export class SimulatedSpools {
   readonly #open = new Map<string, OpenSpool>();
 
   /**
-   * @param framePerTurn If true, writes one frame per turn, as real processes do. Otherwise, writes as few
-   *   frames as possible.
+   * @param framePerTurn If true, writes one frame per iteration of a node's main loop, as real processes do.
+   *   Otherwise, writes as few frames as possible.
    */
   constructor(folder: string, framePerTurn = false) {
     this.#folder = folder;
     this.#framePerTurn = framePerTurn;
   }
 
-  /** Appends an event to its source's spool. Throws if the write fails. */
+  /** Appends an event to the spool file of the process that recorded it. Throws if the write fails. */
   take(event: TraceEvent): void {
     const { source, incarnation, seq, atNs, step, cause, ...payload } = event;
     const spool = this.#spool(source, incarnation);
@@ -45,7 +48,10 @@ export class SimulatedSpools {
     for (const { writer } of this.#open.values()) writer.close();
   }
 
-  /** Returns the spool of an incarnation, and closes that of the previous one. */
+  /**
+   * Returns the spool file for this incarnation of the process. If the process has restarted, it closes the
+   * previous file first.
+   */
   #spool(source: string, incarnation: number): OpenSpool {
     const known = this.#open.get(source);
     if (known?.incarnation === incarnation) return known;

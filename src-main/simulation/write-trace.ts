@@ -1,4 +1,4 @@
-/** Writes a simulated run as an ordinary trace file, using the same spools and recorder as real processes. */
+/** Writes a simulated run as an ordinary trace file, using the same recording code as real processes. */
 import { createScratchFolder } from '../runtime/scratch.ts';
 import type { RunHeader } from '../trace/trace-messages.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';

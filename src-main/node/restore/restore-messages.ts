@@ -1,6 +1,6 @@
 /**
- * The messages between the lab and the process that restores disks from a trace
- * (`serialization: 'advanced'`).
+ * The messages between the supervisor and the process that restores disks from a trace. They use Node.js
+ * `serialization: 'advanced'`.
  */
 import type {
   ChainHash,
@@ -15,7 +15,7 @@ import type { TermRun } from '../../consensus/status.ts';
 import type { EventPayload, Nanoseconds } from '../../trace/model/events.ts';
 import type { WorkloadRequest } from '../../trace/model/workload.ts';
 
-/** The only request: write the disks that the run's nodes had at time `atNs`. */
+/** Asks the restore process to write the disks that the run's nodes had at time `atNs`. */
 export interface RestoreRequest {
   kind: 'restore';
   traceFile: string;
@@ -27,7 +27,7 @@ export interface RestoreRequest {
 /** The event that records a forked run's initial entries in the new trace. */
 export type InheritedEntriesEvent = Extract<EventPayload, { kind: 'inherited' }>;
 
-/** A node's state at the fork point, as written to its new disk. */
+/** A node's state at the time from which a run is forked, as written to its new disk. */
 export interface RestoredNode {
   id: NodeId;
   status: 'running' | 'paused' | 'down';
@@ -80,7 +80,8 @@ export interface Restoration {
   /** The workload that was running. */
   workload: WorkloadRequest;
   /**
-   * The first number for new client operations, so that none is mistaken for a duplicate of an earlier one.
+   * The first operation number for clients in the forked run. It is higher than any used before, so that no
+   * new operation is mistaken for a retry of an old one.
    */
   operationsFrom: number;
   /** Sentences that describe the state that could not be carried over to the new run. */

@@ -26,12 +26,11 @@ export interface RestoreResult {
 /**
  * Writes the nodes' disks as of `atNs` and returns the state of the restored cluster.
  *
- * @throws NotRestorable with a message that names the node.
- * @throws TraceRefused if the trace cannot be read.
- * @throws Error if a disk cannot be written.
+ * @throws NotRestorableError with a message that names the node.
+ * @throws Error if the trace cannot be read or a disk cannot be written.
  */
 export function restoreDisksFromTrace({ traceFile, atNs, folder }: RestoreRequest): RestoreResult {
-  // The trace may be untrusted.
+  // Open the trace as untrusted, because it may come from someone else.
   const trace = new TraceConnection(traceFile, { foreign: true });
   try {
     assertWithinRun(trace, atNs);
@@ -98,7 +97,10 @@ function isParticipant(node: NodeState, { nodes }: ClusterState, isWritten: bool
   );
 }
 
-/** Checks that the node had reported its disk and that none of its later events is missing. */
+/**
+ * Checks that the node's state can be reconstructed: it must have recorded its disk contents at startup, and
+ * none of its later events may be missing.
+ */
 function assertStateKnown(
   trace: TraceConnection,
   { id, incarnation, configuration, status }: NodeState,
@@ -131,7 +133,7 @@ function assertStateKnown(
     );
 }
 
-/** Returns the nodes' initial states if the run is itself a fork. */
+/** Returns the nodes' initial states if this run was forked from another run. */
 function nodesWritten(trace: TraceConnection): Map<NodeId, RestoredNode> {
   const nodes = trace
     .statement(
@@ -169,7 +171,7 @@ function leaderOf({ nodes }: ClusterState): NodeId | null {
 /**
  * Returns the highest committed index and its chain hash.
  *
- * @throws NotRestorable if a node that committed that index has a different entry there.
+ * @throws NotRestorableError if a node that committed that index has a different entry there.
  */
 function committedAt(
   trace: TraceConnection,

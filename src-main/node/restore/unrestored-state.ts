@@ -1,4 +1,6 @@
-/** Describes, for the user, the state that existed at the fork point and cannot be restored from disk. */
+/**
+ * Describes, for the user, the state that is lost when a run is forked because it is not stored on any disk.
+ */
 import type { NodeId } from '../../consensus/replica.ts';
 import { countHeldMessages } from '../../trace/model/held-messages.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocol-vocabulary.ts';

@@ -52,7 +52,7 @@ function writeStates(nodes: readonly ReconstructedNode[], folder: string, sessio
   const alike = nodes.filter(
     ({ facts }) => facts.applied === 0 || longest.log[facts.applied - 1]?.hash === facts.appliedHash,
   );
-  // Nodes differ only after a safety violation, in which committed entries conflict.
+  // Handle nodes whose committed entries differ separately. That happens only after a safety violation.
   for (const other of nodes) if (!alike.includes(other)) writeStates([other], folder, sessions);
   const store = new KeyValueStore(sessions);
   const stops = new Set(alike.flatMap(({ facts }) => [facts.snapshot ?? 0, facts.applied]));

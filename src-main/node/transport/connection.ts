@@ -8,7 +8,10 @@ import type { HandshakeStep, RemoteIdentity } from './handshake.ts';
 const handshakeMsMax = 1000;
 
 export interface ConnectionEvents {
-  /** Handles a handshake payload. After `ignored`, nothing is sent and nothing more is read. */
+  /**
+   * Handles a handshake payload. If it returns the state `ignored`, the connection sends no reply and stops
+   * reading.
+   */
   shake(payload: Buffer): HandshakeStep | { readonly state: 'ignored' };
   /** Called once the other end is authenticated. Frames may be staged from then on. */
   opened(other: RemoteIdentity): void;
@@ -87,8 +90,8 @@ export class Connection {
   }
 
   /**
-   * Applies a disturbance to incoming data. Undefined removes it. A half-open connection is reset when that
-   * fault ends.
+   * Applies fault effects to incoming data. Passing undefined removes them. A half-open connection is reset
+   * when that fault ends.
    */
   disturb(disturbance: ConnectionFaultEffects | undefined): void {
     if (this.#closed) return;

@@ -1,11 +1,11 @@
 /**
  * The handshake in which both ends of a connection prove that they belong to the same run, before any other
- * data is read. It does no I/O: it takes payloads and returns payloads and verdicts.
+ * data is read. It does no I/O: it takes payloads and returns payloads and verdicts. The steps are:
  *
- * 1. The connector sends a hello with its identity, the intended peer and a nonce.
- * 2. The listener sends a challenge with its identity, a nonce, and an HMAC over the hello and the challenge.
- * 3. The connector sends its proof, an HMAC over both.
- * 4. The listener sends a welcome, or a rejection with the reason.
+ * - The connector sends a hello with its identity, the intended peer and a nonce.
+ * - The listener sends a challenge with its identity, a nonce, and an HMAC over the hello and the challenge.
+ * - The connector sends its proof, an HMAC over both.
+ * - The listener sends a welcome, or a rejection with the reason.
  *
  * The HMACs use SHA-256 with the run's secret. Each side uses a different label, which prevents reflection
  * attacks.
@@ -29,11 +29,14 @@ export interface RemoteIdentity {
 }
 
 export type HandshakeStep =
-  /** Send `send` and wait for the next payload. */
+  /** The handshake continues. The caller sends the payload in `send` and waits for the next one. */
   | { readonly state: 'going-on'; readonly send: Buffer }
-  /** The other end is authenticated. `send`, if present, completes the handshake for that end. */
+  /**
+   * The other end is authenticated. If `send` is present, the caller sends that payload to complete the
+   * handshake.
+   */
   | { readonly state: 'proved'; readonly other: RemoteIdentity; readonly send?: Buffer }
-  /** Send `send`, if present, and close the connection. */
+  /** The handshake failed. The caller sends the payload in `send`, if any, and closes the connection. */
   | { readonly state: 'refused'; readonly reason: string; readonly send?: Buffer };
 
 const version = 1;
@@ -109,7 +112,8 @@ export class ConnectorHandshake {
 }
 
 /**
- * The handshake of the end that accepted the connection. `knows` decides whether an id may connect in a role.
+ * The handshake of the end that accepted the connection. The `knows` callback decides whether a given peer or
+ * client id may connect.
  */
 export class ListenerHandshake {
   readonly #self: LocalIdentity;

@@ -59,7 +59,7 @@ export class OutgoingLink {
     this.#connect();
   }
 
-  /** Returns why a frame of this size cannot be sent, or undefined if it can. */
+  /** Returns the reason why a frame of this size cannot be sent, or undefined if it can. */
   refusal(bytes: number): string | undefined {
     const connection = this.#connection;
     if (connection === undefined || !connection.open) return `no connection to ${this.to}`;

@@ -73,7 +73,7 @@ export class TcpNetwork implements Network<TcpPackedMessage>, InboundConnections
   readonly #links = new Map<NodeId, OutgoingLink>();
   readonly #listener: Listener;
   readonly #inbound = new Map<NodeId, AcceptedConnection>();
-  /** The active disturbance for each sender. */
+  /** The fault effects that apply to connections from each sender. */
   readonly #disturbances = new Map<NodeId, ConnectionFaultEffects>();
   readonly #clients = new Map<AcceptedConnection, ClientConnection>();
   #dirtyLinks = new Set<OutgoingLink>();
@@ -221,7 +221,7 @@ export class TcpNetwork implements Network<TcpPackedMessage>, InboundConnections
   #recordLink(peer: NodeId, state: 'up' | 'down', reason: string, inbound = false): void {
     const link = { kind: 'link', peer, state, reason } as const;
     this.#recorder.record(inbound ? { ...link, inbound } : link, 0);
-    // Flush here, because an idle node runs no turn that would do it.
+    // Flush the event here, because an idle node's main loop would not run to flush it.
     this.#recorder.flush();
   }
 }

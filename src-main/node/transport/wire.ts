@@ -18,7 +18,7 @@ import type {
 import { FlatReader, FlatWriter, type FlatRows } from './flat-rows.ts';
 import { frameHeaderBytes, sealFrame } from './frame.ts';
 
-/** A frame with a serialized body whose id is not filled in yet. */
+/** A frame that holds a serialized message. Its message id is filled in later, just before it is sent. */
 export interface TcpPackedMessage extends PackedMessage {
   readonly frame: Buffer;
 }

@@ -1,4 +1,7 @@
-/** Runs many schedules on worker threads. The result does not depend on the number of workers. */
+/**
+ * Runs a campaign, which is a batch of randomized simulations, on worker threads. The result does not depend
+ * on the number of workers.
+ */
 import { createHash } from 'node:crypto';
 import { Worker } from 'node:worker_threads';
 import type { ScheduleRequest } from '../schedule/generate.ts';
@@ -44,9 +47,9 @@ export interface CampaignResult {
 const BATCH_SEEDS_MAX = 20;
 
 /**
- * Runs a campaign.
+ * Runs a batch of randomized simulations.
  *
- * @param signal Stops it early. Results then count up to the first seed that has not finished.
+ * @param signal Stops the batch early. The result then covers only the seeds before the first unfinished one.
  */
 export async function runCampaign(
   plan: CampaignPlan,
@@ -119,7 +122,10 @@ class Tally {
   readonly #results: (SeedResult | undefined)[] = [];
   #done = 0;
   #reportedMs: number;
-  /** The number of consecutive results from the first seed. `#violations` lists the violations among them. */
+  /**
+   * The number of seeds, counted from the first, whose results have all arrived. `#violations` lists the
+   * violations among them.
+   */
   #contiguous = 0;
   readonly #violations: SeedResult[] = [];
 

@@ -14,7 +14,8 @@ const runsFromSource = import.meta.filename.endsWith('.ts');
  */
 export function threadEntry(source: string, bundled: string): string {
   if (runsFromSource) return source;
-  // All entries are in one folder, but this chunk may be in a subfolder.
+  // In a bundle, all entry files are in one folder, but the bundler may have put this module in a subfolder
+  // of it.
   const beside = path.join(import.meta.dirname, `${bundled}.js`);
   return existsSync(beside) ? beside : path.resolve(import.meta.dirname, '..', `${bundled}.js`);
 }

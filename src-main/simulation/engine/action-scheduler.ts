@@ -26,7 +26,7 @@ export interface ActionEnvironment {
   readonly resolve: (node: NodeRef) => NodeId;
   /** Returns the current leader as an operator would see it, or undefined if there is none. */
   readonly leader: () => SimNode | undefined;
-  /** True if a quorum with intact disks remains without this node's disk. */
+  /** True if the cluster would still have a quorum of intact disks after losing this node's disk. */
   readonly mayLose: (node: SimNode) => boolean;
   /** Starts a node that is not in any configuration. */
   readonly join: (id: NodeId, cause: EventId) => void;
@@ -55,7 +55,7 @@ export class ActionScheduler {
     for (const action of actions) this.#world.timeline.at(action.atNs, () => this.#act(action));
   }
 
-  /** Stops executing actions, unless a fork resumes them. */
+  /** Stops executing the schedule's actions. A run that is forked from this one can resume them. */
   close(): void {
     this.#isClosed = true;
   }
@@ -131,7 +131,10 @@ export class ActionScheduler {
     }
   }
 
-  /** Resolves a membership change. An added node is registered with its current disk. */
+  /**
+   * Converts a planned membership change to an operator command's form, with a concrete node id. An added
+   * node is registered with the id of its current disk.
+   */
   #change({
     kind,
     node: ref,

@@ -48,7 +48,8 @@ export function applyNodeFault(
       return () => node.endSlowDisk(time);
     }
     case 'clock-drift':
-      // The fault's rate is relative to real time, so remove the machine's own drift.
+      // A `clock-drift` fault gives its rate relative to real time, so cancel the simulated machine's own
+      // background drift.
       node.drift(1, 0);
       return undefined;
     case 'cpu-stall':
@@ -73,8 +74,9 @@ export function explainUnsupportedFault(fault: NodeFault): string | undefined {
 }
 
 /**
- * Converts a link fault to one that an inbound filter can apply, with the same effect on the protocol. A
- * corrupt frame is lost, a half-open connection carries nothing, and slicing limits the bandwidth.
+ * Converts a connection-level fault to a message-level fault with the same effect on the protocol, because
+ * the simulation has no real connections. Corruption becomes message loss, a half-open connection delivers
+ * nothing, and `slice` becomes a bandwidth limit.
  */
 export function toFilterFault(fault: LinkFault): MessageFault | undefined {
   switch (fault.type) {

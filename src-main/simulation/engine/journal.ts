@@ -76,7 +76,7 @@ export class Journal {
   }
 }
 
-/** Records the events of one incarnation of one source, with consecutive sequence numbers. */
+/** Records the events of one process, from its start until it exits, with consecutive sequence numbers. */
 export class SourceJournal implements Recorder {
   readonly #journal: Journal;
   readonly #source: SourceId;
@@ -108,7 +108,7 @@ export class SourceJournal implements Recorder {
   }
 
   flush(): void {
-    // Nothing to flush: the journal outlives every simulated process.
+    // Nothing to flush: the events are kept in memory that outlives every simulated process.
   }
 
   now(): Nanoseconds {

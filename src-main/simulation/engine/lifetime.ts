@@ -1,8 +1,8 @@
 import type { Task } from './timeline.ts';
 
 /**
- * Thrown to unwind a host's turn when its process dies. The stack trace is never used, so a single instance
- * is shared.
+ * Thrown to unwind the stack when a simulated process dies in the middle of a task. The stack trace is never
+ * used, so a single instance is shared.
  */
 class Died extends Error {
   override readonly name = 'Died';

@@ -11,14 +11,17 @@ export class SimulatedLink {
   readonly #timeline: VirtualTimeline;
   readonly #random: RandomStream;
   readonly #usual: LinkQuality;
-  /** The link qualities set by faults. The last one applies. */
+  /** The latency and loss settings imposed by active faults. The last one in the list applies. */
   readonly #faults: LinkQuality[] = [];
   #cuts = 0;
   #calm = false;
   /** When the connection was last reset. `#brokenBy` is the reason. */
   #brokenNs: Nanoseconds = -1;
   #brokenBy = '';
-  /** The latest scheduled arrival. Only stragglers are reordered on a connection. */
+  /**
+   * The latest scheduled arrival time. Later messages never arrive before it, which keeps the link FIFO. Only
+   * stragglers (messages picked at random for a long delay) arrive out of order.
+   */
   #lastNs: Nanoseconds = 0;
 
   constructor(timeline: VirtualTimeline, random: RandomStream, usual: LinkQuality) {
@@ -27,7 +30,10 @@ export class SimulatedLink {
     this.#usual = usual;
   }
 
-  /** The time by which all messages in flight have arrived, except stragglers. */
+  /**
+   * The time by which all messages in flight will have arrived, except those picked at random for a long
+   * delay.
+   */
   get lastNs(): Nanoseconds {
     return this.#lastNs;
   }
@@ -48,8 +54,8 @@ export class SimulatedLink {
   }
 
   /**
-   * Blocks the link until it is healed. Only version 1 faults use this, and all others act in inbound
-   * filters.
+   * Blocks the link until it is healed. Only legacy (version 1) schedules use this. Newer faults are applied
+   * by the receiver's inbound filter.
    */
   cut(): void {
     this.#cuts++;
@@ -59,12 +65,15 @@ export class SimulatedLink {
     this.#cuts--;
   }
 
-  /** Overrides the link's quality until `recover` is called. Only version 1 faults use this. */
+  /**
+   * Overrides the link's latency and loss settings until `recover` is called. Only legacy (version 1)
+   * schedules use this.
+   */
   worsen(quality: LinkQuality): void {
     this.#faults.push(quality);
   }
 
-  /** Turns off loss, duplication and stragglers. */
+  /** Turns off random message loss, duplication and long delays. */
   calm(): void {
     this.#calm = true;
   }

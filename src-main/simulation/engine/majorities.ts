@@ -1,6 +1,6 @@
 /**
  * Determines whether a set of nodes can make progress. It needs a quorum in every configuration that may be
- * active, counting only nodes that still have their expected disks.
+ * active, and nodes whose disk was replaced do not count.
  */
 import { isJoint } from '../../consensus/members.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
@@ -33,15 +33,18 @@ export function findActiveConfigurations(nodes: Nodes): Configuration[] {
   return [...distinct.values()];
 }
 
-/** True if a quorum with intact disks remains after the disk of `lost` is wiped. */
+/**
+ * True if the cluster would still have a quorum of intact disks after the given node (`lost`) has its disk
+ * wiped.
+ */
 export function quorumSurvivesDiskLoss(nodes: Nodes, lost: SimNode, needed: VotersNeeded): boolean {
   const left = new Set([...nodes.keys()].filter((id) => id !== lost.id));
   return hasQuorumInAll(nodes, findActiveConfigurations(nodes), left, needed);
 }
 
 /**
- * True if the given nodes form a quorum in each configuration, including both halves of a joint one. Only
- * nodes with their expected disks count.
+ * True if the given nodes form a quorum in each configuration. For a joint configuration, that means a quorum
+ * of both the old and the new voters. Nodes whose disk was replaced do not count.
  */
 export function hasQuorumInAll(
   nodes: Nodes,

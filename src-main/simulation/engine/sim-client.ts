@@ -61,7 +61,7 @@ export class SimClient {
     }
   }
 
-  /** Remembers the key's value after a call. A cas that a node rejects also reveals the current value. */
+  /** Remembers the key's value after a call. A failed compare-and-set also reveals the current value. */
   #learn({ call, key }: PlannedCall, { outcome, value, node }: OperationCompletion): void {
     const revealsValue = outcome === 'ok' || (outcome === 'fail' && call === 'cas' && node !== null);
     if (revealsValue) this.#known.set(key, value);

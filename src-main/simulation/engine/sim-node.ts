@@ -48,7 +48,7 @@ export interface SimNodeEnvironment {
   readonly bug: ProtocolBug | undefined;
   readonly isNode: (id: NodeId) => boolean;
   readonly receive: Receive;
-  /** Records an event on behalf of the lab. */
+  /** Records an event with the supervisor as its source. */
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
   /** Called when a node's process has exited. */
   readonly wentDown: (node: NodeId, cause: EventId | undefined) => void;
@@ -56,7 +56,7 @@ export interface SimNodeEnvironment {
   readonly failed: (node: NodeId, error: unknown) => void;
 }
 
-/** The components of one incarnation. */
+/** The components of a node's process, which are recreated on every restart. */
 interface Incarnation {
   readonly lifetime: ProcessLifetime;
   readonly replica: InspectableReplica;
@@ -68,7 +68,7 @@ interface Incarnation {
   readonly doors: InboundFilters;
 }
 
-/** A simulated node across all its incarnations, with its disk and clock. */
+/** A simulated node, with the disk and clock that persist across its restarts. */
 export class SimNode implements ConnectionTarget {
   readonly id: NodeId;
   readonly callers = new Set<ProcessObserver>();
@@ -142,7 +142,7 @@ export class SimNode implements ConnectionTarget {
     return held ?? { index: 0, configuration: this.#configuration };
   }
 
-  /** Starts the next incarnation from the node's disk. */
+  /** Starts or restarts the node's process from its disk. */
   start(cause?: EventId): void {
     const of = ++this.#incarnation;
     this.#world.record({ kind: 'process-spawned', node: this.id, pid: of, of }, cause);
@@ -160,7 +160,7 @@ export class SimNode implements ConnectionTarget {
     lifetime.run(() => host.start());
   }
 
-  /** Creates the components of an incarnation. Throws if the replica cannot start from the disk. */
+  /** Creates the components of a newly started process. Throws if the replica cannot start from the disk. */
   #begin(of: number): Incarnation {
     const { timeline, journal, streams, links, environment, protocol, options, bug, isNode, receive } =
       this.#world;
@@ -231,7 +231,7 @@ export class SimNode implements ConnectionTarget {
     this.#end('stopped', false, cause);
   }
 
-  /** Sets the faults on the node itself. They also apply to later incarnations. */
+  /** Sets the faults on the node itself. They stay in effect across restarts. */
   setFaults(faults: readonly InjectedFault[]): void {
     this.#faults = faults;
     this.#points.set(faults);
@@ -241,18 +241,18 @@ export class SimNode implements ConnectionTarget {
     if (this.#time.set(faults)) this.#life?.clock.reset();
   }
 
-  /** Sets the faults on the node's inbound links. They also apply to later incarnations. */
+  /** Sets the faults on the node's inbound links. They stay in effect across restarts. */
   setLinkFaults(faults: readonly InjectedFault[]): void {
     this.#linkFaults = faults;
     this.#life?.doors.set(faults);
   }
 
-  /** Releases held messages and returns how many were released. */
+  /** Delivers or drops messages that a fault is holding back, and returns their number. */
   release(which: HeldMessageSelector, how: ReleaseAction, cause?: EventId): number {
     return this.#life?.doors.release(which, how, cause) ?? 0;
   }
 
-  /** The arrival time of the oldest held message, or undefined if none is held. */
+  /** The arrival time of the oldest message that a fault is holding back, or undefined if there is none. */
   get heldSinceNs(): Nanoseconds | undefined {
     return this.#life?.doors.heldSinceNs;
   }
@@ -265,7 +265,10 @@ export class SimNode implements ConnectionTarget {
     this.#world.timeline.after(ns, () => lifetime.unstall());
   }
 
-  /** Kills the node the `nth` time that it reaches a version 1 crash point, and then calls `died`. */
+  /**
+   * Kills the node the `nth` time that it reaches a crash point from a legacy (version 1) schedule, and then
+   * calls the `died` callback.
+   */
   killAt(point: LegacyCrashPoint, nth: number, power: boolean, died: () => void): void {
     this.#points.armLegacy(point, nth, () =>
       this.#life?.lifetime.dieNow(() => {
@@ -275,7 +278,7 @@ export class SimNode implements ConnectionTarget {
     );
   }
 
-  /** Disarms all version 1 crash points. */
+  /** Disables all crash points that were set by a legacy (version 1) schedule. */
   disarmLegacyCrashPoints(): void {
     this.#points.disarmLegacy();
   }
@@ -346,7 +349,8 @@ export class SimNode implements ConnectionTarget {
   /** Called on each commit. Returns the power loss to apply, if one is due. */
   #powerLoss(): SimulatedPowerLoss | undefined {
     if (this.#diskFaults.committed() !== 'power-lost') return undefined;
-    // A transaction survives only if all of its bytes do.
+    // The last transaction survives the power loss only if the fault keeps all unsynced bytes, because a
+    // partly written transaction is discarded.
     const kept = this.#faults.some(({ fault }) => fault.type === 'power-loss' && fault.kept === 1);
     return { kept, die: () => this.kill(true) };
   }

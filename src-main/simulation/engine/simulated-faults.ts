@@ -75,7 +75,7 @@ export class SimulatedFaults {
     return acting.id;
   }
 
-  /** Returns why the fault cannot start now, or undefined if it can. */
+  /** Returns the reason why the fault cannot start now, or undefined if it can. */
   refusalOf(fault: Fault): string | undefined {
     const { nodes } = this.#world;
     const missing = getAffectedNodes(fault).find((id) => !nodes.has(id));
@@ -141,7 +141,10 @@ export class SimulatedFaults {
     for (const one of acting) if (isOver(one)) this.#over(one.id, cause);
   }
 
-  /** Called when a node goes down for any reason. It ends any pause and starts the downtime timers. */
+  /**
+   * Called when a node goes down for any reason. It ends any pause fault, and starts the timer of each fault
+   * that keeps the node down for a set time.
+   */
   wentDown(node: NodeId, cause?: EventId): void {
     for (const { id, fault, downNs } of this.#on(node))
       if (fault.type === 'pause') this.#over(id, cause);

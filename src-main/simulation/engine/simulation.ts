@@ -113,7 +113,8 @@ export class Simulation {
   }
 
   /**
-   * Starts all nodes and clients and schedules the actions. Pass `simulated` if the run performs a scenario.
+   * Starts all nodes and clients and schedules the actions. Pass `simulated` if the schedule was built from a
+   * scenario file.
    */
   start(simulated?: SimulatedScenario): void {
     const { voters, clients, actions } = this.#schedule;
@@ -129,10 +130,11 @@ export class Simulation {
   }
 
   /**
-   * Adds a client with its own connections. It also tries another node after `attemptNs` without a reply, and
-   * an operation times out after `attemptsMax` times that long.
+   * Adds a client with its own connections. The client tries another node after `attemptNs` without a reply,
+   * and an operation times out after `attemptsMax` times that long.
    *
-   * @param ring The nodes that a version 1 client tries. Defaults to the initial voters.
+   * @param ring The nodes that the client tries in a legacy (version 1) schedule. Defaults to the initial
+   *   voters.
    */
   addClient(plan: ClientPlan, ring = this.#schedule.voters): SimClient | LegacyClient {
     const random = this.streams.of(`client ${plan.id}`);
@@ -201,7 +203,7 @@ export class Simulation {
 
   #lastLab = { source: 'lab', incarnation: 1, seq: 0, atNs: 0, step: 0 };
 
-  /** Records an event on behalf of the lab. */
+  /** Records an event with the supervisor as its source. */
   readonly record = (payload: EventPayload, cause?: EventId): EventId => {
     const head = this.#lab.record(payload, 0, cause);
     this.#lastLab = head;

@@ -4,13 +4,15 @@ import { formatDuration } from '../../trace/model/time-format.ts';
 import type { StablePhase } from '../schedule/schedule.ts';
 import type { RunFinding } from './finding.ts';
 
-/** The name of the client that writes during the stable phase. */
+/**
+ * The name of the client that writes during the final phase of a simulated run, in which liveness is checked.
+ */
 export const PROBE_CLIENT = 'probe';
 
 /**
- * Checks liveness in the stable phase. A write must commit within one time bound. Within a second bound,
- * pending elections must end, and the leader must then remain unchanged for a set time. If a node may
- * legitimately disrupt the leader, only the commit is required.
+ * Checks liveness in the final, stable phase of a simulated run. A write must commit within `commitWithinNs`.
+ * Elections must end within `settleWithinNs`, and the leader must then remain unchanged for `calmNs`. If the
+ * protocol allows some node to disrupt the leader, only the commit is required.
  */
 export class LivenessChecker {
   readonly #plan: StablePhase;
@@ -28,7 +30,10 @@ export class LivenessChecker {
     this.#isCalm = isCalm;
   }
 
-  /** The time by which all liveness conditions will be met or overdue, based on the events so far. */
+  /**
+   * The time at which the check can end, because each liveness condition will by then have been met or
+   * missed. It depends on the events so far.
+   */
   get endsNs(): Nanoseconds {
     const { atNs, commitWithinNs, settleWithinNs, calmNs } = this.#plan;
     if (!this.#committed) return atNs + commitWithinNs;

@@ -63,9 +63,9 @@ export function beginStablePhase(
 }
 
 /**
- * True if all healthy nodes use the same configuration. Otherwise, without PreVote, a node that does not know
- * of a voter can keep starting elections that it cannot win, and block others for as long as its timer fires
- * first.
+ * True if all healthy nodes use the same configuration. If they do not, and PreVote is off, there is no bound
+ * on election time: a node with an outdated configuration can keep starting elections that it cannot win, and
+ * each one disrupts the other nodes.
  */
 function agree(nodes: ReadonlyMap<NodeId, SimNode>, healthy: ReadonlySet<NodeId>): boolean {
   const known = new Set<string>();
@@ -97,8 +97,8 @@ function pickMajority(
 }
 
 /**
- * Returns the links to block for an unhealthy node. That is all of its links, except that a bridged node
- * still reaches part of the majority.
+ * Returns the links to block for a node outside the healthy majority. Usually that is all of its links, but a
+ * partly connected ("bridged") node keeps its links to some of the majority.
  */
 function pickBlockedLinks(
   dice: RandomChoices,

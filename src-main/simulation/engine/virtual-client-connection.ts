@@ -39,7 +39,10 @@ export class VirtualClientConnection implements ClientConnection, ProcessObserve
   readonly #links: SimulatedLinks;
   readonly #events: ClientConnectionEvents;
   #connection: Connection | undefined;
-  /** Created on the first request, because a client never contacts most nodes. */
+  /**
+   * The links to and from the node. They are created on the first request, because a client never contacts
+   * most nodes.
+   */
   #ways: { readonly there: SimulatedLink; readonly back: SimulatedLink } | undefined;
 
   /** @param from The client's name, which identifies its links. */
@@ -105,7 +108,10 @@ export class VirtualClientConnection implements ClientConnection, ProcessObserve
     this.#events.up();
   }
 
-  /** The close arrives after all data sent on the connection, except stragglers. */
+  /**
+   * Tells the client that the connection has closed. As in TCP, the notification arrives after the data
+   * already in flight, except for messages picked at random for a long delay.
+   */
   nodeEnded(): void {
     const connection = this.#connection;
     if (connection === undefined) return;

@@ -43,22 +43,26 @@ export class MachineClock {
     const { nowNs } = this.#timeline;
     const ahead = at - this.now();
     if (ahead <= 0) return nowNs;
-    // A frozen clock never gets there. The alarm is set again when the clock resumes.
+    // A frozen clock never reaches the target time. The alarm is set again when the clock resumes.
     return this.#rate === 0 ? Infinity : nowNs + Math.max(1, Math.ceil((ahead / this.#rate) * 1e6));
   }
 }
 
-/** A clock as one incarnation reads it, including any faults. */
+/** The clock that a simulated process reads, including the effect of any clock faults. */
 export interface ReadableClock {
   now(): Milliseconds;
   /**
-   * Returns the earliest time, not before now, at which the clock reads at least `at` or should be asked
-   * again. Returns Infinity while it is frozen.
+   * Returns the earliest simulation time, not before now, at which the clock reads at least `at`. If the
+   * clock will jump before then, it may return an earlier time, at which the caller should ask again. Returns
+   * Infinity while the clock is frozen.
    */
   whenShows(at: Milliseconds): Nanoseconds;
 }
 
-/** The host's clock for one incarnation. It schedules the alarm and the turns that drive the host. */
+/**
+ * The clock of one simulated node process. It schedules the iterations of the node's main loop in virtual
+ * time.
+ */
 export class VirtualClock implements Clock {
   readonly #timeline: VirtualTimeline;
   readonly #machine: ReadableClock;
@@ -67,16 +71,19 @@ export class VirtualClock implements Clock {
   #deadline: Milliseconds | undefined;
   /** When the earliest pending alarm fires. */
   #alarmNs = Infinity;
-  /** The deadline for which that alarm was set. */
+  /** The deadline for which the earliest pending alarm was set. */
   #alarmFor: Milliseconds = Infinity;
   #turnAsked = false;
-  /** The time of the cached reading. A turn takes no virtual time and reads the clock often. */
+  /**
+   * The virtual time at which the clock was last read. The reading is cached, because the main loop reads the
+   * clock many times while virtual time does not advance.
+   */
   #readNs: Nanoseconds = -1;
   #shown: Milliseconds = 0;
 
   /**
-   * @param turn Runs the host, if the node is still alive.
-   * @param turnNs The delay between an input arriving and the turn that processes it.
+   * @param turn Runs one iteration of the node's main loop, if the node is still alive.
+   * @param turnNs The delay between the arrival of an input and the iteration that processes it.
    */
   constructor(timeline: VirtualTimeline, machine: ReadableClock, turnNs: Nanoseconds, turn: () => void) {
     this.#timeline = timeline;

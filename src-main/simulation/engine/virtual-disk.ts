@@ -4,13 +4,13 @@ import type { ConfigurationEntry } from '../../consensus/status.ts';
 import type { LogIndex, PersistRequest, Row, SnapshotMetadata, StorageId } from '../../consensus/replica.ts';
 import { DISK_FACTS_FACTORIES, type DiskFacts } from '../../node/disk/disk-facts.ts';
 
-/** A simulated disk and its durable contents. It outlives the incarnations that write to it. */
+/** A simulated disk and its durable contents, which survive restarts of the node. */
 export class VirtualDisk {
   readonly storageId: StorageId;
   readonly #protocol: ProtocolId;
   #facts: DiskFacts;
   #spaces = new Map<string, Map<number, Row>>();
-  /** The rows that are really synced, while the disk is lying about fsync. */
+  /** The rows that are really synced, while a fault makes fsync do nothing. Otherwise undefined. */
   #synced: readonly Row[] | undefined;
 
   constructor(storageId: StorageId, protocol: ProtocolId) {
@@ -28,7 +28,7 @@ export class VirtualDisk {
     this.#synced ??= this.rows;
   }
 
-  /** Syncs everything and stops lying. */
+  /** Syncs everything and ends the fault that made fsync do nothing. */
   sync(): void {
     this.#synced = undefined;
   }
@@ -43,7 +43,7 @@ export class VirtualDisk {
     this.#facts.load(rows);
   }
 
-  /** All rows, ordered by space and key. */
+  /** All rows, ordered by table and key. */
   get rows(): Row[] {
     const rows: Row[] = [];
     for (const space of this.#spaces.values()) rows.push(...space.values());

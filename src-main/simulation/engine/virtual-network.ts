@@ -15,7 +15,7 @@ export interface VirtualClientLink extends ClientLink {
   answer(answer: ClientReply): void;
 }
 
-/** The simulated network of one incarnation. */
+/** The simulated network interface of one node process. */
 export class VirtualNetwork implements Network {
   readonly #id: NodeId;
   readonly #links: SimulatedLinks;

@@ -7,7 +7,7 @@ import type { VirtualDisk } from './virtual-disk.ts';
 const IMAGES_KEPT = 2;
 
 /**
- * The part of a state machine that outlives an incarnation: the durable snapshot images and the stored state.
+ * The part of a simulated state machine that survives a restart: the durable snapshots and the stored state.
  */
 export class StoredState {
   readonly images = new Map<LogIndex, Uint8Array>();
@@ -36,7 +36,7 @@ export class StoredState {
   }
 }
 
-/** The key-value store as the simulated host's state machine, with snapshot images in memory. */
+/** The key-value state machine of a simulated node, with its snapshots kept in memory. */
 export class VirtualStateMachine implements StateMachine {
   readonly #stored: StoredState;
   readonly #disk: VirtualDisk;
