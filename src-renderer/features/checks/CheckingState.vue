@@ -6,7 +6,9 @@ import { useRunStore } from '../../stores/run.ts';
 import { formatCount, pluralize } from '../../wording/format.ts';
 import { useChecksStore } from './checks-store.ts';
 
-/** Shows the progress of a check, a summary of the last one, or why it failed. */
+/**
+ * Shows the progress of the running trace check, a summary of the last check, or the reason why it failed.
+ */
 const run = useRunStore();
 const checks = useChecksStore();
 
@@ -23,7 +25,8 @@ const summary = computed(() => {
   if (isToldLive) return 'results of the live check: only time windows of this run were kept';
   const until = run.live ? `up to ${formatDuration(check.untilNs)}: ` : '';
   const { operations, keys, model } = linearizability;
-  // The lab's own runs always use `kv`. For an imported history, the chosen model is worth showing.
+  // Name the data model that the history was checked against, unless it is the key-value model (`kv`) that
+  // all of Quorum Lab's own runs use.
   const judged = model === null || model === 'kv' ? '' : `, ${model} model`;
   return `${until}${formatCount(events)} events, ${pluralize(operations, 'operation')} on ${pluralize(keys, 'key')}${judged}, in ${formatDuration(ms * 1e6)}`;
 });

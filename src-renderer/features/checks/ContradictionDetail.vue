@@ -8,8 +8,8 @@ import ContradictionDiagram from './ContradictionDiagram.vue';
 import ContradictionTable from './ContradictionTable.vue';
 
 /**
- * Shows a linearizability violation as a diagram or a table. Clicking an operation follows it in the
- * Timeline.
+ * Shows a linearizability violation as a diagram or a table. Clicking an operation shows its path through the
+ * cluster in the Timeline.
  */
 defineProps<{ explanation: Explanation; asTable: boolean }>();
 

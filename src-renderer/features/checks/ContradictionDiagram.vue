@@ -7,7 +7,10 @@ import { useAppearanceStore } from '../../stores/appearance.ts';
 import type { OperationBar } from './contradiction-layout.ts';
 import { BAR_PX, layoutContradiction } from './contradiction-layout.ts';
 
-/** Draws the contradicting operations as intervals, and marks the point at which every order fails. */
+/**
+ * Draws the operations of a linearizability violation as intervals, and marks the time at which no valid
+ * ordering remains.
+ */
 const props = defineProps<{ explanation: Explanation }>();
 const emit = defineEmits<{ follow: [operation: ExplainedOperation] }>();
 
@@ -44,7 +47,8 @@ function describe({ operation, role }: OperationBar): string {
 }
 
 function follow({ operation }: OperationBar): void {
-  // An operation that represents the initial state does not exist in the Timeline.
+  // The placeholder operation for the initial state has a negative start time and cannot be shown in the
+  // Timeline.
   if (operation.invoked >= 0) emit('follow', operation);
 }
 </script>

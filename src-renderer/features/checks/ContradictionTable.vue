@@ -3,7 +3,10 @@ import { computed } from 'vue';
 import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
 import { formatEventTimestamp } from '../../../src-main/api/index.ts';
 
-/** The diagram as a table: each operation, its position in the last valid order, and the resulting value. */
+/**
+ * Shows a linearizability violation as a table: each operation, its position in the longest valid ordering,
+ * and the resulting value.
+ */
 const props = defineProps<{ explanation: Explanation }>();
 defineEmits<{ follow: [operation: ExplainedOperation] }>();
 

@@ -7,14 +7,15 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
 /**
- * Lists the events that prove a finding, in time order. Clicking one moves the cursor to it and selects it.
+ * Lists the events that prove a rule violation, in time order. Clicking one moves the cursor to it and
+ * selects it.
  */
 const props = defineProps<{ events: readonly EventId[]; evidence?: readonly Evidence[] | undefined }>();
 
 const cursor = useCursorStore();
 const selection = useSelectionStore();
-// Findings stored in a trace have only event ids, so their descriptions must be queried. A full check
-// includes them.
+// Findings stored in a trace have only event ids, so the event descriptions must be queried. Findings from a
+// check of the whole trace already include them (`evidence`).
 const asked = props.evidence ? [] : props.events.map((id) => useTraceQuery('event', () => ({ id })));
 const rows = computed(() => {
   const queried = asked.flatMap(({ answer }) => {

@@ -9,7 +9,7 @@ import EvidenceRows from './EvidenceRows.vue';
 import { useFindingOnTimeline } from './finding-on-timeline.ts';
 import type { ListedFinding } from './check-rows.ts';
 
-/** One finding with its evidence. */
+/** Shows one rule violation and the events that prove it. */
 const props = defineProps<{
   finding: ListedFinding;
   explanation: Explanation | null;

@@ -6,7 +6,10 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import FindingItem from './FindingItem.vue';
 import type { ListedFinding } from './check-rows.ts';
 
-/** Lists the findings in time order, grouped by their probable cause. Repeats of a rule start collapsed. */
+/**
+ * Lists the rule violations in time order, grouped by their probable cause. Further violations of the same
+ * rule are collapsed at first.
+ */
 const props = defineProps<{
   findings: readonly ListedFinding[];
   explanation: Explanation | null;
@@ -16,7 +19,7 @@ const props = defineProps<{
 const selection = useSelectionStore();
 const list = useTemplateRef('list');
 const groups = computed(() => groupFindings(props.findings));
-/** The keys of the findings whose repeats are expanded. */
+/** The keys of the findings whose further violations of the same rule have been expanded. */
 const expanded = reactive(new Set<string>());
 
 const keyOf = ({ rule, atNs, event }: ListedFinding): string => `${rule}-${atNs}-${event ?? ''}`;
@@ -26,7 +29,10 @@ function isSelected({ event, operation }: ListedFinding): boolean {
   return id !== undefined && (id === event || id === operation);
 }
 
-/** A collapsed repeat is still shown if it is selected or has the diagram of the client history. */
+/**
+ * Returns the violations of one rule to show. While the group is collapsed, these are the first one, the
+ * selected one, and the one that has a linearizability diagram.
+ */
 function visible({ first, repeats }: RuleFindings<ListedFinding>): ListedFinding[] {
   const isExpanded = expanded.has(keyOf(first));
   return [first, ...repeats.filter((one) => isExpanded || isSelected(one) || one.operation !== undefined)];

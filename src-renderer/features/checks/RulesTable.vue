@@ -9,8 +9,8 @@ import type { RuleRow } from './check-rows.ts';
 import VerdictMark from './VerdictMark.vue';
 
 /**
- * Lists every rule with its verdict, its statement and the number of comparisons made. Before a check, the
- * rules have no verdict.
+ * Lists every rule with its verdict, its description and how many times it was checked. The rules have no
+ * verdict until a check has run.
  */
 const props = defineProps<{ rules: readonly RuleRow[] }>();
 const emit = defineEmits<{ findings: [rule: string] }>();

@@ -6,8 +6,8 @@ import { useRunStore } from '../../stores/run.ts';
 import { mergeFindings, buildRuleRows } from './check-rows.ts';
 
 /**
- * The check results for the open run: findings stored in its trace, findings of the live checker, and the
- * result of a full check on request.
+ * The check results for the open run: the findings (rule violations) stored in its trace, those reported by
+ * the checker during a live run, and the result of checking the whole trace on request.
  */
 export const useChecksStore = defineStore('checks', () => {
   const bridge = useBridge();
@@ -37,7 +37,7 @@ export const useChecksStore = defineStore('checks', () => {
   /**
    * Starts a check of everything recorded so far. The previous result stays visible until it finishes.
    *
-   * @param initial The initial value for an imported history.
+   * @param initial For an imported history, the value that the data had before the first operation.
    */
   function begin(initial?: string): void {
     const { runId } = run;
@@ -103,9 +103,10 @@ export const useChecksStore = defineStore('checks', () => {
     },
     { flush: 'sync' },
   );
-  // A scenario audits the nodes' disks after its trace is closed, which may add findings.
+  // Reload when the number of findings changes, even after the run has ended: a scenario checks the nodes'
+  // disks after closing its trace, which can add findings.
   watch(() => [run.info, live.value?.findings, run.summary?.findings], look, { immediate: true });
-  // A check made during recording does not cover the whole run.
+  // Discard the result when the run ends, because a check made while it was live did not cover all of it.
   watch(
     () => run.live,
     () => {

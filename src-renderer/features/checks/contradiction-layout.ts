@@ -1,16 +1,17 @@
 /**
- * Lays out the diagram of a linearizability violation. Each client has a lane with its calls as intervals.
- * Numbers mark the last valid order, a row below shows the object's value in that order, and a line marks the
- * failing return. Timestamps are spaced evenly, so that a 1 ms read and a write from an hour earlier are both
- * visible. The window and the report share this layout.
+ * Lays out the diagram of a linearizability violation, for both the UI and the report. Each client has a row
+ * in which its operations are drawn as bars. Numbers mark the longest valid ordering of the operations, an
+ * extra row shows the stored value after each of them, and a vertical line marks the response that no
+ * ordering can explain. Timestamps are spaced evenly instead of to scale, so that a 1 ms read and a write
+ * from an hour earlier are both visible.
  */
 import type { ExplainedOperation, Explanation } from '../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { stackSpans } from '../../drawing/spans.ts';
 
 /**
- * `step` is part of the last valid order, `failing` fits no order, and `origin` wrote the outdated value that
- * was read.
+ * An operation's role in a linearizability violation. `step`: it is part of the longest valid ordering.
+ * `failing`: it fits into no valid ordering. `origin`: it wrote the outdated value that was read.
  */
 export type BarRole = 'step' | 'failing' | 'origin';
 
@@ -46,7 +47,7 @@ export interface ContradictionLayout {
   readonly ticks: readonly { readonly x: number; readonly text: string | null }[];
   readonly bars: readonly OperationBar[];
   readonly order: readonly OrderPoint[];
-  /** The y coordinate of the `held` row. */
+  /** The y coordinate of the row that shows the stored value over time. */
   readonly heldY: number;
   readonly held: readonly ValueInterval[];
   readonly failsX: number;
@@ -98,7 +99,10 @@ export function layoutContradiction(explanation: Explanation, widthPx: number): 
   };
 }
 
-/** Returns the timestamps to draw: all invocations and returns up to the failing return. */
+/**
+ * Returns the timestamps to draw: the start and end of every operation, up to the time at which
+ * linearizability is violated.
+ */
 function momentsOf(operations: readonly ExplainedOperation[], failsAt: number): readonly number[] {
   const all = operations.flatMap(({ invoked, completed }) => [invoked, completed ?? Infinity]);
   return [...new Set(all)].filter((at) => at <= failsAt).toSorted((a, b) => a - b);
@@ -149,8 +153,8 @@ function laneNames(rows: readonly LaneRow[]): ContradictionLayout['lanes'] {
 }
 
 /**
- * Positions the numbered points from left to right, each within its operation's bar and leaving room for the
- * next.
+ * Positions the numbered linearization points from left to right, each within its operation's bar and leaving
+ * room for the next.
  */
 function orderPoints(order: Explanation['lastOrder'], bars: readonly OperationBar[]): readonly OrderPoint[] {
   const steps = order.flatMap(({ id }) => bars.filter(({ operation }) => operation.id === id));
@@ -170,7 +174,7 @@ function orderPoints(order: Explanation['lastOrder'], bars: readonly OperationBa
   });
 }
 
-/** Returns the object's value for each interval between changes. */
+/** Returns the stored value for each interval between changes. */
 function heldOver(
   lastOrder: Explanation['lastOrder'],
   order: readonly OrderPoint[],
@@ -183,7 +187,10 @@ function heldOver(
   });
 }
 
-/** Returns the ruler's ticks. Overlapping labels are omitted, except for the label of the failing return. */
+/**
+ * Returns the ruler's ticks. Overlapping labels are omitted, but the time of the violation is always
+ * labelled.
+ */
 function ticksOf(
   operations: readonly ExplainedOperation[],
   failsAt: number,

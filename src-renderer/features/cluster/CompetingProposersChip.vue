@@ -7,8 +7,8 @@ import { findCompetingProposers } from '../../wording/ballots.ts';
 import { formatList } from '../../wording/format.ts';
 
 /**
- * In basic Paxos, shows which proposers are competing for a slot at the cursor, and which ballot is the
- * highest.
+ * In basic Paxos, shows which proposers are competing for a log slot at the playback cursor, and which ballot
+ * is the highest.
  */
 const run = useRunStore();
 const displayed = useDisplayedStateStore();

@@ -11,8 +11,8 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { formatElectionBreakdown } from '../../wording/election-times.ts';
 
 /**
- * Summarizes the latest election at the cursor, with a button to replay it. If the leader could not commit
- * for a while, shows that instead.
+ * Summarizes the latest election before the playback cursor, with a button to replay it. If the leader
+ * temporarily lost its quorum without being replaced, shows that instead.
  */
 const history = useRunHistoryStore();
 const run = useRunStore();

@@ -46,7 +46,8 @@ const SIZES: Record<NodeBoxSize, string> = {
 
 const membership = computed(() => membershipLabel(props.node, props.configuration));
 /**
- * A leader without a quorum shows a warning instead of its role, since the star already marks it as leader.
+ * For a leader without a quorum, show a warning instead of the role. The star icon already marks it as the
+ * leader.
  */
 const word = computed(() =>
   [props.cutOff ? CANNOT_COMMIT : roleOrStatusLabel(props.node, run.words), membership.value]
@@ -86,8 +87,8 @@ const line = computed(() => {
 /** A node name longer than this leaves no room for the word "term". */
 const NAME_LENGTH = 3;
 /**
- * Whether "term" or "ballot" fits before the number. The longer word fits only in a full-size box, next to a
- * short number.
+ * True if there is room for the word "term" or "ballot" before the number. "ballot" fits only in a full-size
+ * box, next to a short number.
  */
 const hasTermWord = computed(() => {
   // Nodes in imported traces can have longer names.
@@ -106,13 +107,13 @@ const faultText = computed(() => {
   const own = (props.faults ?? []).filter(
     ({ type, targets }) => targets.includes(props.node.id) && !IN_STATUS.has(type),
   );
-  // Leave out a kill, because the status in the box already shows it.
+  // Omit a kill fault while the node is down, because the node's status already shows that.
   return own
     .filter(({ type }) => type !== 'kill' || !isNodeDown(props.node))
     .map(describeFaultEffect)
     .join(' · ');
 });
-/** The problems to append to the accessible description. */
+/** The node's problems, such as a lost quorum or active faults, for its screen reader description. */
 const problems = computed(() =>
   [props.cutOff && CANNOT_COMMIT, waiting.value, faultText.value].filter(Boolean),
 );

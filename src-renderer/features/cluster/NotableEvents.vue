@@ -24,7 +24,7 @@ const SHOWN = 30;
  */
 const QUERY_LIMIT = 3 * SHOWN;
 
-/** A run can have thousands of ballots, so show only a few from the last seconds. */
+/** A Paxos run can have thousands of ballots, so list at most 10, from the last 5 seconds. */
 const BALLOTS_SHOWN = 10;
 const BALLOTS_NS = 5e9;
 
@@ -97,7 +97,8 @@ async function load(): Promise<void> {
       if (displayed.atNs + 1 === toNs) return;
     }
   } catch {
-    // The query for the state at the cursor fails for the same reason, and reports the error.
+    // Ignore the error. The query that loads the cluster state fails for the same reason and already reports
+    // it.
   } finally {
     isLoading = false;
   }

@@ -27,7 +27,7 @@ import { LiveVoteAnimator } from './topology/live-votes.ts';
 
 /**
  * The cluster topology. Nodes are DOM elements; links and messages are drawn on a canvas behind them. The
- * canvas is redrawn only after a change, at most 30 times per second, and never while the window is hidden.
+ * canvas is redrawn only after a change, at most 30 times per second, and never while the page is hidden.
  */
 const run = useRunStore();
 const cursor = useCursorStore();
@@ -48,8 +48,8 @@ const FRAME_MS_MIN = 32;
 
 const nodes = computed(() => displayed.nodes);
 /**
- * The last log index of the newest leader, which is the reference for all progress bars. Entries that only a
- * crashed node has are ignored while there is a leader.
+ * The log index that corresponds to a full progress bar. While there is a leader, it is the newest leader's
+ * last index, so extra entries on a crashed node do not affect the scale.
  */
 const highestIndex = computed(() => {
   const leaders = nodes.value.filter(({ role, status }) => role === 'leader' && status === 'running');
@@ -75,7 +75,7 @@ const linkFaults = computed(() => collectLinkFaults(displayed.faults, nodes.valu
 /** The active faults that target nodes rather than links. */
 const nodeFaults = computed(() =>
   displayed.faults.filter(
-    // A freeze of the whole cluster is shown once, not on every node.
+    // A clock freeze that affects the whole cluster is shown once, instead of on every node.
     ({ type, targets }) => !targets[0]?.includes('>') && !(faults.frozen && type === 'clock-freeze'),
   ),
 );
@@ -122,7 +122,7 @@ function draw(nowMs: number): void {
   }
   context.setTransform(scale, 0, 0, scale, 0, 0);
   const flights = currentFlights(nowMs);
-  // Exposed for tests, which cannot inspect a canvas.
+  // Expose what was drawn as data attributes, because tests cannot inspect a canvas.
   element.dataset['flights'] = String(flights.length);
   element.dataset['sides'] = formatGroups(sides.sides);
   element.dataset['stopped'] = [...linkFaults.value]

@@ -32,7 +32,7 @@ export function parseConsoleLine(line: string, nodes: readonly NodeId[]): Parsed
   return restrictToNode(node, parseWords(words.slice(0, -2), line.slice(0, flag.at), nodes));
 }
 
-/** Restricts a parsed command to a single node, for `--to`. */
+/** Implements the `--to` option, which sends the command only to the given node. */
 function restrictToNode(node: NodeId, parsed: ParsedConsoleLine): ParsedConsoleLine {
   if (parsed.kind === 'error') return parsed;
   if (parsed.kind !== 'command') return { kind: 'error', text: `“${parsed.kind}” cannot be used with --to.` };

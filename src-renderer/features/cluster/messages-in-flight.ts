@@ -8,7 +8,9 @@ import type { MessageAnimation, MessageInFlight } from './topology/flights.ts';
 /** The length of one loaded chunk, in milliseconds of playback. */
 const CHUNK_MS = 2_000;
 const ROWS_MAX = 400;
-/** Heartbeats are drawn only at playback speeds slow enough to tell them apart. */
+/**
+ * Heartbeats are drawn only up to this playback speed. At higher speeds they are too frequent to tell apart.
+ */
 const HEARTBEATS_RATE_MAX = 1 / 50;
 
 interface Chunk {
@@ -71,14 +73,16 @@ export function useMessagesInFlight(): {
         changed.value++;
       }
     } catch {
-      // The query for the state at the cursor fails for the same reason, and reports the error.
+      // Ignore the error. The query that loads the cluster state fails for the same reason and already
+      // reports it.
     } finally {
       isLoading = false;
     }
   }
 
   watch(wanted, () => void fill(), { immediate: true });
-  // Chunks loaded near the live position may be incomplete, so drop them.
+  // Clear the cache when the run changes, or when the view starts or stops following it live, because chunks
+  // loaded at the end of a growing trace may be incomplete.
   watch(
     () => [run.runId, cursor.atEdge],
     () => chunks.clear(),

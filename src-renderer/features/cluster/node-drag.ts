@@ -11,8 +11,8 @@ import type { DropTarget } from '../faults/partitions.ts';
 const DRAG_PX_MIN = 6;
 
 /**
- * Handles dragging a node into another partition group. `moved` receives the offset from the node's position,
- * or null when the drag ends.
+ * Handles dragging a node to another side of a network partition. The `moved` callback receives the offset
+ * from the node's original position, or null when the drag ends.
  */
 export function useNodeDrag(moved: (by: { x: number; y: number } | null) => void): {
   press: (event: PointerEvent, node: NodeId) => void;

@@ -28,7 +28,7 @@ export function useOperationWindow(): ComputedRef<OperationWindow> {
     toNs: BUCKET_NS * BUCKETS,
     buckets: [],
   });
-  /** The end of the time window, rounded up to a bucket boundary. */
+  /** The end of the displayed time range, rounded up to a bucket boundary. */
   const endNs = computed(
     () => Math.ceil(Math.max(displayed.atNs, BUCKET_NS * BUCKETS) / BUCKET_NS) * BUCKET_NS,
   );
@@ -47,7 +47,8 @@ export function useOperationWindow(): ComputedRef<OperationWindow> {
         if (endNs.value === toNs) return;
       }
     } catch {
-      // The query for the state at the cursor fails for the same reason, and reports the error.
+      // Ignore the error. The query that loads the cluster state fails for the same reason and already
+      // reports it.
     } finally {
       isLoading = false;
     }

@@ -5,8 +5,8 @@ import { useControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 
 /**
- * Defines a command that acts on the selected node. `refuse` returns why the command is disabled for that
- * node, or null if it can run.
+ * Defines a command that acts on the selected node. The `refuse` callback returns the reason why the command
+ * is disabled for that node, or null if it can run.
  */
 export function selectedNodeCommand(
   id: string,

@@ -5,7 +5,7 @@ import type { Viewport } from '../../drawing/viewport.ts';
 import { timeToX } from '../../drawing/viewport.ts';
 import { GUTTER_PX } from '../timeline/picture/layout.ts';
 
-/** Marks the alignment point and the first difference on top of a timeline. */
+/** Draws two markers on a timeline: the time at which the runs are aligned, and their first difference. */
 const props = defineProps<{ plotPx: number; view: Viewport; alignedNs: number; partsNs: number | null }>();
 const scale = useDrawingScale();
 

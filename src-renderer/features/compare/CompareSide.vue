@@ -19,7 +19,10 @@ import { useCompareStore } from './compare-store.ts';
 import CompareMarks from './CompareMarks.vue';
 import type { ComparisonSide } from './linked-sides.ts';
 
-/** One side of the comparison: the run's title, its alignment selector, its timeline and its inspector. */
+/**
+ * Shows one of the two compared runs: its title, the selector for the event to align on, its timeline and its
+ * inspector.
+ */
 const props = defineProps<{
   side: ComparisonSide;
   runId: RunId;
@@ -36,7 +39,8 @@ const selection = useSelectionStore();
 const timeline = useTimelineStore();
 const compare = useCompareStore();
 const plotPx = ref(0);
-// Both rulers show the time relative to the alignment points, regardless of the Timeline view's ruler mode.
+// In a comparison, each ruler shows the time relative to the event that its run is aligned on, regardless of
+// the Timeline view's ruler mode.
 const own = useTimelineScope();
 const scope: TimelineScope = {
   ...own,

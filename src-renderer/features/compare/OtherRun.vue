@@ -1,7 +1,10 @@
 <script setup lang="ts">
 import { provideRunStores } from '../../stores/scope.ts';
 
-/** Gives its children their own run stores, so that they can show a run other than the window's open run. */
+/**
+ * Gives the child components their own set of run stores, so that they can show a run other than the one that
+ * is open in the rest of the app.
+ */
 provideRunStores();
 </script>
 

@@ -1,4 +1,7 @@
-/** Finds the points in time at which two runs can be aligned. */
+/**
+ * Finds the events at which the timelines of two compared runs can be aligned, such as a fault or an
+ * election.
+ */
 import { formatTimestamp, getVocabulary } from '../../../src-main/api/index.ts';
 import type { BookmarkRow, ElectionRow, FaultRow } from '../../../src-main/api/index.ts';
 import { faultTitle } from '../../wording/faults.ts';
@@ -20,7 +23,10 @@ export interface AlignableRun {
   readonly info: { readonly protocol: string };
 }
 
-/** A fault on the leader is considered the cause of its loss only if it started at most this long before. */
+/**
+ * A fault on the leader counts as the cause of its losing leadership only if the fault started at most this
+ * long beforehand.
+ */
 const LOST_NS_MAX = 500e6;
 
 export function alignmentChoices({ elections, faults, bookmarks, info }: AlignableRun): AlignmentChoice[] {
@@ -67,8 +73,8 @@ function causedLeaderLoss({ fromNs, targets }: FaultRow, elections: readonly Ele
 }
 
 /**
- * Chooses the default alignment: the first kind of point that both runs have, out of a fault that removed the
- * leader, any fault, and the first leader. Falls back to the start.
+ * Chooses the events at which two runs are aligned by default. It uses the first of these kinds that both
+ * runs have: a fault that brought down the leader, any fault, the first election, the start of the run.
  */
 export function defaultAlignment(
   a: readonly AlignmentChoice[],
@@ -93,7 +99,7 @@ export function alignmentTime(choices: readonly AlignmentChoice[], key: string):
   return choices.find((choice) => choice.key === key)?.atNs ?? 0;
 }
 
-/** Formats an alignment point, such as `kill n3, the leader – 5.2506 s`. */
+/** Formats an event at which runs can be aligned, such as `kill n3, the leader – 5.2506 s`. */
 export function formatAlignmentChoice({ what, atNs, key }: AlignmentChoice): string {
   return key === 'start' ? what : `${what} – ${formatTimestamp(atNs)}`;
 }

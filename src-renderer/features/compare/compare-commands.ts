@@ -43,7 +43,10 @@ const ZOOM_IN = 0.6;
 const PAN_SHARE = 0.25;
 type Timeline = ReturnType<typeof useTimelineStore>;
 
-/** Returns the commands of the Compare view. They act on the active side, and the other side follows. */
+/**
+ * Returns the commands of the Compare view. They act on whichever of the two runs is active, and the other
+ * run's timeline moves with it.
+ */
 export function compareViewCommands(
   activeTimeline: () => Timeline | undefined,
   show: () => void,

@@ -12,14 +12,17 @@ import type { AlignmentChoice } from './alignment.ts';
 import { alignmentTime, defaultAlignment } from './alignment.ts';
 import type { LinkedSide, ComparisonSide } from './linked-sides.ts';
 
-/** The stores of one side of the comparison, while it is mounted. */
+/** The stores for one of the two compared runs, available while its component is mounted. */
 export interface MountedSide extends LinkedSide {
   readonly timeline: ReturnType<typeof useTimelineStore>;
   readonly cursor: ReturnType<typeof useCursorStore>;
   readonly selection: ReturnType<typeof useSelectionStore>;
 }
 
-/** The two runs being compared and their alignment. A is the window's open run, and B is the other run. */
+/**
+ * The two runs being compared and how their timelines are aligned. Run A is the one that is open in the other
+ * views, and run B is the one it is compared with.
+ */
 export const useCompareStore = windowScoped(
   defineStore('compare', () => {
     const run = useRunStore();
@@ -29,10 +32,13 @@ export const useCompareStore = windowScoped(
     const active = ref<ComparisonSide>('a');
     const panel = ref<'figures' | 'selected'>('figures');
     const scope = ref<OutlineScope>('everything');
-    /** True if differences before the alignment points count too. */
+    /**
+     * If true, the search for the first difference covers the whole runs. Otherwise it starts at the times at
+     * which they are aligned.
+     */
     const whole = ref(true);
     const dialogOpen = ref(false);
-    /** The runs selected on Home, at most two. */
+    /** The runs that the user has selected for comparison in the Home view, at most two. */
     const chosen = ref<RunId[]>([]);
     const shown = shallowRef<Partial<Record<ComparisonSide, MountedSide>>>({});
 

@@ -1,4 +1,7 @@
-/** Loads the data of both compared runs: their alignment points, their metrics and their first difference. */
+/**
+ * Loads the data of both compared runs: the events at which they can be aligned, their metrics and their
+ * first difference.
+ */
 import type { ComputedRef, ShallowRef, Ref } from 'vue';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type {
@@ -40,14 +43,20 @@ export interface ComparedRuns {
   readonly both: ShallowRef<Record<ComparisonSide, ComparedRunData> | null>;
   /** The error message if a query on either run failed. */
   readonly error: Ref<string | null>;
-  /** The cost metrics of each run. Null while they are loading, or if they are unavailable. */
+  /**
+   * Each run's cost metrics, such as messages and bytes per command. Null while they are loading, or if they
+   * are unavailable.
+   */
   readonly costs: ShallowRef<Record<ComparisonSide, RunCosts | null>>;
   /** Messages that explain why a run's cost metrics are unavailable. */
   readonly untold: Ref<readonly string[]>;
   readonly divergence: ShallowRef<Divergence | null>;
   /** Why the runs cannot be searched for a first difference, or null if they can. */
   readonly unlike: ComputedRef<string | null>;
-  /** The number of identical steps found so far while the search is running. Null otherwise. */
+  /**
+   * While the search for the first difference is running, the number of steps found to be identical so far.
+   * Null otherwise.
+   */
   readonly searched: Ref<number | null>;
 }
 
@@ -112,7 +121,10 @@ export function useComparedRuns(
     }
   }
 
-  /** Loads the cost metrics. This runs last, because it is slow for long runs. */
+  /**
+   * Loads the cost metrics, such as messages and bytes per command. This is done last, because it is slow for
+   * long runs.
+   */
   async function loadCosts(number: number, ids: Record<ComparisonSide, RunId>): Promise<void> {
     const problems: string[] = [];
     const of = (side: ComparisonSide): Promise<RunCosts | null> =>

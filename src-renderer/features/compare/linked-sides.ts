@@ -1,10 +1,13 @@
-/** Keeps the viewports and cursors of two compared runs at the same offset from their alignment points. */
+/**
+ * Keeps the viewports and cursors of two compared runs in sync, so that both are at the same offset from the
+ * events that the runs are aligned on.
+ */
 import { onScopeDispose, watch } from 'vue';
 import type { Viewport } from '../../drawing/viewport.ts';
 
 export type ComparisonSide = 'a' | 'b';
 
-/** The parts of one side's stores that are synchronized. */
+/** The viewport and cursor state of one compared run, which is kept in sync with the other run. */
 export interface LinkedSide {
   readonly timeline: { view: Viewport; follow: string };
   readonly cursor: { readonly atNs: number; seek(ns: number): void };
@@ -12,15 +15,15 @@ export interface LinkedSide {
 
 export interface SideLinkOptions {
   /**
-   * Returns the active side and both alignment points. The other side follows the active one, even past the
-   * ends of its own run.
+   * Returns which run is active and the time at which each run is aligned. The inactive run scrolls with the
+   * active one, even past its own start or end.
    */
   now(): { active: ComparisonSide; alignNs: { a: number; b: number } };
 }
 
 /**
- * Synchronizes the two sides until the current scope is disposed. Call it in a component's setup, after both
- * runs have loaded.
+ * Keeps the timelines of the two compared runs in sync until the current Vue effect scope is disposed. Call
+ * it in a component's setup, after both runs have loaded.
  */
 export function linkSides(sides: Record<ComparisonSide, LinkedSide>, { now }: SideLinkOptions): void {
   let moving = false;

@@ -40,7 +40,10 @@ export interface MetricRow {
   readonly b: number | null;
   /** `mean` is an average per command or per write. */
   readonly unit: 'count' | 'mean' | 'ms' | 's';
-  /** Absent if both values are exact. An unknown value is null. */
+  /**
+   * Whether each value is exact, a lower bound or unknown (in which case it is null). Absent if both values
+   * are exact.
+   */
   readonly certainty?: Readonly<Record<'a' | 'b', Certainty>>;
 }
 
@@ -95,7 +98,8 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
       rows: [
         row('duration', ({ info }) => info.durationNs / 1e9, 's', 'duration'),
         row('nodes', ({ info }) => info.nodes.length, 'count', 'nodes'),
-        // Terms and ballots are not comparable across protocols.
+        // Raft terms and Paxos ballots are not comparable, so show this row only if both runs use the same
+        // kind.
         ...(inA === inB ? [qualify('highestTerm', termRow(a, b, inA))] : []),
         row('faults', ({ info }) => info.faults, 'count', 'faults'),
         row('findings', ({ info }) => info.findings),
@@ -196,8 +200,8 @@ const COSTS: readonly (readonly [name: string, of: keyof RunCosts, unit: MetricR
 ];
 
 /**
- * Returns the row for the highest term. A ballot consists of a round and a node, and only its round is
- * compared.
+ * Returns the table row for the highest term reached. A Paxos ballot consists of a round and a node, and only
+ * the round is compared.
  */
 function termRow(a: RunMetricsInput, b: RunMetricsInput, { term, number }: ProtocolVocabulary): MetricRow {
   const [inA, inB] = [a, b].map(({ figures }) => parseInt(number(figures.termMax), 10));

@@ -1,4 +1,4 @@
-/** Warns when the setups of two runs make their times incomparable. */
+/** Warns when timings from two runs cannot be compared, because they used different engines or machines. */
 import { getImportFormat } from '../../../src-main/api/index.ts';
 import type { TraceInfo } from '../../../src-main/api/index.ts';
 
@@ -12,7 +12,7 @@ const ENGINES = {
 
 function engineOf({ options, profile, simulated }: Setup): keyof typeof ENGINES {
   if (getImportFormat(options) !== undefined) return 'import';
-  // For a trace of a random schedule, only the profile shows that it was simulated.
+  // Traces of randomly generated simulations have no `simulated` field, so also check the profile name.
   return simulated !== undefined || profile === 'simulation' ? 'simulation' : 'process';
 }
 

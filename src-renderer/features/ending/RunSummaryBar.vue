@@ -8,7 +8,10 @@ import { useChecksStore } from '../checks/checks-store.ts';
 import { useRunOutcomeStore } from './run-outcome-store.ts';
 import VerdictNote from './VerdictNote.vue';
 
-/** The summary bar above a finished run: its verdict, its findings and its key moments. */
+/**
+ * The summary bar above a finished run: its verdict, its rule violations and its key events, such as a leader
+ * loss.
+ */
 const ending = useRunOutcomeStore();
 const cursor = useCursorStore();
 const checks = useChecksStore();

@@ -1,4 +1,7 @@
-/** Builds the labels of the key moments of a run. */
+/**
+ * Builds the labels for the key events of a run, such as a leader loss, the recovery and the first rule
+ * violation.
+ */
 import type {
   KeyMoments,
   LeaderlessRow,
@@ -16,20 +19,21 @@ export interface LabelledMoment {
   readonly text: string;
   /** Additional detail for the tooltip. */
   readonly more?: string;
-  /** The item to select, so that the inspector explains the moment. */
+  /** The item to select on click, so that the inspector shows its details. */
   readonly item?: SelectedItem;
-  /** True if the moment is a rule violation or a failed expectation. */
+  /** True if the event is a rule violation or a failed expectation. */
   readonly isWrong?: true;
 }
 
-/** Clients always wait briefly, so a shorter downtime is not reported. */
+/** The shortest client downtime that is reported. Shorter waits are normal. */
 const UNANSWERED_NS_MIN = 100e6;
 const LATER_LOSSES_MAX = 8;
 
 const lost = (leader: NodeId | null): string => (leader === null ? 'leader lost' : `leader ${leader} lost`);
 
 /**
- * Returns the key moments of a run in time order.
+ * Returns the key events of a run in time order.
+ *
  * @param later Leaderless periods after the first one, if they should be listed too.
  */
 export function describeKeyMoments(
@@ -92,7 +96,8 @@ export function describeKeyMoments(
       isWrong: true,
     });
   }
-  // An operation invoked just before the leader was lost waited because of that loss, so list the loss first.
+  // If the longest client wait began just before the leader was lost, the loss is its cause, so list the loss
+  // first.
   const lostNs = leaderLost?.atNs ?? 0;
   const place = ({ atNs, item: shown }: LabelledMoment): number =>
     shown?.kind === 'operation' && atNs <= lostNs && (unanswered?.toNs ?? 0) > lostNs ? lostNs : atNs;

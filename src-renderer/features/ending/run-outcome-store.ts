@@ -9,8 +9,8 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { describeKeyMoments, type LabelledMoment } from './describe-key-moments.ts';
 
 /**
- * The outcome and key moments of the open run, once it has ended. The cursor starts at the first key moment
- * unless the user has moved it.
+ * The outcome and key events (such as a leader loss) of the open run, once it has ended. The cursor starts at
+ * the first key event unless the user has moved it.
  */
 export const useRunOutcomeStore = defineStore('ending', () => {
   const run = useRunStore();
@@ -22,8 +22,8 @@ export const useRunOutcomeStore = defineStore('ending', () => {
   );
   const verdict = computed(() => (isOver.value ? run.summary?.verdict : undefined));
   const { answer } = useTraceQuery('keyMoments', () => (isOver.value ? {} : null));
-  // Imported server logs have no client data, and an incident often involves several leader losses, so list
-  // the later ones too.
+  // For imported server logs, which have no client data, list every leader loss instead of only the first. A
+  // real incident often involves several.
   const { answer: leaderlessAnswer } = useTraceQuery('leaderless', () =>
     isOver.value && !run.hasClients ? {} : null,
   );

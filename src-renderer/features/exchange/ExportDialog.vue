@@ -45,7 +45,7 @@ function act(): Promise<void> {
   return exchange.way === 'report' ? goToReport() : exchange.start();
 }
 
-/** Copies a link to the run. If the run is open in this window, the link includes the current time. */
+/** Copies a link to the run. If the run is currently open, the link includes the playback position. */
 async function copyRunLink(): Promise<void> {
   const runId = exchange.target?.runId;
   if (runId === undefined) return;

@@ -42,7 +42,9 @@ export const useExchangeStore = defineStore('exchange', () => {
   const error = ref<string | null>(null);
   /** A one-sentence summary of the last export. */
   const done = ref<string | null>(null);
-  /** The handle that the lab uses to reveal the exported file in its folder. */
+  /**
+   * An opaque id for the exported file, which is passed back to the backend to reveal the file in its folder.
+   */
   const shownAs = ref<string | null>(null);
   const transfers = shallowRef<FileTransfer[]>([]);
   const known = new Set<number>();

@@ -29,7 +29,10 @@ const present = computed(() => objectives.value.find(({ verdict }) => verdict !=
 const isOpen = computed(() => run.live && graded.value?.played === null);
 /** True after a wrong answer to a question that repeats until it is answered correctly. */
 const isWrong = computed(() => exercises.asks && (graded.value?.questions[0]?.answers ?? 0) > 0);
-/** The student's prediction. Whether it was correct is revealed once the exercise is solved. */
+/**
+ * The student's answer to the opening question, shown while the exercise is unsolved. Whether it was correct
+ * is revealed only afterwards.
+ */
 const guess = computed(() => {
   const answer = graded.value?.questions[0]?.answer ?? null;
   return answer === null || graded.value?.solved ? null : exercises.attempt?.question?.choices[answer - 1];
@@ -52,7 +55,10 @@ watch(
   },
 );
 
-/** The panel never shrinks automatically, because the view and buttons below it would move at every step. */
+/**
+ * Keep the panel at the greatest height it has had. If it shrank, the view and buttons below it would jump
+ * after every step.
+ */
 const panel = useTemplateRef('panel');
 const highestPx = ref(0);
 useResizeObserver(panel, ([entry]) => {
@@ -81,7 +87,8 @@ watch([isExpanded, () => run.runId], () => (highestPx.value = 0));
       >
       <span v-if="graded?.played" class="badge">demonstration</span>
       <span v-if="graded?.solved" class="badge" data-testid="exercise-solved">solved</span>
-      <!-- Placed apart from the other buttons, so that a double click hits nothing in the next exercise. -->
+      <!-- This button is placed apart from the others, so that the second click of a double click does
+           not land on a button of the next exercise. -->
       <button
         v-if="graded?.solved && exercises.next"
         type="button"

@@ -5,7 +5,7 @@ import { distinctStudents, formatDuration, resultRows } from '../../../src-main/
 import type { ResultRow } from '../../../src-main/api/index.ts';
 import { useCourseStore } from './course-store.ts';
 
-/** The results of a group: one row per student, one column per exercise. */
+/** The results of a class: one row per student, one column per exercise. */
 const course = useCourseStore();
 const section = useTemplateRef('section');
 watch(
@@ -15,7 +15,7 @@ watch(
     section.value?.scrollIntoView({ block: 'start' });
   },
 );
-/** Includes students who have not started any exercise. */
+/** The students and their results, including students who have not started any exercise. */
 const students = computed(() =>
   distinctStudents(course.students).map((student) => ({ ...student, rows: resultRows([student]) })),
 );

@@ -3,7 +3,7 @@ import { useIntervalFn } from '@vueuse/core';
 import { DialogContent, DialogDescription, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui';
 import { computed, ref } from 'vue';
 
-/** A full-window countdown timer for use with a projector. */
+/** A countdown timer that fills the screen, for showing to a class on a projector. */
 const open = defineModel<boolean>({ required: true });
 const LENGTHS = [3, 5, 8, 10, 15];
 const endsAt = ref<number | null>(null);

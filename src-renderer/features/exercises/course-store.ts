@@ -7,7 +7,10 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useAttempt } from '../../stores/attempt.ts';
 
-/** Holds the current course, this machine's results, and the results that a group has submitted. */
+/**
+ * Holds the current course of exercises, the results of this computer's user, and the results that a teacher
+ * has collected from a class.
+ */
 export const useCourseStore = defineStore('course', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
@@ -23,7 +26,7 @@ export const useCourseStore = defineStore('course', () => {
     return tried(async () => (course.value = await bridge.call('listExercises', {})));
   }
 
-  /** Opens a pack or a single exercise. `file` is the name used in error messages. */
+  /** Opens an exercise pack or a single exercise. `file` is the name used in error messages. */
   function open(file: string, text: string): Promise<boolean> {
     return tried(async () => (course.value = await bridge.call('openCourse', { file, text })));
   }
@@ -41,7 +44,7 @@ export const useCourseStore = defineStore('course', () => {
     });
   }
 
-  /** Adds a student's results file to the group's table. */
+  /** Adds a student's results file to the class results table. */
   function gather(file: string, text: string): Promise<boolean> {
     return tried(async () => {
       const { student } = await bridge.call('readResults', { file, text });

@@ -11,7 +11,10 @@ import { useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
 
 const ASK_AGAIN_MS = 500;
-/** The margins of the slow-motion replay, before the first decisive event and after the last. */
+/**
+ * How much time the slow-motion replay includes before the event that met the first objective, and after the
+ * one that met the last.
+ */
 const LEAD_NS = 2e9;
 const TAIL_NS = 500e6;
 
@@ -28,9 +31,12 @@ export const useExercisesStore = defineStore('exercises', () => {
   /** The exercise whose cluster is being prepared. */
   const preparing = ref<string | null>(null);
   const starting = computed(() => preparing.value !== null);
-  /** The last attempt started in this window. It identifies the run as an exercise before the trace does. */
+  /**
+   * The last attempt started from this UI. It lets the UI treat the run as an exercise right away, before the
+   * trace confirms it.
+   */
   const begun = shallowRef<{ runId: RunId; name: string; shown: boolean } | null>(null);
-  /** The run for which the trace has settled whether it is an exercise attempt. */
+  /** The id of the last run for which it is known for certain whether it is an exercise attempt. */
   const answeredFor = ref<RunId | null>(null);
   /** True while setup is in progress, or if it failed. */
   const isPreparing = computed(() =>
@@ -40,7 +46,10 @@ export const useExercisesStore = defineStore('exercises', () => {
   );
   const { error, attempt: tried } = useAttempt();
 
-  /** Optimistic copies of the notes sent from this window, used until they appear in the trace. */
+  /**
+   * The student's answers, opened hints and requests for help that were just sent, shown optimistically until
+   * they appear in the trace.
+   */
   const noted = ref<{ answers?: number; hints?: number; isStuck?: boolean }>({});
 
   const graded = computed(() => attempt.value?.graded ?? null);
@@ -68,8 +77,8 @@ export const useExercisesStore = defineStore('exercises', () => {
   );
 
   /**
-   * Starts an attempt, stopping any live attempt first. Any other live run is left running, and the lab
-   * reports an error.
+   * Starts an exercise attempt, stopping any attempt in progress first. If a run that is not an exercise is
+   * live, it keeps running and the backend returns an error.
    */
   async function begin(name: string, shown = false): Promise<void> {
     if (starting.value) return;
@@ -107,11 +116,12 @@ export const useExercisesStore = defineStore('exercises', () => {
     if (runId !== null) await tried(() => bridge.call('pressOffer', { runId, offer }));
   }
 
-  /** Replays the time range from the first objective's event to the last one's in slow motion. */
+  /** Replays in slow motion the part of the run in which the objectives were met. */
   function seeSlowly(): void {
     if (attempt.value === null) return;
     const { asksForEvent, graded: found } = attempt.value;
-    // An event is submitted and a question answered long after the event itself, so replay only the event.
+    // In a find-the-bug exercise, replay only the faulty event. The remaining objectives were met much later,
+    // when the student answered.
     const decisive = asksForEvent ? found.objectives.slice(0, 1) : found.objectives;
     const moments = decisive.flatMap(({ atNs }) => (atNs === null ? [] : [atNs]));
     const [first, last] = [moments[0], moments.at(-1)];
@@ -127,7 +137,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     clearTimeout(soon);
     const { runId, live } = run;
     if (runId === null) return;
-    // An unreadable run is reported elsewhere.
+    // Ignore errors. If the run cannot be read, another part of the UI reports that.
     const found = await bridge.call('exerciseAttempt', { runId }).catch(() => null);
     if (run.runId !== runId) return;
     // While the run is live, an empty answer may only mean that nothing has been recorded yet.
@@ -145,7 +155,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     announcer.announce('Solved.');
   }
 
-  // Replace any announcement of an election during setup.
+  // Announce that the exercise is ready. This replaces any status message about an election during setup.
   watch(isPreparing, (is) => {
     if (!is && graded.value?.solved === false) announcer.announce('The exercise is ready.');
   });

@@ -15,7 +15,10 @@ import ClaimRun from './ClaimRun.vue';
 import { useClaimsStore } from './claims-store.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** The details of one claim: the quotation from the article, the test method, all metrics and the traces. */
+/**
+ * The details of one claim (a testable statement about Raft or Paxos): its quotation, the test method, all
+ * metrics and the traces.
+ */
 const store = useClaimsStore();
 const experiments = useExperimentsStore();
 const { copy, copied } = useClipboard();

@@ -27,7 +27,7 @@ const groups = computed(() => {
     return {
       text,
       figures,
-      /** The requirement, if it is the same for the whole group. */
+      /** The required range, if it is the same for all values in the group. */
       demand: others.length === 0 ? demand : null,
       isJudged: figures.some(({ met }) => met !== null),
       most,

@@ -5,7 +5,10 @@ import { useClaimsStore } from './claims-store.ts';
 import ExperimentProgress from './ExperimentProgress.vue';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** A button that tests one claim or all claims, and shows the progress. */
+/**
+ * A button that runs the experiments for one claim (a testable statement about Raft or Paxos) or for all
+ * claims, and shows their progress.
+ */
 const props = defineProps<{ claim?: string }>();
 const store = useClaimsStore();
 const experiments = useExperimentsStore();

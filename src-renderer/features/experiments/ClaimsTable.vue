@@ -12,7 +12,9 @@ import ClaimRun from './ClaimRun.vue';
 import { useClaimsStore } from './claims-store.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** Lists the article's testable claims with their verdicts. */
+/**
+ * Lists the claims (testable statements from an introductory article on Paxos and Raft) with their verdicts.
+ */
 const store = useClaimsStore();
 const experiments = useExperimentsStore();
 const error = computed(() => store.error ?? experiments.error);

@@ -6,7 +6,10 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { formatCount } from '../../wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 
-/** A form that compares the leaderless time of two election timeout ranges. */
+/**
+ * A form for running an experiment that compares how long the cluster is without a leader under two election
+ * timeout ranges.
+ */
 const experiments = useExperimentsStore();
 const ranges = reactive<{ minMs: number | ''; maxMs: number | '' }[]>([
   { minMs: 150, maxMs: 300 },

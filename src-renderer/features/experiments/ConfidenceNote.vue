@@ -5,7 +5,7 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName, formatMeasureValue } from './points.ts';
 
-/** Shows the confidence intervals of the focused point's quantiles. */
+/** Shows the confidence intervals of the quantiles for the selected experiment configuration. */
 const store = useOutcomeStore();
 const facts = computed(() =>
   Object.entries(store.focus?.figures[store.measure]?.intervals ?? {}).map(([name, { from, to }]) => {

@@ -5,7 +5,10 @@ import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useOutcomeStore } from './outcome-store.ts';
 
-/** Shows the machine noise during the focused point's trials. */
+/**
+ * Shows the machine noise (late timers, slow fsyncs, CPU contention) during the trials of the selected
+ * experiment configuration.
+ */
 const store = useOutcomeStore();
 const noise = computed(() => store.focus?.noise ?? null);
 const facts = computed(() => {

@@ -8,7 +8,10 @@ import { parseClaimResultsId } from './claim-results.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import { useTrialTrace } from './trial-trace.ts';
 
-/** Holds the article's claims and their test results. */
+/**
+ * Holds the claims (testable statements from an introductory article on Paxos and Raft) and their test
+ * results.
+ */
 export const useClaimsStore = defineStore('claims', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
@@ -18,7 +21,7 @@ export const useClaimsStore = defineStore('claims', () => {
   const loaded = ref(false);
   const error = ref<string | null>(null);
   const chosenId = ref<string | null>(null);
-  /** The index of the claim's trace that is being opened. */
+  /** The index of the trace that is being opened, within the claim's list of traces. Null if none is. */
   const opening = ref<number | null>(null);
   const chosen = computed(
     () => claims.value.find(({ id }) => id === chosenId.value) ?? claims.value[0] ?? null,
@@ -26,7 +29,8 @@ export const useClaimsStore = defineStore('claims', () => {
 
   /** The claim and experiment that are currently running. */
   const measuring = computed(() => parseClaimResultsId(experiments.running?.id ?? ''));
-  // Reload after each experiment, since it may have completed a verdict.
+  // Reload the claims after each experiment, since it may have been the last one needed for a claim's
+  // verdict.
   watch(
     () => experiments.running?.id,
     (_, before) => {

@@ -1,6 +1,6 @@
 /**
- * Describes the comparison of two grid points: the size of the difference, the number of trials and the
- * significance.
+ * Describes how the results of two experiment configurations compare: the size of the difference, the number
+ * of trials and the statistical significance.
  */
 import { formatEffectSize } from '../../../src-main/api/index.ts';
 import type { PointOutcome } from '../../../src-main/api/index.ts';
@@ -9,7 +9,10 @@ import { pointTitle, formatMeasureValue, formatPValue } from './points.ts';
 
 const SIGNIFICANCE_LEVEL = 0.05;
 
-/** Returns the summary text, or null unless there are exactly two points and their comparison is complete. */
+/**
+ * Returns the summary text, or null unless the experiment has exactly two configurations and their comparison
+ * is complete.
+ */
 export function describeComparison(
   points: readonly PointOutcome[],
   measure: string,
@@ -40,7 +43,10 @@ export function describeComparison(
   return [size, significance, describeSplitRates([high, low])].filter(Boolean).join(' ');
 }
 
-/** If the split-vote rates differ by more than this, split votes are given as the explanation. */
+/**
+ * If the two split-vote rates differ by more than this, the summary names split votes as the reason for the
+ * difference in timing.
+ */
 const SPLITS_MORE = 0.05;
 
 /** Describes the split-vote rates, which explain why a narrow timeout range is slow. */

@@ -49,7 +49,7 @@ export const useExperimentsStore = windowScoped(
     const byId = computed(() => new Map(results.value.map((one) => [one.id, one])));
 
     let isListed = false;
-    /** The last error that the lab reported. */
+    /** The last error that the backend reported. */
     let lastLabError: string | null = null;
 
     /** Subscribes to updates of the results, and returns a function that unsubscribes. */

@@ -1,4 +1,7 @@
-/** Draws the links that have a fault, are selected, or would be blocked by dropping the dragged node. */
+/**
+ * Draws the network links that have a fault or are selected. While a node is being dragged, also draws the
+ * links that dropping it would cut.
+ */
 import { linkName } from '../../../../src-main/api/index.ts';
 import type { DesignTokens } from '../../../drawing/tokens.ts';
 import type { TopologyScene } from './draw.ts';
@@ -7,7 +10,8 @@ import type { PlacedLink } from './links.ts';
 import { strokeLine } from './links.ts';
 
 /**
- * More labels than this would clutter the drawing. Beyond it, only selected and hovered links are labelled.
+ * The maximum number of link labels. If there would be more, only selected and hovered links are labelled, to
+ * avoid clutter.
  */
 const LABELS_MAX = 4;
 /** The maximum number of held messages that are drawn individually. */
@@ -64,8 +68,8 @@ function drawHead(context: CanvasRenderingContext2D, link: PlacedLink, tokens: D
 }
 
 function drawCross(context: CanvasRenderingContext2D, link: PlacedLink, tokens: DesignTokens): void {
-  // Draw the cross nearer the receiver, where the fault is applied. This also keeps the crosses of the two
-  // directions apart.
+  // Draw the cross that marks a blocked link closer to the receiver, where the fault is applied. This also
+  // keeps the crosses of the two directions apart.
   const { x, y } = along(link, 0.62);
   const reach = 0.25 * tokens.rem;
   context.strokeStyle = tokens.colour.fault;

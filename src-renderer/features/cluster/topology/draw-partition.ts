@@ -59,8 +59,9 @@ function overlap(a: readonly Point[], b: readonly Point[]): boolean {
 }
 
 /**
- * Returns one region for each side of a partition. If the regions would overlap, which would be ambiguous,
- * the largest side gets no region and every other node gets its own.
+ * Returns a shaded region for each side of a network partition. If the regions would overlap, it would be
+ * unclear which side a node is on. In that case the largest side gets no region, and each of the remaining
+ * nodes gets its own.
  */
 export function computePartitionRegions(
   sides: readonly (readonly NodeId[])[],
@@ -93,7 +94,8 @@ export function drawPartitionRegions(
     mixColours(parseColour(colour.line) ?? GREY, parseColour(colour.s0) ?? GREY, 0.5),
   );
   context.fillStyle = regionColour;
-  // Draw larger regions first, because they can afford to lose the gap to a neighbour.
+  // Each region erases a thin gap around itself. Draw the larger regions first, so that the gaps are cut out
+  // of them rather than out of the small ones.
   for (const shape of regions.toSorted((a, b) => b.length - a.length)) {
     context.beginPath();
     for (const { x, y } of shape) context.lineTo(x, y);

@@ -82,7 +82,7 @@ function drawLinks(context: CanvasRenderingContext2D, scene: TopologyScene, toke
     context.strokeStyle = rate > 0 || (open && led && rates.size === 0) ? colour.t3 : colour.s3;
     context.lineWidth = 1;
     context.setLineDash(open ? [] : [2, 5]);
-    // `drawLinkFaults` draws the links that have faults.
+    // Skip links that have faults, because `drawLinkFaults` draws them.
     if (!scene.troubles.has(name)) strokeLine(context, line);
     if (from < to) drawRate(context, scene, from, to, line, tokens);
   }
@@ -112,7 +112,8 @@ function drawRate(
   const length = Math.hypot(dx, dy) || 1;
   context.font = `${0.75 * rem}px 'JetBrains Mono Variable', monospace`;
   context.textBaseline = 'middle';
-  // Offset the label sideways by its own extent in that direction, so that it clears both lines.
+  // Move the label away from the link by a distance that depends on its size, so that it does not overlap the
+  // line of either direction.
   const width = context.measureText(text).width;
   const aside =
     LINK_OFFSET_REM * rem +

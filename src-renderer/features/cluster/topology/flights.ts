@@ -64,8 +64,8 @@ export function messagesInFlightAt(rows: readonly MessageRow[], atNs: Nanosecond
 }
 
 /**
- * The animation interval of a message. It is stretched to be visible, and a reply starts only after its
- * request has arrived.
+ * The time range over which a message is animated. It is longer than the real transit time so that the
+ * message is visible, and a reply starts only after its request has arrived.
  */
 export interface MessageAnimation {
   row: MessageRow;

@@ -28,7 +28,10 @@ const BOX_REM: Record<NodeBoxSize, Size> = {
   compact: { width: 7.5, height: 2.875 },
   mini: { width: 5.5, height: 2.875 },
 };
-/** The margin around the ellipse for the shortcut badges, and the minimum gap between boxes, in rem. */
+/**
+ * The margin around the ellipse, which leaves room for the nodes' keyboard shortcut badges, and the minimum
+ * gap between boxes. Both are in rem.
+ */
 const MARGIN_REM = 1.25;
 const GAP_REM = 0.75;
 /** The maximum radius in rem. On a larger ellipse, the nodes would no longer look like one cluster. */

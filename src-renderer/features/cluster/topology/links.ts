@@ -6,7 +6,10 @@ import { findBlockedLinks } from '../../faults/sides-store.ts';
 import type { Point, TopologyLayout } from './layout.ts';
 import { linkLine } from './layout.ts';
 
-/** The distance of each direction's line from the centre line, in rem. */
+/**
+ * A link is drawn as two parallel lines, one per direction. This is the distance of each from the centre
+ * line, in rem.
+ */
 export const LINK_OFFSET_REM = 0.25;
 /** The gap between the end of a line and the node box, in rem. */
 export const LINK_GAP_REM = 0.375;

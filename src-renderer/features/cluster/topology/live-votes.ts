@@ -7,16 +7,16 @@ import type { MessageAnimation } from './flights.ts';
 const STALE_MS = 2_500;
 
 /**
- * Animates the election messages of a live run. Each snapshot repeats those of the last two seconds, so each
- * message is animated only once, in real time from when it is first seen.
+ * Animates the election messages of a live run. Each state snapshot lists the messages of the last two
+ * seconds, so the same message appears in several. It is animated only once, starting when it is first seen.
  */
 export class LiveVoteAnimator {
   readonly #seen = new Set<string>();
   #plan: MessageAnimation[] = [];
 
   /**
-   * Adds the messages of a snapshot. `nowMs` is the window's clock. Returns true if there is something new to
-   * draw.
+   * Adds the messages of a state snapshot. `nowMs` is the current time on the UI's clock. Returns true if
+   * there is something new to draw.
    */
   take(rows: readonly MessageRow[], edgeNs: number, nowMs: number): boolean {
     const fresh = rows.filter((row) => !this.#seen.has(row.id) && edgeNs - row.sentNs < STALE_MS * 1e6);
@@ -49,7 +49,10 @@ export class LiveVoteAnimator {
     this.#plan = [];
   }
 
-  /** Delays a reply from a later snapshot until the animation of its request has ended. */
+  /**
+   * If a reply arrives in a later state snapshot than its request, delays its animation until the request's
+   * animation has ended.
+   */
   #afterItsRequest(drawn: MessageAnimation): void {
     if (!drawn.row.type.endsWith('Reply')) return;
     const request = this.#plan.findLast(

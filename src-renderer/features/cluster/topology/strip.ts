@@ -89,7 +89,8 @@ function drawBands(
   let labelFrom = -Infinity;
   for (const band of seen) {
     if (band.left < labelFrom) continue;
-    // Faults that start under this label are counted in it instead of getting their own.
+    // If other faults start within the width of this label, add their count to it instead of drawing
+    // overlapping labels.
     const endsAt = band.left + context.measureText(band.label).width + rem;
     const others = seen.filter(({ left }) => left >= band.left && left < endsAt).length - 1;
     const label = others > 0 ? `${band.label}, and ${others} more` : band.label;
