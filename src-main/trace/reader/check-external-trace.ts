@@ -1,14 +1,14 @@
 /**
- * Checks an external trace before any of it is read, because a 100 MB value would be loaded into memory
- * whole. SQLite can report a value's length without reading it.
+ * Checks the value sizes in an external trace before any of it is read, because reading a 100 MB value would
+ * load all of it into memory. SQLite can report a value's length without reading it.
  */
 import { statSync } from 'node:fs';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { damagedTraceError } from './check-trace-file.ts';
 
 /**
- * The maximum size of a value. The largest that a recorder writes are keyframes of large clusters and batches
- * of large commands.
+ * The maximum size of a column value. The largest legitimate values are the stored states of large clusters
+ * and batches of large commands.
  */
 const VALUE_BYTES_MAX = 4 * 2 ** 20;
 /**
@@ -66,8 +66,8 @@ export function listTables(database: SqliteDatabase): { name: string; columns: s
 }
 
 /**
- * Reports a table with more rows than the file could hold. Its pages must be linked repeatedly, so a scan
- * might never end.
+ * Reports a table that has more rows than the file could hold. Such a table is corrupt: it refers to the same
+ * pages repeatedly, so a scan might never end.
  */
 function findExcessRows(
   database: SqliteDatabase,
@@ -83,7 +83,7 @@ function findExcessRows(
   return rows > rowsMax ? `${name} has more rows than the file has room for` : undefined;
 }
 
-/** Reports the first column with a value that is larger than any recorder writes. */
+/** Reports the first column that has a value larger than the recorder would ever write. */
 export function findOversizedValue(
   database: SqliteDatabase,
   { name, columns }: { name: string; columns: string[] },

@@ -52,8 +52,8 @@ function wasInterrupted(file: string): boolean {
 }
 
 /**
- * True if the journal names a super-journal. SQLite would delete that file, which could be any file on the
- * system.
+ * True if the rollback journal refers to a super-journal. This is unsafe in an untrusted file, because SQLite
+ * would delete the super-journal, and its path could be any file on the system.
  */
 function namesOtherFiles(journal: string): boolean {
   const end = Buffer.alloc(JOURNAL_MAGIC.length / 2);
@@ -141,7 +141,7 @@ function sizeOf(file: string): number {
     throw new TraceOpenError(`${file} does not exist. Check the path, or choose another trace.`);
   if (stats.isDirectory())
     throw new TraceOpenError(`${file} is a folder, not a trace. ${CHOOSE_TRACE_HINT}.`);
-  // Never open these: a pipe would block, and a device may have no end.
+  // Never open a pipe or a device: reading a pipe would block, and a device may have no end.
   if (!stats.isFile())
     throw new TraceOpenError(`${file} is a pipe or a device, not a trace. ${CHOOSE_TRACE_HINT}.`);
   return stats.size;

@@ -28,7 +28,7 @@ export interface ConnectionOptions {
 
 interface Opened {
   readonly database: SqliteDatabase;
-  /** A scratch folder that is removed when the connection closes. */
+  /** The scratch folder of a temporary copy of the trace. It is removed when the connection closes. */
   readonly temporary?: ScratchFolder;
 }
 
@@ -45,7 +45,11 @@ export class TraceConnection {
   #protocol: string | undefined;
   #coverage: Coverage | undefined;
 
-  /** @throws TraceRefused if the file is not a readable trace. */
+  /**
+   * Opens the trace.
+   *
+   * @throws TraceOpenError if the file is not a readable trace.
+   */
   constructor(file: string, { foreign = false, anyVersion = false }: ConnectionOptions = {}) {
     this.file = file;
     try {
@@ -67,7 +71,7 @@ export class TraceConnection {
     }
   }
 
-  /** The protocol of the run, which determines the terms used in event descriptions. */
+  /** The protocol of the run, which determines the vocabulary of event descriptions. */
   get protocol(): string {
     this.#protocol ??= readRunProtocol(this.database);
     return this.#protocol;

@@ -1,4 +1,7 @@
-/** A run with a retention policy gradually discards its older events. */
+/**
+ * Finds how much of a trace has been discarded. A run with a retention policy gradually discards its older
+ * events.
+ */
 import type { Nanoseconds } from '../model/events.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 

@@ -19,8 +19,9 @@ let trace: OpenTrace | undefined;
 let idle: NodeJS.Timeout | undefined;
 
 /**
- * Runs a minor garbage collection between queries, when almost nothing is live and it takes about 0.3 ms.
- * During a query, V8 would have to move the live data, which takes as long as the query itself.
+ * Runs a minor garbage collection between queries, when almost no objects are live and it takes about 0.3 ms.
+ * A collection during a query would have to copy the query's live data, which takes as long as the query
+ * itself.
  */
 function collectGarbage(): void {
   void globalThis.gc?.({ type: 'minor' });

@@ -58,7 +58,10 @@ function parsed(text: string): unknown {
 
 const STATE_KIND_LIST = [...STATE_KINDS].map((kind) => `'${kind}'`).join(', ');
 
-/** Yields the state-changing events after `after`, up to and including `toNs`, in order. */
+/**
+ * Yields the state-changing events in order, from just past the given position (`after`) up to and including
+ * `toNs`.
+ */
 export function* readStateEvents(
   database: SqliteDatabase,
   after: TracePosition,
@@ -127,7 +130,10 @@ export function readLeaderless(database: SqliteDatabase, limit: number): Leaderl
     .all(limit) as LeaderlessRow[];
 }
 
-/** Reads the latest keyframe at or before `atNs`, with the position of the last event that it includes. */
+/**
+ * Reads the latest keyframe (a stored cluster state) at or before `atNs`, with the position of the last event
+ * that it includes.
+ */
 export function readKeyframe(
   database: SqliteDatabase,
   atNs: Nanoseconds,

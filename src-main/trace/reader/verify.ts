@@ -35,7 +35,8 @@ function notACount(column: string): string {
 }
 
 /**
- * Numeric columns that skip the length check, which would cost more for them than all other checks together.
+ * The numeric columns that are exempt from the length check. Checking them would cost more than all other
+ * checks together.
  */
 const NUMBERS: Readonly<Record<string, readonly string[]>> = {
   event: ['key', 'incarnation', 'seq', 'at_ns', 'step', 'term'],
@@ -105,7 +106,7 @@ function findMalformedRows(database: SqliteDatabase, onProgress: (done: number) 
   }
 }
 
-/** True if any row is malformed or too large. A valid table needs only this one scan. */
+/** True if any row is malformed or too large. This quick test lets a valid table pass with a single scan. */
 function isSuspicious(
   database: SqliteDatabase,
   { name, columns }: { name: string; columns: string[] },

@@ -53,8 +53,8 @@ function contradict(one: LinkFault, other: LinkFault): boolean {
 }
 
 /**
- * True if two faults on the same node conflict. Kills at different failpoints do not, and neither does an
- * immediate kill.
+ * True if two faults on the same node conflict. Two kills conflict only if they are set for the same
+ * failpoint.
  */
 function contradictOnNode(one: NodeFault, other: NodeFault): boolean {
   if (one.type === 'kill' && other.type === 'kill') return one.point === other.point;

@@ -16,8 +16,8 @@ export function describeFault(fault: Fault): string {
 
 /**
  * Describes a fault read from a trace. Returns undefined if the fault is unknown or malformed, as it may be
- * in external or newer traces. This avoids the fault schema, which takes longer to load than the rest of a
- * reader.
+ * in external or newer traces. It does not validate with the fault schema, because importing that would more
+ * than double the reader's load time.
  */
 export function describeRecordedFault(fault: unknown): string | undefined {
   try {
@@ -113,7 +113,11 @@ function phrase(parts: TemplateStringsArray, ...values: readonly unknown[]): str
   return String.raw({ raw: parts }, ...values.map(field));
 }
 
-/** @throws TypeError unless the value is a string or a finite number */
+/**
+ * Converts a field of a fault to a string.
+ *
+ * @throws TypeError unless the value is a string or a finite number.
+ */
 function field(value: unknown): string {
   if (typeof value === 'string' || Number.isFinite(value)) return String(value);
   throw new TypeError('A field of the fault is missing or has the wrong type.');

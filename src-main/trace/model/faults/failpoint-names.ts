@@ -1,9 +1,9 @@
 /** The failpoints at which a node can be made to crash. */
 
 /**
- * Describes each failpoint by what is durable at that point and what other nodes have seen, in the order in
- * which a write passes them. *Before* and *in* a write, none of it is durable. *After* a write, all of it is,
- * but the replica has not been notified.
+ * Describes each failpoint: what is durable there and what other nodes have seen. They are listed in the
+ * order in which a disk write passes them. At a `before` or `in` failpoint, nothing of the write is durable.
+ * At an `after` failpoint, all of it is, but the replica has not been notified.
  */
 export const FAILPOINT_DESCRIPTIONS = {
   receive: 'A message was delivered but had no effect yet. The sender knows only that it was sent.',

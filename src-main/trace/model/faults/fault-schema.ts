@@ -74,9 +74,9 @@ const links = {
 /** The message types that a fault applies to. Defaults to all types. */
 const messages = { messages: z.array(z.string().min(1).max(32)).min(1).max(32).optional() };
 
-/** Faults that the receiver's inbound fault filter (its "door") applies to arriving messages. */
+/** Faults that the receiving node applies to messages as they arrive. */
 const messageFaults = [
-  /** Blocks all messages. `shape` is only a label for display. */
+  /** Blocks all messages. `shape` names the kind of partition and is only used for display. */
   z.strictObject({ type: z.literal('partition'), ...links, shape: z.string().max(80).optional() }),
   z.strictObject({ type: z.literal('delay'), ...links, ...messages, delay: distributionSchema }),
   z.strictObject({
@@ -152,7 +152,9 @@ const node = { node: nodeId };
 const nth = { nth: z.int().min(1, 'nth must be at least 1').max(1_000_000).optional() };
 
 const processFaults = [
-  /** Sends SIGKILL immediately, or the `nth` time from now that the node reaches `point`. */
+  /**
+   * Sends SIGKILL immediately or, if a failpoint (`point`) is given, the `nth` time that the node reaches it.
+   */
   z.strictObject({ type: z.literal('kill'), ...node, point: z.enum(FAILPOINT_NAMES).optional(), ...nth }),
   z.strictObject({ type: z.literal('stop'), ...node }),
   z.strictObject({ type: z.literal('pause'), ...node }),
@@ -211,8 +213,8 @@ const diskFaults = [
   /** The disk reports unsynced data as synced, so a later power loss destroys it. */
   z.strictObject({ type: z.literal('lying-disk'), ...node }),
   /**
-   * The node dies right after a disk commit, before it sends anything. The fraction `kept` of its unsynced
-   * bytes survives.
+   * The node dies right after a disk commit, before it sends anything. `kept` is the fraction of its unsynced
+   * bytes that survives.
    */
   z.strictObject({
     type: z.literal('power-loss'),

@@ -1,7 +1,7 @@
 /** Reconstructs an injected fault from its record in a trace. */
 import { faultSchema, type Fault } from './fault-schema.ts';
 
-/** The origin recorded for a node exit that the lab did not cause. */
+/** The origin that is recorded when a node exits for an external reason, not because of an injected fault. */
 export const EXTERNAL_ORIGIN = 'outside the lab';
 
 /**

@@ -8,7 +8,10 @@ import type { EventHead, Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 import { findWriteAfter } from './durable.ts';
 
-/** The longest range of slots that a lookup allows for. By default, a message carries at most 256. */
+/**
+ * The assumed maximum number of slots in one stored range, which bounds lookups. By default, a message
+ * carries at most 256.
+ */
 const SLOTS_AT_ONCE_MAX = 10_000;
 
 /** The values that one node accepted for a range of slots in one ballot. */

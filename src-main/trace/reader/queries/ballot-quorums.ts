@@ -10,7 +10,10 @@ export interface BallotQuorums extends Quorums {
   readonly voters: readonly NodeId[];
 }
 
-/** Returns the voters and quorum sizes. The state can be from any time, because Paxos membership is fixed. */
+/**
+ * Returns the voters and quorum sizes. Any cluster state of the run can be passed, because Paxos membership
+ * is fixed.
+ */
 export function ballotQuorums(trace: TraceConnection, { nodes }: Pick<ClusterState, 'nodes'>): BallotQuorums {
   const recorded = nodes.find(({ configuration }) => configuration !== null)?.configuration?.configuration
     .voters;

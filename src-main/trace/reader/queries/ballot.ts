@@ -32,8 +32,8 @@ export function queryBallot(
     return basicPaxosBallotProgress(trace, proposer, number, atNs);
   const begunNs = proposer === null ? undefined : begunAt(trace, number, proposer);
   if (proposer === null || begunNs === undefined) return null;
-  // The proposer's log shows its proposals only until it leaves the ballot. It may accept other values at
-  // that same timestamp.
+  // Read the state from just before the proposer leaves the ballot, because at that timestamp it may already
+  // overwrite its proposals with other values.
   const untilNs = Math.min(atNs, leftAt(trace, proposer, begunNs) - 1);
   const state = stateAt(trace, untilNs);
   const { voters, prepare, accept } = ballotQuorums(trace, state);
@@ -134,8 +134,8 @@ interface Proposal {
 }
 
 /**
- * Returns the state of each acceptor's reply. Replies still in flight when the proposer leaves the ballot are
- * `given` but never `counted`.
+ * Returns the status of each acceptor's reply. Replies that are still in flight when the proposer leaves the
+ * ballot are reported as `given`, not `counted`.
  */
 function acceptancesOf(
   trace: TraceConnection,

@@ -41,7 +41,7 @@ export function queryBallots(trace: TraceConnection, params: QueryParams<'ballot
   return { ballots: rows, crowds: [], total: isMany ? countIn(trace, params) : rows.length };
 }
 
-/** Counts each node's ballots over the whole run, using the precomputed marks. */
+/** Counts each node's ballots over the whole run, using the precomputed counts in the `mark` table. */
 export function countBallots(trace: TraceConnection): BallotCount[] {
   const widestNs = Math.max(...COARSE_SLOTS_NS);
   const rows = trace
@@ -135,7 +135,7 @@ function rowsOf(
 }
 
 /**
- * Looks up a proposed value. The proposer accepts its own proposal in the same turn, and the command is
+ * Looks up a proposed value. The proposer accepts its own proposal in the same step, and the command is
  * stored with the original proposal.
  */
 function valueOf(
@@ -165,7 +165,10 @@ function commandOf(trace: TraceConnection, slot: LogIndex, term: Term): string |
   return command === undefined ? null : describeCommand(command);
 }
 
-/** Counts ballots using the recorder's time slots, or the events if the range is too narrow for those. */
+/**
+ * Counts the ballots in a time range, using precomputed counts per time slot, or the events if the range is
+ * too narrow for those.
+ */
 function countIn(trace: TraceConnection, { fromNs, toNs }: Window): number {
   const cut = { fromNs, toNs, buckets: 1 };
   const slots = selectTimeSlots(cut, COARSE_SLOTS_NS);
@@ -199,7 +202,10 @@ function crowdsBySlots(
   );
 }
 
-/** Counts ballots from events, for buckets that are narrower than the recorder's time slots. */
+/**
+ * Counts ballots per bucket from the individual events. Used for buckets that are narrower than the
+ * precomputed time slots.
+ */
 function crowdsExactly(trace: TraceConnection, cut: BucketedRange): BallotBucket[] {
   const { fromNs, toNs, buckets } = cut;
   const rows = trace

@@ -1,6 +1,6 @@
 /**
- * Computes the costs that other protocols derive from elections. Basic Paxos has none, so they come from the
- * last fault and from each slot.
+ * Computes client downtime and recovered slots for basic Paxos. Other protocols derive these from elections,
+ * which basic Paxos does not have, so they are derived from the last fault and from the individual slots.
  */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunCosts } from '../../model/run-metrics.ts';
@@ -14,7 +14,10 @@ export function basicPaxosCosts(
   return { downtimeMs: downtime(trace, endNs), slotsRecovered: adopted(trace, endNs), noOps: 0 };
 }
 
-/** How long operations were in flight between the last fault and the first acknowledgement of an operation that was invoked after it. */
+/**
+ * Returns the client downtime after the last fault: the time with operations in flight until an operation
+ * that was invoked after the fault is acknowledged.
+ */
 function downtime(trace: TraceConnection, endNs: Nanoseconds): number | null {
   const faultNs = trace
     .statement(

@@ -12,8 +12,8 @@ import { ballotQuorums } from './ballot-quorums.ts';
 const LEARNED_MAX = 5_000;
 
 /**
- * Returns, for each position, whether the node knows that the slot is chosen. That covers its chosen prefix,
- * and later slots that it learned about individually.
+ * Returns, for each log position, whether the node knows that the slot is chosen. It knows this for all slots
+ * up to its commit index, and for later slots that it learned about individually.
  */
 export function slotsKnownChosen(
   trace: TraceConnection,
@@ -43,7 +43,8 @@ function learnedAfterGap(
     .pluck()
     .get(id, commit, lastIndex, atNs, atNs) as Nanoseconds | null;
   if (heldNs === null) return [];
-  // A node forgets which slots after a gap are chosen when it restarts.
+  // Search only since the node's last start, because a restart makes it forget which slots after a gap are
+  // chosen.
   return trace
     .statement(
       `SELECT body ->> '$.first' AS first, body ->> '$.last' AS last FROM event INDEXED BY event_by_kind
@@ -106,8 +107,9 @@ function heldBySlot(
 }
 
 /**
- * Identifies the value of a chosen slot that the knowing nodes have compacted. Later ballots must propose the
- * same value, so the highest ballot identifies it, unless its events were discarded.
+ * Identifies the value of a chosen slot after every node that knew it was chosen has compacted it. Later
+ * ballots must propose the same value, so the value of the highest ballot is used, unless its events were
+ * discarded.
  */
 function compactedValue(values: readonly HeldValues[], accept: number): Term {
   const newest = values.reduce((best, one) => (one.ballot > best.ballot ? one : best), NOTHING);

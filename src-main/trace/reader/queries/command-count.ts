@@ -2,7 +2,7 @@
 import type { Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
-/** How many consecutive commit events are read. One of them is assumed to have the highest index. */
+/** The number of consecutive commit events to read. The highest commit index is assumed to be among them. */
 const COMMITS_READ = 1_000;
 
 /** Counts the commands that completed in [fromNs, toNs). */
@@ -28,8 +28,8 @@ export function countCommands(
 }
 
 function acknowledged(trace: TraceConnection): CommandCounter {
-  // A long run has too many operations to parse as JSON. Substring search is safe, because quotes in user
-  // text are escaped.
+  // Search the JSON text instead of parsing it, because a long run has too many operations. User text cannot
+  // cause a false match, because its quotes are escaped.
   const counted = trace
     .statement(
       `SELECT count(*) FROM event INDEXED BY event_by_kind WHERE kind = 'complete' AND at_ns >= ? AND at_ns < ?

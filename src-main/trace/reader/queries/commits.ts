@@ -7,15 +7,15 @@ import { bucketOfSlot, hasAtMostRows, overlapsDiscardedRange, selectTimeSlots } 
 import type { BucketedRange, TimeSlotRange } from './time-slots.ts';
 
 /**
- * The maximum number of events of one kind to read individually. Beyond that, the time slots are used, which
- * is four times faster.
+ * The maximum number of events of one kind to read individually. Beyond that, precomputed counts per time
+ * slot are used, which is four times faster.
  */
 const EVENTS_MAX = 400;
 const KINDS = ['commit', 'append'] as const;
 const [FINEST_NS = 0] = DENSITY_SLOTS_NS;
 /**
- * With many commits, the finest time slots are also used for buckets half as wide. Both buckets then get the
- * slot's value.
+ * If there are many commits, one precomputed time slot may be spread over up to this many buckets. Each of
+ * them gets the slot's value.
  */
 const BUCKETS_PER_SLOT_MAX = 2;
 
@@ -39,7 +39,10 @@ export function queryCommits(trace: TraceConnection, params: QueryParams<'commit
   return progress.answer();
 }
 
-/** Returns the finest time slots, or undefined if the buckets are much narrower than those. */
+/**
+ * Returns the narrowest precomputed time slots for the range, or undefined if the buckets are much narrower
+ * still.
+ */
 function slotsOverBuckets({ fromNs, toNs, buckets }: BucketedRange): TimeSlotRange | undefined {
   if (FINEST_NS * buckets > (toNs - fromNs) * BUCKETS_PER_SLOT_MAX) return undefined;
   return { slotNs: FINEST_NS, first: Math.floor(fromNs / FINEST_NS), end: Math.ceil(toNs / FINEST_NS) };

@@ -1,6 +1,6 @@
 /**
- * Computes the cost of consensus in a run. These are the metrics that experiments use, calculated in a way
- * that scales to any trace length.
+ * Computes the cost of consensus in a run, such as messages and fsyncs per command. Experiments report the
+ * same metrics, but this implementation scales to traces of any length.
  */
 import { measureCertainty, COST_MEASURES } from '../../model/certainty.ts';
 import type { Nanoseconds } from '../../model/events.ts';
@@ -87,7 +87,7 @@ function perCommandCosts(
       `SELECT count(*) AS messages, coalesce(sum(bytes), 0) AS bytes FROM message
       WHERE +rank IN (${RANK_ENTRIES}, ?) AND sent_ns <= ?`,
     )
-    // In basic Paxos each command needs its own promises, so those messages count too.
+    // In basic Paxos each command needs its own Prepare phase, so Prepare and Promise messages count too.
     .get(isLed ? RANK_ENTRIES : RANK_ELECTION, endNs) as { messages: number; bytes: number };
   const syncs = fsyncsPerCommand(trace, endNs, done, isLed);
   return {
@@ -99,8 +99,8 @@ function perCommandCosts(
 }
 
 /**
- * Finds the election that replaced a leader lost to a fault. It uses the last such fault or, without one, the
- * first loss of a leader.
+ * Finds the election that replaced a leader which failed because of a fault. If there are several, it uses
+ * the last. If there is none, it uses the first loss of a leader.
  */
 function findFailover(
   trace: TraceConnection,

@@ -6,11 +6,12 @@ import { EVENT_COLUMNS, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 
 /**
- * Finds the completion of the first write that started after an event and made the log durable up to `index`.
- * Returns undefined if the process exited first.
+ * Finds the completion of the first disk write that started after the given event and made the log durable up
+ * to `index`. Returns undefined if the process exited first.
  *
- * The start matters because Paxos also writes in the middle of the log. External traces do not record when
- * writes start, so there only the index is checked.
+ * The write's start time matters because Paxos also writes in the middle of the log, so an earlier write can
+ * cover the same index. External traces do not record when writes start, so for them only the index is
+ * checked.
  */
 export function findWriteAfter(
   trace: TraceConnection,

@@ -51,7 +51,8 @@ function untilNs(trace: TraceConnection, moments: readonly StoryStep[]): Nanosec
   let sentNs = 0;
   for (const { where, stage, atNs } of moments) {
     if (ENTRY_OBTAINED_STAGES.includes(stage) && !got.has(where)) got.set(where, atNs);
-    // In a later ballot, Paxos resends a value to nodes that already have it.
+    // Keep searching until the last acceptance, because a later Paxos ballot resends a value to nodes that
+    // already have it.
     if (stage === 'appended' || stage === 'taught') sentNs = Math.max(sentNs, atNs);
   }
   const hasReachedAll = readAllNodes(trace).every((node) => got.has(node));

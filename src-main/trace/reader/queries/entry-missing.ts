@@ -1,4 +1,4 @@
-/** Finds the steps that a log entry never completed. */
+/** Finds the stages that a log entry never reached, such as being stored on a follower or being committed. */
 import type { LogIndex, NodeId } from '../../../consensus/replica.ts';
 import type { MessageRow } from '../../model/rows.ts';
 import type { MissingStep, StoryStep, StoryStage } from '../../model/stories.ts';
@@ -19,8 +19,8 @@ export const ENTRY_OBTAINED_STAGES: readonly StoryStage[] = [
 const GONE: readonly StoryStage[] = ['truncated', 'lost'];
 
 /**
- * Lists an entry's missing steps for the nodes that were members when it was created. Compaction does not
- * count as a missing step.
+ * Lists the stages that an entry never reached on the nodes that were members when it was created. It does
+ * not matter whether the entry was compacted.
  */
 export function findMissingSteps(
   trace: TraceConnection,

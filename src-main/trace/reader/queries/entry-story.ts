@@ -131,8 +131,8 @@ function momentsOf(trace: TraceConnection, index: LogIndex, held: HeldEntry): St
   add(stageOf(begun), begun, begun && triggeringMessage(trace, begun));
   const written = isWritten(begun) ? findWriteAfter(trace, begun, index) : undefined;
   add('durable', written && written.atNs < (held.toNs ?? Infinity) ? written : undefined);
-  // A leader sends no acknowledgement, and an entry found on disk was acknowledged earlier, so skip the
-  // expensive search for those.
+  // Skip the expensive search for an acknowledgement unless a follower appended the entry. A leader sends
+  // none, and an entry that was loaded from disk was acknowledged earlier.
   const sendsAcknowledgement = stageOf(begun) === 'appended';
   const acknowledged = sendsAcknowledgement ? acknowledgedAt(trace, index, held) : undefined;
   add('acknowledged', acknowledged, acknowledged && eventId(acknowledged));
@@ -179,7 +179,7 @@ function beginning(trace: TraceConnection, index: LogIndex, held: HeldEntry): Tr
 
 type Written = Extract<TraceEvent, { kind: 'append' | 'accept' | 'choose' }>;
 
-/** Finds the event that wrote to this log index within the span. */
+/** Finds the event that wrote to this log index on the given node and in the given time range. */
 function writtenAt(trace: TraceConnection, span: Span, index: LogIndex): TraceEvent | undefined {
   for (const kind of ['append', 'accept', 'choose'] as const) {
     const where = "body ->> '$.first' <= ? AND body ->> '$.last' >= ?";
@@ -270,8 +270,8 @@ function operationOf(
 }
 
 /**
- * A time range on one node. It is half-open, because one turn can both remove an entry and process its
- * replacement.
+ * A time range on one node. It is half-open, because a node can remove an entry and process its replacement
+ * at the same timestamp.
  */
 type Span = Pick<HeldEntry, 'node' | 'fromNs' | 'toNs'>;
 
@@ -291,8 +291,8 @@ function firstEvent(
 }
 
 /**
- * Lazily yields a node's events of one kind within a span. It uses index order: to sort ties, SQLite would
- * scan ahead for the next match, and there may be none.
+ * Lazily yields a node's events of one kind in a time range. Events with equal timestamps are left in index
+ * order, because sorting them would make SQLite scan ahead for another match, which may not exist.
  */
 function* eventsOf(
   trace: TraceConnection,

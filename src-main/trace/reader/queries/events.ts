@@ -12,7 +12,10 @@ import { searchSlices } from './slices.ts';
 import { traceEndNs } from './state-at.ts';
 
 const ROWS_MAX = 50_000;
-/** A time range longer than 1/WIDE_SHARE of the trace has too many events to scan for a few matches. */
+/**
+ * A time range counts as wide if it is longer than 1/WIDE_SHARE of the trace. It then has too many events to
+ * scan for a few matches.
+ */
 const WIDE_SHARE = 20;
 const MANY = 5_000;
 
@@ -46,8 +49,8 @@ export function queryEvents(trace: TraceConnection, params: QueryParams<'events'
   for (const [at, selection] of selections.entries()) {
     const count = countOf(trace, selection, window);
     total += count;
-    // If there are many matches, the first ones are near the edge of the range, so a plain scan is faster
-    // than a lookup by message.
+    // If there are many matches, a plain scan finds the first ones quickly, so it is faster than a lookup
+    // through the `message` table.
     const near = count > MANY ? (narrow[at] ?? selection) : selection;
     for (const row of readEventRows(trace, near, window, limit)) rows.push(row);
   }

@@ -54,7 +54,9 @@ export function messageConditions({ nodes, types, terms, fates, text }: Timeline
 }
 
 const MESSAGE_WORDS = `lower(type || ' ' || sender || ' → ' || receiver || ' ' || fate || ' ' || coalesce(reason, ''))`;
-/** Splits a message id into the key of its `send` event: source, incarnation and seq. */
+/**
+ * An SQL expression that splits a message id into the key of its `send` event: source, incarnation and seq.
+ */
 const ID_PARTS = `sender, CAST(substr(id, length(sender) + 2) AS INTEGER),
   CAST(substr(id, length(sender) + 2 + instr(substr(id, length(sender) + 2), '/')) AS INTEGER)`;
 const MESSAGE_BODY = `lower(coalesce((SELECT body FROM event WHERE (source, incarnation, seq) = (${ID_PARTS})), ''))`;
@@ -110,8 +112,8 @@ export function eventConditions(
 }
 
 /**
- * Returns a condition that matches the events of the wanted messages. A receipt's cause is the message id,
- * and a `send` event's own id is the message id.
+ * Returns an SQL condition that matches the events of the selected messages. A `send` event has the message
+ * id as its own id, and the receiver's events have it as their cause.
  */
 function ofMessages(kind: EventKind, wanted: TimelineFilter, wide: boolean): SqlCondition {
   const { sql, values } = messageConditions(wanted);

@@ -1,4 +1,4 @@
-/** Finds the key points of a run that a user wants to see first. */
+/** Finds the highlights of a run, such as the first loss of a leader and the first rule violation. */
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { KeyMoments } from '../../model/queries.ts';

@@ -13,8 +13,8 @@ interface Window {
 type StoredLane = LaneSegment & { lease: number };
 
 /**
- * Implements the `lanes` query: each node's segments and leases, clipped to the time range. A node that never
- * started has none.
+ * Implements the `lanes` query: for each node's row of the timeline, the periods of constant status, role and
+ * term, and the periods with a lease. They are clipped to the time range. A node that never started has none.
  */
 export function queryLanes(trace: TraceConnection, window: Window): QueryResult<'lanes'> {
   const isOpen = window.toNs > traceEndNs(trace);
@@ -25,7 +25,8 @@ export function queryLanes(trace: TraceConnection, window: Window): QueryResult<
     let lease: LeasePeriod | undefined;
     for (const row of clippedRows(trace, node, window, isOpen)) {
       const { fromNs, toNs, status, role, term } = row;
-      // A change of lease does not end a segment, and a change of segment does not end a lease.
+      // Merge consecutive rows that differ only in the lease, because leases and role segments are reported
+      // separately.
       if (segment?.status === status && segment.role === role && segment.term === term) segment.toNs = toNs;
       else segments.push((segment = { node, fromNs, toNs, status, role, term }));
       if (row.lease === 0) lease = undefined;

@@ -8,7 +8,7 @@ import { OPERATION_COLUMNS } from './operations.ts';
 import { hasAtMostRows, overlapsDiscardedRange } from './time-slots.ts';
 
 /**
- * The maximum number of operations to read individually. Beyond that, the precomputed time slots are used.
+ * The maximum number of operations to read individually. Beyond that, the precomputed histograms are used.
  */
 const LOOKED_AT_MAX = 4_000;
 const ACKNOWLEDGED = `FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= 0 AND outcome = 'ok'`;

@@ -24,7 +24,8 @@ export function queryLogs(trace: TraceConnection, params: QueryParams<'logs'>): 
   const newest = Math.max(0, ...nodes.map((node) => node.lastIndex));
   const firstIndex = params.firstIndex ?? Math.max(1, newest - count + 1);
   const gone = nodes.map((node) => removedFrom(trace, node, params.atNs, firstIndex, firstIndex + count - 1));
-  // Extend the view to removed entries, even if no node has an entry at those indexes any more.
+  // Extend the index range to include removed entries, even if no node has an entry at those indexes any
+  // more.
   const reach = Math.max(newest, ...gone.flatMap((removed) => [...removed.keys()]));
   const lastIndex = Math.min(firstIndex + count - 1, reach);
   const positions = Array.from(
@@ -61,7 +62,10 @@ export function queryLogs(trace: TraceConnection, params: QueryParams<'logs'>): 
   };
 }
 
-/** Returns, by index, the entries that the node used to hold, unless it holds the same entry again. */
+/**
+ * Returns the entries that were removed from the node's log, keyed by index. Entries that the node has since
+ * regained are left out.
+ */
 function removedFrom(
   trace: TraceConnection,
   node: NodeState,

@@ -1,4 +1,4 @@
-/** Queries the lane marks: events other than role changes and messages. */
+/** Queries the timeline markers, which show events other than role changes and messages. */
 import { BALLOT_MARKS, LANE_MARK_EVENT_KINDS, getLaneMark, type BallotMark } from '../../model/lane-marks.ts';
 import type { QueryResult, QueryParams } from '../../model/queries.ts';
 import type { LaneMark } from '../../model/timeline-rows.ts';
@@ -18,8 +18,8 @@ const MARK_KIND_LIST = [...LANE_MARK_EVENT_KINDS].map((kind) => `'${kind}'`).joi
 const WHERE = `FROM event INDEXED BY event_by_kind WHERE kind IN (${MARK_KIND_LIST}) AND at_ns >= ? AND at_ns < ?`;
 
 /**
- * Implements the `marks` query. In each bucket, the first mark represents all others of the same kind and
- * node.
+ * Implements the `marks` query. Within a bucket, markers of the same kind and node are merged into the first
+ * one.
  */
 export function queryMarks(trace: TraceConnection, params: QueryParams<'marks'>): QueryResult<'marks'> {
   const { fromNs, toNs } = params;
@@ -76,7 +76,7 @@ function isBallot(kind: Counted['kind']): kind is BallotMark {
   return BALLOT_MARKS.some((mark) => mark === kind);
 }
 
-/** Adds a mark to its bucket. Marks must be added in time order. */
+/** Adds a timeline marker to its bucket. Markers must be added in time order. */
 function gather(gathered: Map<string, LaneMark>, bucket: number, mark: LaneMark): void {
   const key = `${bucket} ${mark.node} ${mark.kind}`;
   const first = gathered.get(key);

@@ -11,7 +11,7 @@ import { searchSlices } from './slices.ts';
 const ROWS_MAX = 50_000;
 /** If there are too many messages to draw, the time range is sampled in this many intervals. */
 const SAMPLE_INTERVALS = 100;
-/** An interval gets at most this multiple of its fair share of rows. */
+/** The limit on the rows sampled from one interval, as a multiple of the average per interval. */
 const SHARE_MAX = 2;
 
 const COLUMNS =
@@ -55,8 +55,9 @@ export function readMessageBody(trace: TraceConnection, id: MessageId): object {
 }
 
 /**
- * Implements the `messages` query, with the most important classes first. A class that does not fit is
- * sampled across the whole range, so that a zoomed-out drawing is thinned evenly instead of stopping halfway.
+ * Implements the `messages` query. Election messages are returned first, then those with entries, then
+ * heartbeats. A class that exceeds the limit is sampled across the whole range, so that a zoomed-out timeline
+ * is thinned evenly instead of stopping halfway.
  */
 export function queryMessages(
   trace: TraceConnection,
@@ -84,8 +85,8 @@ function ranksOf(heartbeats: boolean): number[] {
 }
 
 /**
- * Finds the messages that match a filter, until the time limit is reached. If a rank does not fit, every Nth
- * message is returned.
+ * Finds the messages that match a filter, until the time limit is reached. If a priority class has too many
+ * matches, every Nth message is returned.
  */
 function searchMessages(
   trace: TraceConnection,
@@ -103,7 +104,8 @@ function searchMessages(
   for (const slice of searchSlices(trace, { fromNs, toNs })) {
     for (const { rank, keys } of found) {
       for (const { span, sentFromNs } of earliestSendTimes(fromNs)) {
-        // The first slice also covers messages that were sent before the range and overlap it.
+        // The first part of the search also covers messages that were sent before the range and were still in
+        // flight at its start.
         const sinceNs = slice.fromNs === fromNs ? sentFromNs : slice.fromNs;
         for (const key of keysOf.iterate(rank, span, sinceNs, slice.toNs, fromNs, ...values))
           keys.push(key as number);
@@ -128,8 +130,8 @@ function searchMessages(
 }
 
 /**
- * Returns, for each class of flight time, the earliest send time at which a message can overlap a range that
- * starts at `fromNs`.
+ * Messages are indexed by how long they were in flight (`span`). Returns, for each such class, the earliest
+ * send time at which a message can still be in flight at `fromNs`.
  */
 export function earliestSendTimes(fromNs: Nanoseconds): { span: number; sentFromNs: Nanoseconds }[] {
   const bounded = MESSAGE_SPANS_NS.map((boundNs, span) => ({
@@ -143,8 +145,8 @@ export const MESSAGE_OVERLAPS_SQL =
   'rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ? AND (ended_ns IS NULL OR ended_ns >= ?)';
 
 /**
- * The maximum number of messages per rank and span to count individually. Beyond that, the precomputed time
- * slots are used.
+ * The maximum number of messages to count individually, per priority (`rank`) and flight time class (`span`).
+ * Beyond that, the precomputed counts per time slot are used.
  */
 const COUNTED_MAX = 4_000;
 /** The minimum number of time slots for an estimated count. */
@@ -239,8 +241,8 @@ function sampleMessages(
   for (let interval = 0; interval < intervals; interval++) {
     const sentFromNs = fromNs + Math.floor(((toNs - fromNs) * interval) / intervals);
     const sentToNs = fromNs + Math.floor(((toNs - fromNs) * (interval + 1)) / intervals);
-    // Carry a quiet interval's unused rows forward gradually. Otherwise the next busy interval would look
-    // much busier than the rest.
+    // Limit how much of the quota left over from quiet intervals one interval may use. Otherwise the next
+    // busy interval would look much busier than the rest.
     const due = Math.floor((limit * (interval + 1)) / intervals) - rows.length;
     let share = Math.min(due, SHARE_MAX * Math.ceil(limit / intervals));
     for (let span = MESSAGE_SPANS_NS.length; span >= 0 && share > 0; span--) {

@@ -8,7 +8,9 @@ import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../rows.ts';
 import type { EventRow } from '../rows.ts';
 import { queryEntryStory, toStoryStep } from './entry-story.ts';
 
-/** How far to search for an operation that did not succeed. Clients time out before this. */
+/**
+ * How long after an unsuccessful operation to search for related events. Clients time out sooner than this.
+ */
 const LASTS_NS_MAX = 120_000_000_000;
 const MOMENTS_MAX = 500;
 const ENTRIES_MAX = 4;

@@ -73,8 +73,8 @@ function maxOperationNs(trace: TraceConnection): Nanoseconds {
 }
 
 /**
- * The maximum number of operations to read individually. Beyond that, the time slots are used, and
- * percentiles are within 2.2%.
+ * The maximum number of operations to read individually. Beyond that, the precomputed histograms are used,
+ * and percentiles are within 2.2%.
  */
 const LOOKED_AT_MAX = 4_000;
 const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';

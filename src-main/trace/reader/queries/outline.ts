@@ -1,4 +1,4 @@
-/** Pages through the outline of a run, which is used to compare two runs. */
+/** Pages through the significant events of a run (its outline), which are used to compare two runs. */
 import { OutlineDigest, outlineKey, outlineEventKinds } from '../../model/run-outline.ts';
 import type { OutlineStep } from '../../model/run-outline.ts';
 import { describeEvent } from '../../model/describe.ts';

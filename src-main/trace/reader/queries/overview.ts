@@ -91,7 +91,10 @@ function simulated(trace: TraceConnection): Pick<TraceInfo, 'simulated'> {
   return { simulated: typeof row.forMs === 'number' ? { forMs: row.forMs } : {} };
 }
 
-/** Returns the run's fork point, or the latest one if it was forked more than once. */
+/**
+ * Returns the run and time that this run was forked from. For a fork of a fork, it returns the most recent
+ * origin.
+ */
 function forkedFrom(trace: TraceConnection): ForkedFrom | null {
   const row = trace
     .statement(
@@ -106,7 +109,7 @@ function forkedFrom(trace: TraceConnection): ForkedFrom | null {
 }
 
 /**
- * Implements the `queryTotals` query. It uses the density tables, because reading every message of a long run
+ * Implements the `totals` query. It uses precomputed counts, because reading every message of a long run
  * takes seconds.
  */
 export function queryTotals(trace: TraceConnection): TraceTotals {
@@ -186,7 +189,10 @@ export function queryFindings(trace: TraceConnection): { findings: FindingRow[] 
   return { findings: rows.map(({ detail, ...row }) => ({ ...row, events: eventsIn(detail, row.event) })) };
 }
 
-/** Returns a finding's events. Older and external traces record only the event that reveals it. */
+/**
+ * Returns the events involved in a finding. Older and external traces record only the event that reveals the
+ * violation.
+ */
 function eventsIn(detail: string | null, event: EventId | null): EventId[] {
   const { events } = (JSON.parse(detail ?? 'null') ?? {}) as { events?: unknown };
   const ids = Array.isArray(events) ? events.filter((id) => typeof id === 'string') : [];

@@ -5,7 +5,7 @@ import type { ReplyStage, BallotPhase } from '../../model/ballot-progress.ts';
 const ORDER: readonly ReplyStage[] = ['counted', 'given', 'refused', 'awaited'];
 
 /**
- * Builds a phase with one item per voter.
+ * Builds the progress of one ballot phase, with one item per voter.
  *
  * @param stages The replies so far, in order of occurrence.
  */

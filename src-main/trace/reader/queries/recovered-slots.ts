@@ -14,7 +14,7 @@ interface Proposed extends SlotSpan {
 /**
  * Returns the slots that a new leader re-proposed or filled with no-ops.
  *
- * @param elected The event in which it became leader. It fills all these slots in that same turn.
+ * @param elected The event in which the node became leader. It fills all these slots in the same step.
  */
 export function findRecoveredSlots(trace: TraceConnection, elected: EventId): RecoveredSlots {
   const turn = trace.statement(
