@@ -8,8 +8,8 @@ import { UnsupportedCallError, type HistoryCall } from './history-call.ts';
 import { interpretHistory, type ModelOptions } from './interpret.ts';
 
 /**
- * Returns the last failed write of a value that `stuck` observed and that no other operation had written by
- * then.
+ * Looks for a failed write that explains a linearizability violation. Returns the last failed write of a
+ * value that the offending operation (`stuck`) observed and that no other operation had written by then.
  *
  * @param judged The checked operations on the same object. They include no failed writes.
  */
@@ -62,7 +62,7 @@ function failedOperations(calls: readonly HistoryCall[], asked: ModelOptions): r
       .map((operation) => ({ ...operation, completed: failedAt.get(operation.id) ?? null }));
     return model.name === 'rw-register' ? splitByRegister(failed) : failed;
   } catch (error) {
-    // The verdict does not depend on the arguments of failed calls, so they may be malformed.
+    // Ignore a malformed failed call, because the verdict does not depend on the arguments of failed calls.
     if (error instanceof UnsupportedCallError) return [];
     throw error;
   }

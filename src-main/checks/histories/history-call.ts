@@ -29,6 +29,8 @@ export class UnsupportedCallError extends Error {
   readonly call: HistoryCall;
 
   /**
+   * Creates the error for a call.
+   *
    * @param message Completes a sentence whose subject is the call: `calls merge, which no model supports`.
    */
   constructor(call: HistoryCall, message: string) {

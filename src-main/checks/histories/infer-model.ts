@@ -1,4 +1,7 @@
-/** Infers the model of a history from the calls that its clients made and the results they received. */
+/**
+ * Infers which data type (register, queue, set and so on) a history tests, from the calls that its clients
+ * made and the results they received.
+ */
 import { findModel } from '../model/linearizability/models/index.ts';
 import { canonicalCallName, UnsupportedCallError, type HistoryCall } from './history-call.ts';
 import { isTransactional, parseStepCall, transactionSteps } from './transactions.ts';
@@ -13,7 +16,8 @@ const KINDS = ['cas-register', 'kv', 'append-kv', 'mutex', 'queue', 'set'] as co
  * Returns the name of the model that supports all the calls.
  *
  * @param calls The calls, with keys already separated from values.
- * @throws Unfit for the first call that no model supports, either alone or together with the earlier calls.
+ * @throws UnsupportedCallError for the first call that no model supports, either alone or together with the
+ *   earlier calls.
  */
 export function inferModel(calls: readonly HistoryCall[]): string {
   if (isTransactional(calls)) return inferTransactionalModel(calls);

@@ -1,4 +1,4 @@
-/** Counts events per time slot, so that a zoomed-out drawing does not have to read them individually. */
+/** Counts events per time slot, so that a zoomed-out timeline does not have to read them individually. */
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import { describeEvent } from '../model/describe.ts';
 import { eventId } from '../model/events.ts';
@@ -45,7 +45,7 @@ export class DensityWriter {
   readonly #logs: TimeSlotAggregator<LogProgress>;
   readonly #links: TimeSlotAggregator<LinkCounts>;
   readonly #marks: MarkTableWriter;
-  /** The protocol whose terms are used in the descriptions of marks. */
+  /** The protocol whose vocabulary is used to describe timeline markers. */
   readonly #protocol: string;
 
   constructor(database: SqliteDatabase) {
@@ -73,7 +73,7 @@ export class DensityWriter {
     rise(this.#logs.at(atNs).committed, node, to);
   }
 
-  /** Records the event as a lane mark, if it is one. */
+  /** Records a timeline marker for the event, if its kind has one. */
   mark(event: TraceEvent): void {
     const kind = getLaneMark(event);
     if (kind !== undefined)

@@ -1,6 +1,6 @@
 /**
  * Maintains the tables whose rows combine several events: messages, operations, log entries, faults and
- * density counts.
+ * counts per time slot.
  */
 import { eventId } from '../model/events.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
@@ -19,7 +19,11 @@ export class DerivedTables {
   readonly #entries: EntryTableWriter;
   readonly #faults: FaultTableWriter;
 
-  /** @param counted The number of messages and operations already in the trace. */
+  /**
+   * Creates the writers for these tables.
+   *
+   * @param counted The number of messages and operations already in the trace.
+   */
   constructor(database: SqliteDatabase, counted: { messages: number; operations: number }) {
     this.#density = new DensityWriter(database);
     this.messages = new MessageTableWriter(database, this.#density);
@@ -101,7 +105,11 @@ export class DerivedTables {
     return undefined;
   }
 
-  /** @param newestNs The time of the latest recorded event. */
+  /**
+   * Writes the rows that have changed.
+   *
+   * @param newestNs The time of the latest recorded event.
+   */
   flush(newestNs: Nanoseconds): void {
     this.messages.flush(newestNs);
     this.operations.flush();

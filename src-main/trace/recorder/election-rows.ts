@@ -90,8 +90,8 @@ export class ElectionTableWriter {
   }
 
   /**
-   * Recomputes the elections after an out-of-order event. This reads all events, so it is deferred while only
-   * steady-state events follow, whose order changes no row.
+   * Recomputes the elections after an out-of-order event. Recomputing reads all events, so it is deferred as
+   * long as only client operations, appends and commits follow, because their order affects no election.
    */
   #correct(): void {
     if (this.#turnNs >= this.#lateNs && this.#detecting.due) this.#detecting.run();

@@ -5,8 +5,8 @@ import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import type { PayloadColumns } from './payload-facts.ts';
 
 /**
- * Parses a spooled event. It is not validated, because the lab wrote the spool itself and its frames are
- * checksummed.
+ * Parses an event from a spool file. It needs no validation, because spools are written by the lab's own
+ * processes and are checksummed.
  */
 export function toTraceEvent(spooled: SpooledEvent): TraceEvent {
   const event = JSON.parse(spooled.json) as EventPayload & {

@@ -15,7 +15,7 @@ export class FaultTableWriter {
       ON CONFLICT (id) DO UPDATE SET type = excluded.type, targets = excluded.targets,
         parameters = excluded.parameters, from_ns = excluded.from_ns, event = excluded.event`,
     );
-    // Spools are read one after the other, so these events can arrive in any order.
+    // A fault's events come from several spool files and can arrive in any order, so keep the earliest time.
     const keepFirst = (column: string): SqliteStatement =>
       database.prepare(
         `INSERT INTO fault (id, ${column}) VALUES (?, ?)

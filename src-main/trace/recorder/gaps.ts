@@ -1,4 +1,7 @@
-/** Creates `gap` events for the events that a source numbered but that can no longer be read. */
+/**
+ * Creates `gap` events for missing events: those that were assigned a sequence number but cannot be read from
+ * the spool.
+ */
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import type { SpooledEvent } from '../spool/reader.ts';

@@ -1,6 +1,6 @@
 /**
- * Tracks the cluster state during recording and stores it periodically, so that any time can be reached by
- * replaying a few events.
+ * Tracks the cluster state during recording and periodically stores it as a keyframe, so that the state at
+ * any time can be computed by replaying a few events.
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
@@ -41,8 +41,8 @@ export class KeyframeWriter {
   /**
    * Resumes from the state that an earlier recorder left in the same file.
    *
-   * @param isMade True if the trace is built offline. Recomputing after out-of-order events is then deferred
-   *   until the end.
+   * @param isMade True if the trace is built after its run has ended. Recomputing after out-of-order events
+   *   is then deferred until the end.
    * @param beforeReading Flushes the events that are still waiting to be inserted.
    */
   constructor(
@@ -98,7 +98,7 @@ export class KeyframeWriter {
   #late(event: TraceEvent): void {
     const { atNs, source, incarnation, seq } = event;
     reduce(this.#state, event);
-    // The events needed to recompute the state have been discarded.
+    // Ignore the late event if the events needed to recompute the state have been discarded.
     if (!this.#isMade && atNs < discardedUntilNs(this.#database)) return;
     this.#removeFrom.run(atNs, source, incarnation, seq);
     this.#stale = true;

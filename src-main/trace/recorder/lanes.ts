@@ -38,7 +38,10 @@ interface Segment {
 export class LaneTableWriter {
   readonly #database: SqliteDatabase;
   readonly #nodes: NodeId[];
-  /** False for basic Paxos, where ballots change with every command, so lanes do not track them. */
+  /**
+   * Whether a term change starts a new row. False for basic Paxos, where the ballot changes with every
+   * command.
+   */
   readonly #hasTerms: boolean;
   readonly #write: SqliteStatement;
   #state: ClusterState;

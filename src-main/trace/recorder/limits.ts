@@ -20,7 +20,11 @@ export class TraceLimitChecker {
   #checkedMs = -Infinity;
   #reached: string | undefined;
 
-  /** @param freeBytes Returns the free space on the disk that contains a folder. */
+  /**
+   * Creates a checker for one trace file.
+   *
+   * @param freeBytes Returns the free space on the disk that contains a folder.
+   */
   constructor(
     file: string,
     { traceBytesMax = Infinity, freeBytesMin = FREE_BYTES_MIN }: TraceLimits,

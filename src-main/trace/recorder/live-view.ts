@@ -56,7 +56,11 @@ export class LiveView implements RecordingListener {
   readonly #invokedNs = new Map<string, Nanoseconds>();
   #lateness: { atNs: Nanoseconds; lateNs: Nanoseconds }[] = [];
 
-  /** @param protocol The protocol whose terms are used in event descriptions. */
+  /**
+   * Creates an empty view.
+   *
+   * @param protocol The protocol whose vocabulary is used in event descriptions.
+   */
   constructor(protocol: string) {
     this.#protocol = protocol;
   }
@@ -92,10 +96,11 @@ export class LiveView implements RecordingListener {
   }
 
   /**
-   * Returns the view at the live position, and drops data that has become too old.
+   * Returns the current data for the UI, and drops data that has become too old.
    *
-   * @param reachedNs The time up to which the spools have been read. Rates use it because `atNs` stops
-   *   advancing while no node is running, so they would never fall.
+   * @param reachedNs The time up to which the spools have been read. Rates are computed at this time, because
+   *   `atNs` (the latest event) stops advancing while no node is running, and the rates would then never fall
+   *   to zero.
    */
   snapshot(
     atNs: Nanoseconds,

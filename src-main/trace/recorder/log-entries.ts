@@ -53,7 +53,7 @@ export class EntryTableWriter {
   readonly #shorten: SqliteStatement;
   readonly #startLater: SqliteStatement;
 
-  /** Resumes from the open rows that an earlier recorder left in the same file. */
+  /** Resumes from the rows that an earlier recorder left in the same file. */
   constructor(database: SqliteDatabase) {
     this.#database = database;
     this.#insert = database.prepare(
@@ -207,7 +207,8 @@ export class EntryTableWriter {
       const held = this.#overlapping(node, first, last);
       for (const range of held) {
         if (range.term === term && range.ballot === ballot) {
-          // The node already holds this value, and has only now learned that it is chosen.
+          // The node already holds the value in this range and has only now learned that it is chosen, so
+          // keep the existing row.
           if (range.first > from)
             this.#write(node, { first: from, last: range.first - 1, term, ballot }, atNs);
           from = range.last + 1;
@@ -225,13 +226,19 @@ export class EntryTableWriter {
       this.#split(node, range, Math.max(first, range.first), Math.min(last, range.last), atNs);
   }
 
-  /** Returns the node's open ranges that overlap `first..last`, in index order. */
+  /**
+   * Returns the rows for the entries that the node still holds and that overlap `first..last`, in index
+   * order.
+   */
   #overlapping(node: NodeId, first: LogIndex, last: LogIndex): StoredRange[] {
     const ranges = this.#from.all(node, first, node, first) as StoredRange[];
     return ranges.filter((range) => range.first <= last).sort((a, b) => a.first - b.first);
   }
 
-  /** Ends the part of a range from `first` to `last`. The parts before and after it stay open. */
+  /**
+   * Marks the entries from `first` to `last` as removed, splitting the row so that the entries before and
+   * after them remain.
+   */
   #split(node: NodeId, range: StoredRange, first: LogIndex, last: LogIndex, atNs: Nanoseconds): void {
     const { key, term, ballot, hash, from_ns: fromNs } = range;
     const commands = range.commands === null ? undefined : (JSON.parse(range.commands) as string[]);
@@ -253,7 +260,7 @@ export class EntryTableWriter {
     this.#shorten.run(first - 1, part(range.first, first - 1), key);
   }
 
-  /** Ends the entries up to `to`, which a snapshot has replaced. */
+  /** Marks the entries up to index `to` as removed, because a snapshot has replaced them. */
   #compact(node: NodeId, to: LogIndex, atNs: Nanoseconds): void {
     if (to === 0) return;
     for (const range of this.#upTo.all(node, to) as StoredRange[]) {

@@ -1,6 +1,6 @@
 /**
- * The entry point of the recorder process, which tails a run's spools into its trace until the lab ends the
- * run. If the lab dies, the trace is left open, and a later recorder can resume it.
+ * The entry point of the recorder process, which copies events from a run's spool files into its trace until
+ * the run ends. If the supervisor dies, the trace is left open, and a later recorder can resume it.
  */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { connectToLab } from '../../runtime/forked.ts';
@@ -18,8 +18,8 @@ import { StarvationDetector } from './starvation.ts';
 
 const ELECTIONS_MAX = 20;
 /**
- * With a larger backlog, a low-priority recorder resigns instead of closing the trace, because a user is
- * waiting.
+ * If more than this remains to be recorded when the run ends, a low-priority recorder hands over to one with
+ * normal priority, because a user is waiting for the trace.
  */
 const CLOSING_BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
 const CLOSING_REPORT_MS = 1_000;
@@ -143,7 +143,7 @@ class Recorder {
       const round = this.#recording.round();
       this.#sendSnapshot();
       this.#reportLimit();
-      // A low-priority recorder leaves its backlog in the spools.
+      // A low-priority recorder does not speed up to clear its backlog, so report none.
       const backlogBytes = this.#starvation === undefined ? this.#recording.backlogBytes : 0;
       this.#waitMs = nextPollDelayMs(this.#pace, { ...round, backlogBytes }, this.#waitMs);
       this.#starvation?.rest(this.#waitMs);

@@ -1,6 +1,6 @@
 /**
- * Maintains the `mark` table, with one row per time slot, node and kind. Each row describes the first such
- * event.
+ * Maintains the `mark` table of timeline markers, with one row per time slot, node and marker kind. Each row
+ * describes the first such event in the slot.
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../model/events.ts';

@@ -32,7 +32,10 @@ function grantedIn({ granted, success }: { granted?: unknown; success?: unknown 
   return typeof answer === 'boolean' ? answer : null;
 }
 
-/** Returns the class of a message's flight time. Messages still in flight are in the last class. */
+/**
+ * Classifies a message by how long it was in flight (see `MESSAGE_SPANS_NS`). Messages still in flight are in
+ * the last class.
+ */
 export function flightTimeClass(sentNs: Nanoseconds | null, endedNs: Nanoseconds | null): number {
   if (sentNs === null || endedNs === null) return MESSAGE_SPANS_NS.length;
   const tookNs = endedNs - sentNs;

@@ -26,7 +26,8 @@ interface LinkDown {
 }
 
 /**
- * How long, in run time, to wait for receipts that were recorded before a receiver exited but are read later.
+ * How long to wait, in trace time, before messages to an exited node count as lost. The node may have
+ * recorded their receipt in events that have not been read yet.
  */
 const LOSS_DELAY_NS = 250_000_000;
 
@@ -42,11 +43,9 @@ export class MessageTableWriter {
   readonly #open = new Map<MessageId, MessageCopy>();
   #dirty: MessageCopy[] = [];
   #absences: Absence[] = [];
-  /**
-   * Messages sent before this time keep their stored loss reason, because the evidence has been discarded.
-   */
+  /** Events before this time have been discarded, so messages sent earlier keep their stored loss reason. */
   #forgottenNs: Nanoseconds;
-  /** The absences whose lost messages have not been written yet. */
+  /** The process exits and restarts for which lost messages have not been written yet. */
   #unsettled: Absence[] = [];
   #linksDown: LinkDown[] = [];
   /** When each paused receiver was resumed, or Infinity if it is still paused. */

@@ -17,7 +17,7 @@ const INVOKE_COLUMNS = ['client', 'call', 'op_key', 'value', 'expected', 'stale'
 const COMPLETE_COLUMNS = ['completed_ns', 'outcome', 'log_index', 'node', 'result', 'attempts', 'error'];
 
 export class OperationTableWriter {
-  /** The total number of invocations in the trace. */
+  /** The total number of operations invoked in the trace. */
   invoked = 0;
   /** The invocation time of each operation that has not completed. */
   readonly #invokedNs = new Map<OperationId, Nanoseconds>();

@@ -8,7 +8,9 @@ import type { EventId, EventPayload, TraceEvent } from '../model/events.ts';
 export interface PayloadColumns {
   readonly kind: string;
   readonly term: number | null;
-  /** For a receipt, the id of its message, even if the source recorded no cause. */
+  /**
+   * For an event on the receiving side of a message, the message id, even if the source recorded no cause.
+   */
   readonly cause: EventId | null;
 }
 

@@ -9,7 +9,7 @@ export interface PollingPolicy {
   /** While no events arrive, the delay doubles up to this limit. */
   readonly idleMsMax: number;
   /**
-   * A round with more events than this means that the recorder is lagging, so the next round starts
+   * A poll that returns more events than this means that the recorder is lagging, so the next poll starts
    * immediately.
    */
   readonly backlogEvents: number;
@@ -19,7 +19,8 @@ export const WATCHED_POLLING: PollingPolicy = { busyMs: 40, idleMsMax: 160, back
 export const UNWATCHED_POLLING: PollingPolicy = { busyMs: 250, idleMsMax: 500, backlogEvents: 25_000 };
 
 /**
- * A round reads at most 1 MB per spool, so its event count alone does not show whether there is a backlog.
+ * A backlog larger than this also means that the recorder is lagging. The event count alone does not show
+ * that, because a poll reads at most 1 MB per spool.
  */
 const BACKLOG_BYTES_MAX = 2 * 1024 * 1024;
 

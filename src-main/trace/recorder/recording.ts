@@ -44,7 +44,7 @@ const WAL_BYTES_MAX = 128 * 1024 * 1024;
 
 export interface RecordingOptions {
   walBytesMax?: number;
-  /** The retention policy. If set, only the time windows around findings are kept in full. */
+  /** The retention policy. If set, only the time ranges around findings are kept in full. */
   windows?: RetentionPolicy | undefined;
 }
 
@@ -73,7 +73,7 @@ export class TraceRecording {
   readonly #commit: SqliteStatement;
   readonly #setProgress: SqliteStatement;
   readonly #setCounts: SqliteStatement;
-  /** Set only if the trace is built offline, after its run has ended. */
+  /** Set only if the trace is built after its run has ended. */
   readonly #making: TraceBuilder | undefined;
   readonly #forgetting: Retention | undefined;
   readonly #walBytesMax: number;
@@ -265,8 +265,8 @@ export class TraceRecording {
   }
 
   /**
-   * Releases the file without closing the trace, which then counts as truncated. An offline build is
-   * cancelled.
+   * Releases the file without closing the trace, which then counts as truncated. If the trace is being built
+   * from a finished run, the build is cancelled.
    */
   abandon(): void {
     this.#spools.close();

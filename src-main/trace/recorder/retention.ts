@@ -1,7 +1,7 @@
 /**
- * Applies the retention policy of a long run. It keeps the time windows around findings, and the latest
- * period, in which findings may still appear. For everything else it keeps only leaders, faults, membership
- * and the density counts that a zoomed-out drawing needs.
+ * Applies the retention policy of a long run. It keeps all events around findings, and all recent events,
+ * because the checks may still report a finding there. For the rest of the run it keeps only leader changes,
+ * faults, membership changes and the counts needed for a zoomed-out timeline.
  */
 import type { EventKind, Nanoseconds } from '../model/events.ts';
 import type { NewFinding } from '../model/rows.ts';
@@ -17,8 +17,8 @@ import { DENSITY_SLOTS_NS, retainedSlotWidthNs, MESSAGE_SPANS_NS } from '../sche
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 
 /**
- * The kinds of events that are never discarded. They are infrequent, and lanes, elections and faults are
- * built from them.
+ * The kinds of events that are never discarded. They are infrequent, and the timeline, elections and faults
+ * are derived from them.
  */
 const RETAINED_KINDS: readonly EventKind[] = [
   ...(['run-started', 'run-stopped', 'inherited', 'gap', 'forgotten', 'verdict'] as const),
@@ -31,7 +31,8 @@ const SLOT_TABLES = ['density', 'log_density', 'operation_density', 'link_densit
 /** In discarded ranges, one keyframe is kept per interval of this length. */
 const RETAINED_KEYFRAME_NS = 10_000_000_000;
 /**
- * Discarding is split into this many steps per retention period, so that it never blocks recording for long.
+ * Old events are discarded in this many small batches per retention period, so that recording is never
+ * blocked for long.
  */
 const STEPS_PER_PERIOD = 16;
 
@@ -49,8 +50,8 @@ export class Retention {
   /** Everything before this time has been either discarded or kept for good. */
   #doneNs: Nanoseconds;
   /**
-   * The end of the last attempt to discard. A quiet run has few keyframes, and nothing can be discarded until
-   * the next one.
+   * The end time of the range that the last attempt tried to discard. Discarding stops at a keyframe, so in a
+   * quiet run with few keyframes an attempt may remove nothing.
    */
   #triedNs = 0;
   #last: TimeInterval | undefined;
@@ -79,8 +80,8 @@ export class Retention {
   }
 
   /**
-   * Keeps a time window around each finding, starting before its first event, as long as the total stays
-   * within the limit.
+   * Marks the time range around each finding as retained, starting before its first event, as long as the
+   * total stays within the limit.
    */
   keep(findings: readonly NewFinding[]): void {
     for (const { atNs, events } of findings) this.#keepAround(atNs, events);
@@ -96,7 +97,7 @@ export class Retention {
     return sinceNs < periodNs / STEPS_PER_PERIOD ? undefined : untilNs;
   }
 
-  /** Discards the events before `untilNs`, except those in kept windows. */
+  /** Discards the events before `untilNs`, except those in the retained ranges around findings. */
   forget(untilNs: Nanoseconds): void {
     this.#triedNs = untilNs;
     this.#widenSlots(untilNs);
@@ -104,7 +105,7 @@ export class Retention {
       fromNs: this.#doneNs,
       toNs: untilNs,
     })) {
-      // A kept range must start with a keyframe, from which its states can be replayed.
+      // Stop discarding at a keyframe, because the states in the retained range are replayed from it.
       const endNs = (this.#keyframeBefore.get(toNs) as Nanoseconds | null) ?? 0;
       if (endNs > fromNs) this.#erase({ fromNs, toNs: endNs });
       this.#doneNs = toNs === untilNs ? Math.max(fromNs, endNs) : toNs;
@@ -146,7 +147,10 @@ export class Retention {
       .all() as TimeInterval[];
   }
 
-  /** Drops finer time slots as the run grows, because a longer run can be drawn from coarser ones. */
+  /**
+   * Deletes the counts for narrow time slots as the run grows, because a longer run can be drawn from wider
+   * slots.
+   */
   #widenSlots(runNs: Nanoseconds): void {
     const slotNs = retainedSlotWidthNs(runNs);
     if (slotNs <= this.#slotNs) return;
@@ -183,8 +187,8 @@ export class Retention {
 }
 
 /**
- * Returns the statements that discard data from `@fromNs` to `@toNs`. Rows that overlap a kept window remain;
- * `@sinceNs` is the end of the previous window.
+ * Returns the SQL statements that discard data from `@fromNs` to `@toNs`. Rows that overlap a retained range
+ * remain. `@sinceNs` is the end of the previous retained range.
  */
 function erasures(): string[] {
   const lasting = RETAINED_KINDS.map((kind) => `'${kind}'`).join(', ');

@@ -1,4 +1,6 @@
-/** Tails every spool of a run and returns their events in time order. */
+/**
+ * Tails the spool files to which a run's processes write their events, and returns the events in time order.
+ */
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Nanoseconds } from '../model/events.ts';
@@ -43,15 +45,16 @@ interface ReadAhead {
 
 const LIVE: ReadAhead = { eventsMax: 20_000, bytes: 1024 * 1024 };
 /**
- * Read-ahead for a finished run. With small rounds, events become garbage before V8 promotes them, so the
- * heap does not grow.
+ * The read-ahead limits for a finished run. They are small so that events are collected while still in V8's
+ * young generation, which keeps the heap from growing.
  */
 const ENDED: ReadAhead = { eventsMax: 500, bytes: 256 * 1024 };
 
 /**
- * Merges the events of all sources by time. An effect is written after its cause, but its file may be read
- * first. So during a run, an event is returned one round later, when all earlier events must have been read.
- * An event that is written even later, because its process was paused, is returned out of order.
+ * Merges the events of all sources by time. An effect is always written after its cause, but its file may be
+ * read first. During a run, each event is therefore held back for one poll, by which time all earlier events
+ * have been read. An event that is written even later, because its process was paused, is returned out of
+ * order.
  */
 export class SpoolFolder {
   readonly #folder: string;
@@ -60,8 +63,8 @@ export class SpoolFolder {
   /** The same streams grouped by source, in incarnation order. */
   readonly #sources = new Map<string, Stream[]>();
   /**
-   * Fully read files that have a successor, each with the time of its last event. They are closed because a
-   * long run has thousands.
+   * The files that have been fully read and are followed by a later file, each with the time of its last
+   * event. They are closed because a long run has thousands.
    */
   readonly #ended = new Map<string, Nanoseconds>();
   /** Deleted files that the folder may still list. Windows can list a file until every process has closed it. */
@@ -132,8 +135,9 @@ export class SpoolFolder {
   }
 
   /**
-   * Deletes the fully read files that contain nothing newer than `beforeNs`, calling `first` beforehand. A
-   * process that has one open can keep reading it. Failed deletions are retried next time.
+   * Deletes the fully read files that contain nothing newer than `beforeNs`. The callback (`first`) runs
+   * before any file is deleted. A process that has a file open can keep reading it. Failed deletions are
+   * retried next time.
    */
   removeRead(beforeNs: Nanoseconds, first: () => void = () => undefined): void {
     const read = [...this.#ended].filter(([, newestNs]) => newestNs < beforeNs);
@@ -219,14 +223,17 @@ export class SpoolFolder {
       if (after === undefined) break;
       const isPart = after.reader.incarnation === stream.reader.incarnation;
       if (isPart) after.reader.continueFrom(stream.reader.nextSeq);
-      // Damage at the end of an incarnation is reported when the run ends. Within an incarnation, the next
-      // part shows what is missing.
+      // Keep a file with a corrupt end open if it is the last of its incarnation, so that the damage is
+      // reported when the run ends. Otherwise the next file shows which events are missing.
       if (isPart || stream.reader.tail !== 'damaged') this.#endIfOver(stream, streams);
     }
     return { readAnything, readNs, atEnd: true };
   }
 
-  /** Closes a drained file. It has a later part or incarnation, so it will not grow. */
+  /**
+   * Closes a file once all its events have been returned. A later file from the same source exists, so this
+   * one will not grow.
+   */
   #endIfOver(stream: Stream, streams: Stream[]): void {
     const { file, reader, queue, next, readNs } = stream;
     if (next < queue.length) return;

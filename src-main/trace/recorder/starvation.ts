@@ -1,8 +1,8 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 
 /**
- * The measurement period. It is longer than cluster startup on a small machine, which also uses all CPUs but
- * only briefly.
+ * The period over which starvation is measured. It is longer than cluster startup on a small machine, so that
+ * the brief CPU spike at startup does not count as starvation.
  */
 const WANTED_MS_MIN = 10_000;
 /** With less than this share of a CPU, the recorder cannot keep up. */

@@ -1,6 +1,6 @@
 /**
- * Throttles work that out-of-order events trigger repeatedly, such as recomputing the state, elections or
- * lanes.
+ * Throttles expensive work that out-of-order events trigger repeatedly, such as recomputing the cluster
+ * state, the elections or the timeline.
  */
 
 /** The maximum fraction of time to spend on the work. */

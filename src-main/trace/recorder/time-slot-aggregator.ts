@@ -16,9 +16,9 @@ export interface TimeSlotTable<V> {
 }
 
 /**
- * Keeps the values added since the last flush in memory, at the finest width. A flush merges them into the
- * stored rows, deriving each width from the previous one. Order does not matter, so late events need no
- * special handling.
+ * Aggregates values per time slot. Values added since the last flush are kept in memory at the narrowest slot
+ * width. A flush merges them into the stored rows, deriving each wider slot from the narrower ones. Order
+ * does not matter, so late events need no special handling.
  */
 export class TimeSlotAggregator<V> {
   readonly #kind: TimeSlotTable<V>;

@@ -18,12 +18,12 @@ import type { SqliteDatabase } from '../sqlite.ts';
 import { initializeTrace, syncFile, claimTrace, addFileNameToError } from './trace-file.ts';
 import type { StoredRun } from './trace-file.ts';
 
-/** Below this spool size, the work is finished before a second thread could start. */
+/** Below this total spool size, the build finishes before a second thread could start, so none is used. */
 const WORKER_BYTES_MIN = 32 * 1024 * 1024;
 
 /**
- * Large enough for the events of one round. By default, V8 lets the young generation grow to more than 100
- * MB.
+ * Limits the worker's young generation to what one batch of events needs. By default, V8 lets it grow to more
+ * than 100 MB.
  */
 const WRITER_LIMITS = { maxYoungGenerationSizeMb: 24 };
 
@@ -59,8 +59,8 @@ export class TraceBuilder {
   readonly onProgress: (progress: TraceBuildProgress) => void;
   readonly #file: string;
   /**
-   * The file that becomes the trace. `#gathered` is the file of `database`, which is the same unless a
-   * separate thread writes the events.
+   * The file that becomes the trace. If a separate thread writes the events, it writes them here, and the
+   * other tables are built in a second file, `#gathered`. Otherwise the two are the same file.
    */
   readonly #whole: string;
   readonly #gathered: string;
@@ -69,7 +69,11 @@ export class TraceBuilder {
   /** Marks the temporary files, so that another lab process can remove them if this one is killed. */
   readonly #claim: { release(): void };
 
-  /** @throws With a user-facing message if the file cannot be created. */
+  /**
+   * Creates the temporary files for the build.
+   *
+   * @throws With a user-facing message if the file cannot be created.
+   */
   constructor(file: string, spoolFolder: string, header: RunHeader, options: TraceBuildOptions) {
     const { gapsSpooled = false, eventsApart = isWorthAThread(spoolFolder) } = options;
     this.onProgress = options.onProgress ?? (() => undefined);

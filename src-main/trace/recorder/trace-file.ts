@@ -69,8 +69,8 @@ export function openForRecovery(file: string): { database: SqliteDatabase; run: 
   if (!existsSync(file)) throw new Error(`The trace ${file} does not exist.`);
   const database = openDatabase(file);
   try {
-    // Sync here: under a retention policy the spools no longer hold every event, and no measurement can be
-    // disturbed.
+    // Enable fsync during recovery. With a retention policy, some spools have been deleted, so the trace is
+    // the only copy of their events. The run is over, so the fsyncs cannot slow down any node.
     prepareConnection(database, 'NORMAL');
     return { database, run: claimTrace(database, file) };
   } catch (error) {
@@ -135,7 +135,8 @@ export function initializeTrace(database: SqliteDatabase, header: RunHeader): vo
     createTables(database);
     insertRun(database, header);
     insertCoverage(database, header.coverage);
-    // Claim it in the same transaction, or the trace would briefly look abandoned.
+    // Register this process as the recorder in the same transaction. Otherwise the new trace would briefly
+    // look abandoned.
     claim(database);
   })();
 }

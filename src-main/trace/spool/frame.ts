@@ -1,6 +1,7 @@
 /**
- * The spool file format: a sequence of frames, each `u32 length, u32 CRC32 of the body, body` (little
- * endian). The first frame is the file header, and each later one holds the events of one write.
+ * The format of a spool, the append-only file to which a process writes its events. It is a sequence of
+ * frames, each `u32 length, u32 CRC32 of the body, body` (little endian). The first frame is the file header,
+ * and each later one holds the events of one write.
  */
 import { crc32 } from 'node:zlib';
 import type { SourceId } from '../model/events.ts';

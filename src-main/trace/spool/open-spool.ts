@@ -1,4 +1,7 @@
-/** A spool that records nothing. It is the baseline for measuring the overhead of recording. */
+/**
+ * Opens the spool to which a process writes its events. An untraced run uses a no-op spool, as the baseline
+ * for measuring the overhead of recording.
+ */
 import type { EventHead, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
 import { eventHead, SpoolWriter } from './writer.ts';
 import type { SpoolOptions } from './writer.ts';
@@ -15,7 +18,10 @@ export function openSpool(options: SpoolOptions, untraced = false): Spool {
   return untraced ? new NullSpool(options) : new SpoolWriter(options);
 }
 
-/** Numbers events, so that they can still refer to each other, and discards them. */
+/**
+ * A spool that discards all events. It still assigns sequence numbers, so that events can refer to each
+ * other.
+ */
 export class NullSpool implements Spool {
   readonly source: SourceId;
   readonly incarnation: number;
@@ -36,7 +42,10 @@ export class NullSpool implements Spool {
     return `${this.source}/${this.incarnation}/${this.#seq + 1}`;
   }
 
-  /** Does not read the clock: the timestamp is 0 unless one is given. */
+  /**
+   * Discards the event and returns its header. The clock is not read, so the timestamp is 0 unless one is
+   * given.
+   */
   record(_payload: EventPayload, step: number, cause?: EventId, atNs: Nanoseconds = 0): EventHead {
     return eventHead(this, ++this.#seq, atNs, step, cause);
   }

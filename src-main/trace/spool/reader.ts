@@ -61,7 +61,11 @@ export class SpoolReader {
   #seq: number;
   #bytes = CHUNK;
 
-  /** @throws If the file cannot be opened or is not named like a spool. */
+  /**
+   * Opens a spool file for reading.
+   *
+   * @throws If the file cannot be opened or is not named like a spool.
+   */
   constructor(file: string, from: SpoolPosition = { offset: 0, seq: 1 }) {
     const owner = parseSpoolFileName(file);
     if (!owner) throw new Error(`${file} is not named like a spool (source-incarnation.spool)`);

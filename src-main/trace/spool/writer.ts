@@ -1,5 +1,6 @@
 /**
- * Records a process's events by appending them to its own spool file, with one synchronous write per turn.
+ * Records a process's events by appending them to its own spool file, with one synchronous write per batch of
+ * events.
  */
 import { closeSync, ftruncateSync, openSync, renameSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,8 +30,8 @@ export interface SpoolOptions {
 }
 
 /**
- * Builds an event header. Both shapes are written out, because a spread would cost more than the rest of the
- * function.
+ * Builds an event header. The object literal is repeated with and without `cause`, because a conditional
+ * spread would cost more than the rest of the function.
  */
 export function eventHead(
   { source, incarnation }: Pick<EventHead, 'source' | 'incarnation'>,
@@ -66,7 +67,11 @@ export class SpoolWriter {
   #pending = '';
   #bytes = Buffer.allocUnsafe(64 * 1024);
 
-  /** @throws If the file cannot be created or already exists for this incarnation. */
+  /**
+   * Creates the spool file.
+   *
+   * @throws If the file cannot be created or already exists for this incarnation.
+   */
   constructor(options: SpoolOptions) {
     this.source = options.source;
     this.incarnation = options.incarnation;
@@ -147,8 +152,8 @@ export class SpoolWriter {
   }
 
   /**
-   * Starts the next part. Readers take its existence to mean that the current part is complete, so it is
-   * renamed into place last. If that fails, writing continues in the current part.
+   * Starts the next spool file. Readers treat the current file as complete once the next one exists, so the
+   * new file is renamed into place as the last step. If that fails, writing continues in the current file.
    */
   #beginPart(): void {
     const { folder, source, incarnation } = this.#options;

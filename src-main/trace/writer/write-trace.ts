@@ -1,6 +1,6 @@
 /**
- * Applies one change to a saved trace, treating the file as untrusted. The reader process does not make such
- * changes.
+ * Applies one change to a saved trace, treating the file as untrusted. It runs in the writer process, because
+ * the reader process only queries traces.
  */
 import { needsMigration } from '../migrate/migrate-file.ts';
 import type { TraceStatus } from '../model/queries.ts';
@@ -26,8 +26,8 @@ export function updateSavedTrace(
   try {
     checkTraceHeader(file);
     database = openDatabase(file);
-    // The reader migrates a trace in place if it can, so a trace that still has an old version must be
-    // read-only.
+    // Opening a trace migrates it in place if possible, so a trace that still has an old version must be a
+    // read-only file.
     if (needsMigration(database)) throw readOnly(file, what);
     checkTraceSchema(database, file);
     checkRun(database, file, runId);

@@ -6,14 +6,20 @@ import { splitEventId } from '../../model/events.ts';
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
 
-/** Writes are sampled from this many intervals across the run. A stable leader handles them all alike. */
+/**
+ * Writes are sampled from this many intervals across the run. A sample is enough, because a stable leader
+ * handles all writes in the same way.
+ */
 const SAMPLE_INTERVALS = 20;
 const WRITES_PER_INTERVAL = 25;
 /** The maximum number of replies to scan per interval, in case it has few writes. */
 const ANSWERS_PER_INTERVAL = 5_000;
 /** Limits the length of a causal chain, because an untrusted trace may contain a cycle. */
 const CAUSES_MAX = 1_000;
-/** The kinds of events that start a new activity. Their own causes belong to a different one. */
+/**
+ * The kinds of events at which a causal chain ends. Whatever caused them is unrelated to the write being
+ * traced.
+ */
 const BEGINNINGS: ReadonlySet<EventKind> = new Set(['timer-fired', 'operator', 'invoke']);
 
 interface Cause {

@@ -1,6 +1,6 @@
 /**
- * Splits a search into slices. A filtered search may have to read the whole trace, so it stops at a time
- * limit and tells the caller where to continue.
+ * Splits the time range of a search into slices. A filtered search may have to read the whole trace, so it
+ * stops at a time limit and tells the caller where to continue.
  */
 import type { Nanoseconds } from '../../model/events.ts';
 import type { TraceConnection } from '../connection.ts';
@@ -10,7 +10,10 @@ import type { TraceConnection } from '../connection.ts';
  * after three seconds of work (see `cluster/reader-process.ts`).
  */
 const SEARCH_MS_MAX = 1_000;
-/** The number of events per slice. Describing them all takes a few tens of milliseconds. */
+/**
+ * The number of events per slice. Generating the descriptions of this many events takes a few tens of
+ * milliseconds.
+ */
 const SLICE_EVENTS = 5_000;
 
 export interface SearchSlice {

@@ -1,4 +1,7 @@
-/** Computes the cluster state at a point in time by replaying events from the nearest keyframe. */
+/**
+ * Computes the cluster state at a point in time by replaying events from the nearest keyframe (a stored copy
+ * of the state).
+ */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { isNode } from '../../model/events.ts';
 import type { Nanoseconds } from '../../model/events.ts';

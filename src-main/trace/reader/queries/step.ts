@@ -1,4 +1,7 @@
-/** Implements the `step` query: finds the nearest item of a kind before or after the cursor. */
+/**
+ * Implements the `step` query: finds the next or previous event, election, fault or other item relative to
+ * the timeline cursor.
+ */
 import type { EventId, EventKind, Nanoseconds } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols.ts';
 import type { EventFilter, StepResult, QueryResult, QueryParams } from '../../model/queries.ts';
@@ -122,7 +125,7 @@ function search(
     if (nearest !== undefined) return toStepResult(trace, nearest);
     goOnNs = slice.goOnNs;
   }
-  // The next query excludes its start time, so adjust for that.
+  // The follow-up query searches strictly after its start time, so start it 1 ns earlier.
   return goOnNs === undefined ? null : { goOnNs: forward ? goOnNs - 1 : goOnNs };
 }
 

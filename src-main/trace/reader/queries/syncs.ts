@@ -47,8 +47,8 @@ export function fsyncsPerCommand(
 }
 
 /**
- * Returns the intervals to sample. Adjacent ones are merged, because the event that a write stores may
- * precede the boundary.
+ * Returns the time intervals to sample. Adjacent intervals are merged, because a boundary could separate a
+ * disk write from the event that it stores.
  */
 function sampleIntervals(trace: TraceConnection, endNs: Nanoseconds): Interval[] {
   const beyond = trace

@@ -1,4 +1,7 @@
-/** Selects the time slots in the density tables that cover a bucketed time range. */
+/**
+ * The recorder precomputes counts per fixed-width time slot (the density tables). This module selects the
+ * slots that cover the buckets of a chart.
+ */
 import type { Nanoseconds } from '../../model/events.ts';
 import { DENSITY_SLOTS_NS, retainedSlotWidthNs } from '../../schema.ts';
 import type { TraceConnection } from '../connection.ts';
@@ -48,7 +51,10 @@ export function bucketOfSlot(
   return Math.min(Math.max(at, 0), buckets - 1);
 }
 
-/** True if part of the range was discarded and slots of this width still cover it. */
+/**
+ * True if the events of part of the range were discarded, but the precomputed time slots of this width still
+ * cover it.
+ */
 export function overlapsDiscardedRange(
   trace: TraceConnection,
   { fromNs, toNs }: Pick<BucketedRange, 'fromNs' | 'toNs'>,

@@ -72,11 +72,17 @@ function slotFor(widthNs: number): number | undefined {
   return COARSE_SLOTS_NS.findLast((slotNs) => widthNs >= slotNs && widthNs % slotNs === 0);
 }
 
-/** The index of each class in a slot's counts. The count of undelivered messages comes last. */
+/**
+ * The position of each message class in a time slot's array of counts. The count of undelivered messages
+ * comes last.
+ */
 const COUNTED: Record<MessageClass, number> = { elections: 0, entries: 1, heartbeats: 2 };
 const COUNTED_LOST = 3;
 
-/** Reads the recorder's counts per link and time slot. Lost messages are reported with the first class. */
+/**
+ * Reads the precomputed message counts per link and time slot. Lost messages are not counted per class, so
+ * they are all reported under the first class.
+ */
 function countedLinks(
   trace: TraceConnection,
   classes: readonly MessageClass[],
@@ -109,7 +115,9 @@ function countedLinks(
   return ofClass.flatMap((tallies, at) => toLinkCounts(tallies, classes[at] ?? 'entries'));
 }
 
-/** Counts the messages of a rank that overlap the range, stopping at `most`. */
+/**
+ * Counts the messages of one priority (`rank`) that overlap the time range, stopping at the limit (`most`).
+ */
 function countUpTo(
   trace: TraceConnection,
   rank: number,
