@@ -103,7 +103,7 @@ export function laneSymbols(words: Pick<ProtocolVocabulary, 'commitRises'>): rea
       word: words.commitRises,
       looks: 'line under a lane: solid, pale or empty',
       means:
-        'solid: the node learned of new commits. Pale: it wrote to its log but learned of no commit, as when it is isolated. Empty: neither happened',
+        'solid: the node learned of new decisions. Pale: it wrote to its log but learned of no decision, as when it is isolated. Empty: neither happened',
       tone: 'stroke-t3',
       path: 'M0 6h12',
     },
