@@ -109,13 +109,13 @@ async function openTimeline(page: Page): Promise<number> {
   await page.getByRole('button', { name: 'Timeline', exact: true }).first().click();
   const stage = page.getByRole('img', { name: /^Timeline/ });
   // Shortcuts work only once the Timeline has been drawn.
-  await expect.poll(() => stage.getAttribute('aria-description'), { timeout: WAIT_MS }).toMatch(/density/);
+  await expect.poll(() => stage.getAttribute('aria-description'), { timeout: WAIT_MS }).toMatch(/shading/);
   await stage.focus();
   await page.keyboard.press('b');
   await page.keyboard.press('0');
   await expect
     .poll(() => stage.getAttribute('aria-description'), { timeout: WAIT_MS })
-    .toMatch(/heartbeats drawn as density/);
+    .toMatch(/heartbeats drawn as shading/);
   const label = (await stage.getAttribute('aria-label')) ?? '';
   return Number(/(\d+) lanes/.exec(label)?.[1]);
 }

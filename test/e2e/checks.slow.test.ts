@@ -102,7 +102,7 @@ inWindow('desktop', 'the Checks view for a run without violations', (open) => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Nodes', { exact: true }).fill('3');
-    await page.getByLabel('Writing clients').fill('2');
+    await page.getByLabel('Number of clients').fill('2');
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).writeCalmly(2);
     const boxes = page.getByRole('group', { name: 'Cluster nodes' }).getByRole('button');

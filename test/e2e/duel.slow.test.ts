@@ -77,7 +77,7 @@ inWindow('browser', 'a live basic Paxos cluster', (open) => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Nodes', { exact: true }).fill('3');
-    await page.getByLabel('Writing clients').fill('3');
+    await page.getByLabel('Number of clients').fill('3');
     await page.getByLabel('Protocol').selectOption('basic-paxos');
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).load(8);

@@ -41,7 +41,7 @@ inCluster('connection faults', (whole) => {
 
     const corrupted = await begin();
     await window.onLinks([`${corrupted.leader}>${corrupted.follower}`], 'corrupt', {
-      'share of frames': '20',
+      'fraction of messages': '20',
     });
     await window.until('a frame is rejected because of its checksum', async () => {
       const reasons = await linkReasons(window, corrupted.follower, corrupted.fromNs);

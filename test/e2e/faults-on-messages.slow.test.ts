@@ -70,7 +70,7 @@ inCluster('message faults', (whole) => {
     });
 
     const reordered = await begin(1);
-    await window.onLinks([reordered.there], 'reorder', { 'share of messages': '30', 'delayed by': '300' });
+    await window.onLinks([reordered.there], 'reorder', { 'fraction of messages': '30', 'delayed by': '300' });
     await window.until('a message is overtaken', async () => {
       const rows = (await along(window, reordered.there, reordered.fromNs)).filter(
         ({ deliveredNs }) => deliveredNs !== null,
@@ -85,7 +85,7 @@ inCluster('message faults', (whole) => {
 
     const lossy = await begin(1);
     await window.byKey('loss', 'Alt+l', [lossy.back], {
-      'share of messages': '100',
+      'fraction of messages': '100',
       'type of reply': 'AppendEntriesReply',
     });
     const lost = await window.until('replies are dropped', async () => {
@@ -98,14 +98,14 @@ inCluster('message faults', (whole) => {
     expect(lost[0]?.reason).toMatch(/^loss \(f\d+\)$/);
 
     const doubled = await begin(2);
-    await window.onLinks([doubled.there], 'duplicate', { 'share of messages': '100' });
+    await window.onLinks([doubled.there], 'duplicate', { 'fraction of messages': '100' });
     await window.until(
       'a message is delivered twice',
       async () => (await cameTwice(window, doubled.there, doubled.fromNs, 0)) || undefined,
     );
 
     const replayed = await begin(2);
-    await window.byKey('replay', 'Alt+y', [replayed.back], { 'share of messages': '100', after: '700' });
+    await window.byKey('replay', 'Alt+y', [replayed.back], { 'fraction of messages': '100', after: '700' });
     await window.until(
       'a message is replayed later',
       async () => (await cameTwice(window, replayed.back, replayed.fromNs, 600)) || undefined,

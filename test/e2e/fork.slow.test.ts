@@ -82,7 +82,7 @@ inWindow('desktop', 'forking a run', (open) => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Protocol').selectOption({ label: 'Basic Paxos' });
-    await page.getByLabel('Writing clients').fill('2');
+    await page.getByLabel('Number of clients').fill('2');
     await page.getByLabel('Heartbeat').fill('60');
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).writeCalmly(2);

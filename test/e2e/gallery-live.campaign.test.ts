@@ -14,7 +14,7 @@ inWindow('desktop', 'the gallery', (open) => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Nodes', { exact: true }).fill('9');
-    await page.getByLabel('Writing clients').fill('8');
+    await page.getByLabel('Number of clients').fill('8');
     await page.getByLabel('Name (optional)').fill(LONG_NAME);
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).writeCalmly(8);

@@ -45,7 +45,7 @@ async function recordAndKill(trace: string): Promise<void> {
     let told = '';
     lab.stderr?.setEncoding('utf8').on('data', (text: string) => {
       told += text;
-      if (/no leader|is leader.*is leader/s.test(told)) lab.kill('SIGKILL');
+      if (/no leader|is the leader.*is the leader/s.test(told)) lab.kill('SIGKILL');
     });
     lab.once('exit', () => resolve());
   });

@@ -125,7 +125,7 @@ inAnyWindow('a live Paxos cluster', (open) => {
     const window = await open();
     const { page } = window;
     await page.getByLabel('Nodes', { exact: true }).fill('3');
-    await page.getByLabel('Writing clients').fill('2');
+    await page.getByLabel('Number of clients').fill('2');
     await page.getByLabel('Protocol').selectOption('paxos');
     await page.getByRole('button', { name: 'Start cluster' }).click();
     await new FaultWindow(window).load(8);

@@ -77,7 +77,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       const { window } = await share();
       const { page } = window;
       await page.keyboard.press('Shift+H');
-      await page.getByLabel('Writing clients').fill('2');
+      await page.getByLabel('Number of clients').fill('2');
       await page.getByLabel('Nodes', { exact: true }).fill('3');
       await page.getByLabel(/^Profile/).selectOption({ label: 'etcd' });
       await page.getByLabel(/^Protocol/).selectOption('paxos');

@@ -74,7 +74,7 @@ inOneWindow('browser', 'a small window', (look) => {
     const changeDensity = async (): Promise<void> => {
       await page.keyboard.press('Control+K');
       await page.keyboard.type('projector density');
-      await page.getByRole('option', { name: /^Projector density/ }).click();
+      await page.getByRole('option', { name: /^Toggle projector density/ }).click();
     };
     await window.resize(1920, 1080);
     await changeDensity();

@@ -58,7 +58,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
     const fates = page.getByTestId('fates');
     await fates.getByText(/Committed at [\d.]+ s, [\d.]+ .?s after n\d wrote it\./).waitFor();
     for (const node of ['n1', 'n2', 'n3', 'n4', 'n5'])
-      await fates.getByRole('button', { name: `${node} has it` }).waitFor({ timeout: WAIT_MS });
+      await fates.getByRole('button', { name: `${node} has the entry` }).waitFor({ timeout: WAIT_MS });
   });
 
   it('why did that node start an election while the clocks were stopped?', async () => {

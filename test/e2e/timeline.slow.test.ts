@@ -103,7 +103,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     return { x: box.x + GUTTER_PX + (box.width - GUTTER_PX) * share, y: box.y + y };
   }
 
-  it('draws one lane per node, and shows the whole run as density instead of sampling it', async () => {
+  it('draws one lane per node, and shows the whole run as shading instead of sampling it', async () => {
     const frame = await nextRight(page, async () => {
       await page.keyboard.press('+');
       await page.keyboard.press('0');
@@ -113,8 +113,8 @@ describe('the Timeline of a saved run (desktop)', () => {
     expect(frame.primitives).toBeGreaterThan(500);
     await expect
       .poll(() => timelineOf(page).getAttribute('aria-description'))
-      .toMatch(/entries drawn as density/);
-    await page.getByText(/messages with entries drawn as density; zoom in to see arrows/).waitFor();
+      .toMatch(/entries drawn as shading/);
+    await page.getByText(/messages with entries drawn as shading; zoom in to see arrows/).waitFor();
     await shoot(lab, 'timeline-whole');
   });
 
@@ -122,7 +122,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     await frameElection();
     await expect
       .poll(() => timelineOf(page).getAttribute('aria-description'))
-      .toMatch(/^[1-9]\d* messages drawn individually/);
+      .toMatch(/^[1-9]\d* messages drawn as arrows/);
     await shoot(lab, 'timeline-election');
     await page.keyboard.press('Shift+ArrowRight');
     await page
