@@ -109,7 +109,7 @@ const series = computed(() => {
       published: false,
     };
   });
-  // Published curves apply only to the primary measure.
+  // Reference curves from published papers exist only for the experiment's primary measure.
   if (!props.published || !isFirst.value) return own;
   const curves = shownPoints.value.flatMap((point) =>
     point.published === null
@@ -138,7 +138,7 @@ const legend = computed((): LegendEntry[] => {
   return [
     ...own.map(({ name, colour, point }): LegendEntry => {
       const trials = store.rowsByPoint.get(point)?.length ?? 0;
-      // Exported charts include the sample size. On screen, it is shown elsewhere.
+      // Add the sample size to the legend of exported charts only. On screen, it is shown elsewhere.
       return {
         name: appearance.isOnPaper ? `${name} (n = ${formatCount(trials)})` : name,
         colour,
@@ -154,7 +154,7 @@ const source = computed(() => {
   const { title: name = '', engine = 'simulation', seed = 0 } = store.outcome ?? {};
   return `${name}. ${engine === 'simulation' ? 'Simulated' : 'On real processes'}, seed ${seed}. Quorum Lab.`;
 });
-/** The export file name, which includes the names of the visible points if there are few. */
+/** The export file name. If only a few configurations are visible, it includes their names. */
 const fileOfShown = computed(() => {
   const names = shownPoints.value.map(pointName).filter((name) => !file.value.includes(name));
   return names.length > 0 && names.length <= BANDS_MAX ? `${file.value} ${names.join(' ')}` : file.value;

@@ -6,7 +6,10 @@ import { pluralize } from '../../wording/format.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName, formatPValue } from './points.ts';
 
-/** Compares each grid point with the reference point and shows the statistical significance. */
+/**
+ * Compares each experiment configuration with the reference configuration and shows whether the difference is
+ * statistically significant.
+ */
 const store = useOutcomeStore();
 const isTime = computed(() => store.unit === 'ms');
 const reference = computed(() => store.points.find(({ point }) => point === store.reference));

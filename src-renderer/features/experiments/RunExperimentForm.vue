@@ -43,7 +43,10 @@ const problem = computed(() => {
   if (trials.value > TRIALS_MAX) return `The limit is ${formatCount(TRIALS_MAX)} trials.`;
   return Number.isInteger(trials.value) && trials.value >= 2 ? null : 'Enter at least 2 trials.';
 });
-/** The number of points depends on the engine, because some run only in the simulation. */
+/**
+ * The number of parameter combinations to run. It depends on the engine, because some are available only in
+ * the simulation.
+ */
 const points = computed(() => chosen.value?.points[engine.value] ?? 0);
 const obstacle = computed(() => {
   if (connection.state === 'lost') return 'The connection to the lab was lost.';

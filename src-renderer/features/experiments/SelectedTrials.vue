@@ -5,7 +5,7 @@ import { formatCount, pluralize, formatMeasurement } from '../../wording/format.
 import { useOutcomeStore } from './outcome-store.ts';
 import { pointName } from './points.ts';
 
-/** Lists the trials selected with the brush, slowest first, each with a button that opens its trace. */
+/** Lists the trials selected on the chart, slowest first, each with a button that opens its trace. */
 const store = useOutcomeStore();
 const LISTED_MAX = 8;
 
@@ -29,7 +29,10 @@ const words = computed(() => {
         : ` ${formatCount(split)} had split votes.`;
   return `${formatCount(selected.length)} of ${isWhole ? '' : 'the first '}${pluralize(rows.length, 'trial')}.${votes}`;
 });
-/** A threshold input, as the keyboard alternative to dragging. */
+/**
+ * The value of the input that selects all trials above a threshold. It is the keyboard alternative to
+ * dragging on the chart.
+ */
 const over = computed({
   get: () => {
     if (store.brush === null) return null;

@@ -12,8 +12,8 @@ import { pointName, pointTitle, formatMeasureValue, idToHeading } from './points
 import { phasesSql, trialsSql } from './results-sql.ts';
 
 /**
- * Two charts for the focused point: a selectable dot per trial, and the selected trials broken down into
- * phases.
+ * Two charts for the selected experiment configuration: a scatter plot with one dot per trial, and the
+ * selected trials broken down into election phases.
  */
 defineProps<{ asTable: boolean; sqlOf: string; file: string }>();
 const store = useOutcomeStore();

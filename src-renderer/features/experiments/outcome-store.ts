@@ -10,9 +10,9 @@ import { useExperimentsStore } from './experiments-store.ts';
 import { selectedTrials, VISIBLE_CURVES_MAX, togglePoint, trialRows } from './points.ts';
 import { useTrialTrace } from './trial-trace.ts';
 
-/** The refresh interval while new trials are arriving. */
+/** How often the results are reloaded while the experiment is still running. */
 const GROWING_MS = 1_000;
-/** Measures that explain a slow trial. They are loaded if the experiment has them. */
+/** Measures that help explain why a trial was slow. They are loaded if the experiment includes them. */
 const PARTS = ['detection', 'campaign', 'firstCommit', 'splitVotes'];
 
 /** Holds the results of the open experiment, the visible curves and the selected trials. */
@@ -27,13 +27,19 @@ export const useOutcomeStore = defineStore('outcome', () => {
   const error = ref<string | null>(null);
   const wantedMeasure = ref<string | null>(null);
   const wantedReference = ref<number | null>(null);
-  /** The point shown in each colour slot, or null if the slot is free. */
+  /**
+   * For each chart colour, the index of the grid point (experiment configuration) that is drawn in it, or
+   * null if the colour is unused.
+   */
   const shown = ref<(number | null)[]>([]);
   const focused = ref<number | null>(null);
   const brush = shallowRef<Brush | null>(null);
-  /** True once the user has chosen which points to show. Until then, new points are shown automatically. */
+  /**
+   * True once the user has chosen which grid points to show. Until then, each grid point is shown
+   * automatically when its first results arrive.
+   */
   let isChosen = false;
-  /** The trial whose trace is being opened. */
+  /** The number of the trial whose trace is being opened, or null. */
   const opening = ref<number | null>(null);
 
   const measure = computed({
@@ -43,7 +49,9 @@ export const useOutcomeStore = defineStore('outcome', () => {
       brush.value = null;
     },
   });
-  /** The point that the others are compared with. Null if there is only one point. */
+  /**
+   * The grid point (experiment configuration) that the others are compared with. Null if there is only one.
+   */
   const reference = computed({
     get: () => wantedReference.value ?? outcome.value?.reference ?? null,
     set: (next: number | null) => (wantedReference.value = next),
@@ -54,7 +62,7 @@ export const useOutcomeStore = defineStore('outcome', () => {
     return found === 'count' ? '' : found;
   });
   const points = computed(() => outcome.value?.points ?? []);
-  /** The point whose individual trials are shown. */
+  /** The grid point (experiment configuration) whose individual trials are shown. */
   const focus = computed<PointOutcome | null>(
     () => points.value.find(({ point }) => point === focused.value) ?? points.value[0] ?? null,
   );
@@ -62,11 +70,16 @@ export const useOutcomeStore = defineStore('outcome', () => {
     () => new Map(trials.value.map((one) => [one.point, trialRows(one, measure.value)])),
   );
   const rows = computed(() => rowsByPoint.value.get(focus.value?.point ?? -1) ?? []);
-  /** The total number of trials at the focused point, which can exceed the number of rows. */
+  /**
+   * The total number of trials at the selected grid point. It can exceed the number of rows, which is capped.
+   */
   const total = computed(() => trials.value.find(({ point }) => point === focus.value?.point)?.total ?? 0);
   const selected = computed(() => selectedTrials(rows.value, brush.value));
 
-  /** Returns a point's colour slot, starting at 1, or null if the point is hidden. */
+  /**
+   * Returns the number of the chart colour assigned to a grid point, starting at 1, or null if its curve is
+   * hidden.
+   */
   function hueOf(point: number): number | null {
     const hue = shown.value.indexOf(point);
     return hue === -1 ? null : hue + 1;
@@ -126,13 +139,15 @@ export const useOutcomeStore = defineStore('outcome', () => {
     }
   }
 
-  /** Chooses the initially visible points, preferring those that have a median. */
+  /**
+   * Chooses which grid points are visible at first, preferring those that have enough results for a median.
+   */
   function show({ points: all, measures }: ResultsOutcome): void {
     const [first] = measures;
     const known = all.filter(({ figures }) => (figures[first?.id ?? '']?.medianFrom ?? null) !== null);
     const some = (known.length > 0 ? known : all).slice(0, VISIBLE_CURVES_MAX);
     shown.value = some.map(({ point }) => point);
-    // Focus the point with the middle median, as the most typical one.
+    // Select the most typical grid point: the one in the middle when they are sorted by their medians.
     const medianOf = ({ figures }: PointOutcome): number => figures[first?.id ?? '']?.medianFrom ?? 0;
     const rising = [...some].sort((one, other) => medianOf(one) - medianOf(other));
     focused.value = rising[rising.length >> 1]?.point ?? null;

@@ -1,7 +1,10 @@
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useOutcomeStore } from './outcome-store.ts';
 
-/** Returns a function that maps a grid point to its colour, or to null if its curve is hidden. */
+/**
+ * Returns a function that maps a grid point (experiment configuration) to its chart colour, or to null if its
+ * curve is hidden.
+ */
 export function usePointColours(): (point: number) => string | null {
   const store = useOutcomeStore();
   const appearance = useAppearanceStore();

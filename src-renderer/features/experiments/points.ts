@@ -1,16 +1,16 @@
-/** Helpers for displaying and selecting an experiment's grid points and trials. */
+/** Helpers for displaying and selecting an experiment's grid points (parameter combinations) and trials. */
 import type { PointOutcome, PointTrials } from '../../../src-main/api/index.ts';
 import { isInBrush } from '../../components/charts/brush.ts';
 import type { Brush } from '../../components/charts/brush.ts';
 import { formatCount, formatMeasurement } from '../../wording/format.ts';
 
-/** Returns a point's parameter values as a name, such as `150-300`. */
+/** Returns a name for a grid point, made of its parameter values, such as `150-300`. */
 export function pointName({ labels }: Pick<PointOutcome, 'labels'>): string {
   const values = Object.values(labels).map(String);
   return values.length === 0 ? 'all trials' : values.join(' · ');
 }
 
-/** Returns a point's title for charts, such as `150–300 ms` for a timeout range. */
+/** Returns a grid point's title for charts, such as `150–300 ms` for a timeout range. */
 export function pointTitle({ labels }: Pick<PointOutcome, 'labels'>): string {
   const values = Object.entries(labels).map(([parameter, value]) => {
     const [, from, to] = (parameter === 'range' && /^([\d.]+)-([\d.]+)$/.exec(String(value))) || [];
@@ -45,7 +45,7 @@ export interface TrialRow {
   readonly parts: Readonly<Record<string, number | null>>;
 }
 
-/** Converts a point's trials into rows, ordered by trial number. */
+/** Converts a grid point's trials into table rows, ordered by trial number. */
 export function trialRows(trials: PointTrials, measure: string): TrialRow[] {
   const open = new Set(trials.open);
   const recorded = new Set(trials.recorded);
@@ -60,7 +60,10 @@ export function trialRows(trials: PointTrials, measure: string): TrialRow[] {
   }));
 }
 
-/** Returns the trials within the brush (all trials if there is none), slowest first. */
+/**
+ * Returns the trials inside the rectangle selected on the chart (`brush`), or all trials if nothing is
+ * selected. The slowest come first.
+ */
 export function selectedTrials(rows: readonly TrialRow[], brush: Brush | null): TrialRow[] {
   return rows
     .filter(({ trial, value }) => value !== null && (brush === null || isInBrush(brush, trial, value)))
@@ -71,8 +74,8 @@ export function selectedTrials(rows: readonly TrialRow[], brush: Brush | null): 
 export const VISIBLE_CURVES_MAX = 6;
 
 /**
- * Shows or hides a point, reusing a free colour slot if there is one. If all slots are taken, the first point
- * is hidden.
+ * Shows or hides a grid point's curve. `shown` lists the grid point drawn in each chart colour. A new curve
+ * takes an unused colour or, if there is none, displaces the first curve.
  */
 export function togglePoint(shown: readonly (number | null)[], point: number): (number | null)[] {
   if (shown.includes(point)) return shown.map((one) => (one === point ? null : one));

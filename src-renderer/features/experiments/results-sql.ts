@@ -1,9 +1,12 @@
 /**
- * The SQL behind the experiment charts, which users can run on the results file. `point.trials` is the number
- * of trials that count; while it is null, all of them do.
+ * The SQL queries that reproduce the experiment charts, which users can run on the results file. For each
+ * grid point, they include only the first `point.trials` trials, or all trials while that column is null.
  */
 
-/** Returns SQL for each point's cumulative distribution. Trials that timed out sort last. */
+/**
+ * Returns SQL for the cumulative distribution of a measure at each grid point. Trials that timed out sort
+ * last.
+ */
 export function distributionsSql(measure: string): string {
   return `SELECT p.parameters, v.trial, v.value, v.at_least,
   cume_dist() OVER (PARTITION BY v.point ORDER BY v.at_least, v.value) AS share
@@ -13,8 +16,8 @@ ORDER BY v.point, share`;
 }
 
 /**
- * Returns SQL for each point's quartiles. A quartile is null if it falls among trials that timed out, which
- * sort last.
+ * Returns SQL for the quartiles of a measure at each grid point. Trials that timed out sort last, and a
+ * quartile that lands on one of them is null.
  */
 export function boxesSql(measure: string): string {
   return `WITH ranked AS (
@@ -31,7 +34,9 @@ SELECT parameters, count,
 FROM ranked GROUP BY point`;
 }
 
-/** Returns SQL for the given trials of one point, with one column per measure, ordered by trial number. */
+/**
+ * Returns SQL for the given trials of one grid point, with one column per measure, ordered by trial number.
+ */
 export function phasesSql(measures: readonly string[], point: number, trials: readonly number[]): string {
   const parts = measures.map((measure) => `max(value) FILTER (WHERE measure = '${measure}') AS ${measure}`);
   return `SELECT trial,
@@ -40,7 +45,7 @@ FROM value WHERE point = ${point} AND trial IN (${trials.join(', ')})
 GROUP BY trial ORDER BY trial`;
 }
 
-/** Returns SQL for the trials of one point, slowest first. */
+/** Returns SQL for the trials of one grid point, slowest first. */
 export function trialsSql(measure: string, point: number): string {
   return `SELECT t.trial, t.seed, v.value, v.at_least, t.failure, t.trace
 FROM trial t JOIN point p USING (point)

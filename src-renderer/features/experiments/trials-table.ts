@@ -7,8 +7,8 @@ import { formatCount } from '../../wording/format.ts';
 const MEASURES_MAX = 8;
 
 /**
- * Builds an export table with one row per trial and all of its measures. Throws a user-facing error if a
- * point has more trials than the lab lists.
+ * Builds an export table with one row per trial and all of its measures. Throws a user-facing error if the
+ * backend could not return all trials because there are too many.
  */
 export async function buildTrialsTable(
   bridge: ReturnType<typeof useBridge>,
@@ -44,7 +44,7 @@ export async function buildTrialsTable(
       }
     }
   }
-  // Other tools read these CSV headers, so they keep their released spelling.
+  // Other tools parse these CSV headers, so keep the spelling "a second" that earlier releases used.
   const names = measures.map(({ id, unit }) =>
     unit === 'count' ? id : `${id} ${unit.replace('per second', 'a second')}`,
   );

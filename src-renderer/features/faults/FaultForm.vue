@@ -11,8 +11,8 @@ import FaultFields from './FaultFields.vue';
 import { useFaultsStore } from './faults-store.ts';
 
 /**
- * The form for one fault, with the button that injects it. Problems are shown next to the button. An invalid
- * fault can still be submitted, and the lab then rejects it.
+ * The form for one fault, with the button that injects it. Validation errors are shown next to the button. An
+ * invalid fault can still be submitted, and the backend then rejects it.
  */
 const props = defineProps<{ type: FaultType; targets: readonly string[] }>();
 const emit = defineEmits<{ begun: [] }>();
@@ -38,15 +38,17 @@ watch([() => props.type, () => props.targets, parameters, seconds], () => (refus
 const draft = computed<FaultDraft>(() =>
   entry.value ? draftFault(entry.value, props.targets, parameters.value) : { flaw: 'Choose a fault.' },
 );
-/** The fault to send. It is sent even if the lab will reject it, so that the trace records the attempt. */
+/**
+ * The fault to send. It is sent even if the backend will reject it, so that the trace records the attempt.
+ */
 const asked = computed(() => ('fault' in draft.value ? draft.value.fault : draft.value.asked));
-/** Why the form cannot be submitted at all, or null. */
+/** The reason why the form cannot be submitted at all, or null if it can. */
 const obstacle = computed(() => {
   if (control.ready !== true)
     return control.ready === false ? 'No cluster is running.' : `Unavailable: ${control.ready}`;
   return asked.value === undefined && 'flaw' in draft.value ? draft.value.flaw : null;
 });
-/** Why the lab will reject the fault, as far as the window can predict, or null. */
+/** The reason why the backend is expected to reject the fault, or null if the UI finds no problem. */
 const flaw = computed(() => {
   if ('flaw' in draft.value) return draft.value.flaw;
   if (seconds.value !== '' && !(seconds.value > 0)) return 'The duration must be greater than 0 s.';

@@ -24,7 +24,7 @@ const control = useControlStore();
 const displayed = useDisplayedStateStore();
 const selection = useSelectionStore();
 const ready = computed(() => control.ready === true);
-/** The message that Step would deliver next. */
+/** The id of the message that the Step button would deliver next. */
 const next = computed(() => held.messages[0]?.id);
 
 const links = shallowRef<readonly HeldLink[]>(held.links);
@@ -60,8 +60,8 @@ function release({ messages }: HeldRow, how: ReleaseHow): void {
   held.release(messages, how).catch(() => undefined);
 }
 /**
- * Formats how long the oldest message on a link has been held. Empty below 100 ms, as when the clocks are
- * frozen.
+ * Formats how long the oldest message on a link has been held. Returns an empty string below 100 ms, which
+ * includes the case where the clocks are frozen.
  */
 function waited(rows: readonly HeldRow[]): string {
   const row = rows.find(({ goneMs }) => goneMs === undefined);

@@ -30,7 +30,7 @@ const LETTERS = [...'ABCDEFGHI'];
 const groupNames = computed(() => LETTERS.slice(0, faults.nodes.length));
 
 const preset = ref<PartitionPreset>('groups');
-/** The node that the preset is built around. */
+/** The node that the partition preset applies to, such as the node to isolate. */
 const pivot = ref('');
 const letters = ref<Record<string, string>>({});
 const refusal = ref<string | null>(null);

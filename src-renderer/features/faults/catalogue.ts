@@ -274,8 +274,8 @@ export function fullFaultTitle({ group, title, type }: FaultCatalogueEntry): str
 }
 
 /**
- * Titles that distinguish the configurable kill and pause from the immediate Kill and Pause buttons next to
- * them.
+ * Button titles for the kill and pause faults that have options. They differ from the plain Kill and Pause
+ * buttons next to them, which act immediately.
  */
 const BUTTON_TITLES: Partial<Record<FaultType, string>> = {
   kill: 'Kill at a death point…',

@@ -1,4 +1,6 @@
-/** Converts form values to a fault for the lab, and a recorded fault back to its definition. */
+/**
+ * Converts form values into a fault to send to the backend, and a recorded fault back into its definition.
+ */
 import { faultSchema, parseRecordedFault } from '../../../src-main/api/index.ts';
 import type { InjectedFault, ActiveFault, Fault } from '../../../src-main/api/index.ts';
 import type { FaultCatalogueEntry } from './catalogue.ts';
@@ -16,8 +18,9 @@ export function defaultFaultParameters(entry: FaultCatalogueEntry): FaultParamet
 }
 
 /**
- * A valid fault, or a validation message in `flaw`. `asked` is the invalid fault as entered, which can still
- * be sent so that the lab rejects and records it.
+ * The result of validating the fault form: either a valid fault, or an error message in `flaw`. In the second
+ * case, `asked` holds the invalid fault as entered, which can still be sent so that its rejection is recorded
+ * in the trace.
  */
 export type FaultDraft = { fault: Fault } | { flaw: string; asked?: Fault };
 

@@ -27,7 +27,7 @@ import {
   regroup,
 } from './partitions.ts';
 
-/** A node that is being dragged to another partition group. */
+/** A node that the user is dragging to another side of a network partition. */
 export interface DraggedNode {
   node: NodeId;
   /** The drop target under the pointer, or null if there is none. */
@@ -77,12 +77,12 @@ export const useFaultsStore = defineStore('faults', () => {
     return node && entry ? allLinks(nodes.value).filter((link) => link.split('>').includes(node)) : [];
   }
 
-  /** Returns why a fault conflicts with the active faults, or undefined if it does not. */
+  /** Returns the reason why a fault conflicts with the active faults, or undefined if it does not. */
   function conflict(fault: Fault): string | undefined {
     return findFaultConflict(fault, acting.value);
   }
 
-  /** Injects a fault. Rejects with the lab's error message. */
+  /** Injects a fault. Rejects with the backend's error message on failure. */
   async function inject(fault: Fault, forMs?: number): Promise<FaultId | undefined> {
     const length = forMs === undefined ? {} : { forMs };
     const result = await control.execute({ kind: 'inject', fault, ...length }, 'asker');

@@ -2,7 +2,7 @@
 import { getMessageTypeInfo } from '../../../src-main/api/index.ts';
 import type { HeldMessage, MessageDetail, MessageId, NodeId } from '../../../src-main/api/index.ts';
 
-/** A held message, with the node that it is addressed to. */
+/** A message that a fault is holding back, together with its destination node. */
 export interface AddressedHeldMessage extends HeldMessage {
   to: NodeId;
 }
@@ -13,7 +13,10 @@ export interface HeldRow {
   /** The details of the first message. Undefined until they have loaded from the trace. */
   readonly detail: MessageDetail | undefined;
   readonly isFolded: boolean;
-  /** When the message was released, on the window's clock. The row then remains briefly as a placeholder. */
+  /**
+   * The time at which the message was released, on the UI's clock. The row then remains briefly as a
+   * placeholder.
+   */
   readonly goneMs?: number;
 }
 
@@ -26,8 +29,8 @@ export interface HeldLink {
 }
 
 /**
- * Groups held messages by link. Both the links and their rows are ordered oldest first, as `messages` must
- * be.
+ * Groups held messages by link. `messages` must be sorted oldest first, and the links and their rows keep
+ * that order.
  */
 export function groupHeldByLink(
   messages: readonly AddressedHeldMessage[],

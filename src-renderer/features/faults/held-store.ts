@@ -30,7 +30,7 @@ export const useHeldMessagesStore = defineStore('held', () => {
   const named = computed(() => messages.value.slice(0, LISTED_MAX));
   /** The contents of the messages, loaded from the trace because the node state has only their types. */
   const details = shallowRef<ReadonlyMap<MessageId, MessageDetail>>(new Map());
-  /** The links whose heartbeats are expanded. */
+  /** The links for which the user has expanded the collapsed row of heartbeats. */
   const unfolded = ref(new Set<string>());
   const links = computed(() => groupHeldByLink(named.value, details.value, unfolded.value));
   let isLoading = false;

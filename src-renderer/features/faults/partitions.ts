@@ -47,8 +47,7 @@ export const PARTITION_PRESET_TEXTS: Record<PartitionPreset, { title: string; do
 };
 
 /**
- * Returns the partition for a preset. `chosen` is the node that the preset is built around, usually the
- * leader.
+ * Returns the partition for a preset. `chosen` is the node that the preset applies to, usually the leader.
  */
 export function partitionFromPreset(
   preset: Exclude<PartitionPreset, 'groups'>,

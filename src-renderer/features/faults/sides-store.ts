@@ -9,8 +9,8 @@ import type { NodeGroups } from './partitions.ts';
 import { findConnectedGroups, isSingleGroup } from './partitions.ts';
 
 /**
- * Returns the links that are drawn as blocked. A hold is drawn as a queue instead, because the user can
- * deliver its messages.
+ * Returns the links that are drawn as blocked. Links on which messages are merely held are excluded, because
+ * the user can still deliver those messages. They are drawn with a queue instead.
  */
 export function findBlockedLinks(faults: readonly ActiveFault[]): Set<LinkName> {
   const cuts = faults.filter((fault) => blocksLink(fault) && fault.type !== 'hold');
@@ -43,7 +43,10 @@ export const usePartitionSidesStore = defineStore('sides', () => {
   const run = useRunStore();
   const stopped = computed(() => findBlockedLinks(displayed.faults));
   const inForce = computed(() => getClusterConfiguration(displayed.nodes));
-  /** Empty if every node can still reach every other node, at least indirectly. */
+  /**
+   * The groups of nodes on each side of the partition. Empty if all nodes can still reach each other, at
+   * least indirectly.
+   */
   const sides = computed<NodeGroups>(() => {
     const members = displayed.nodes.filter((node) => !isNonMember(node, inForce.value));
     const groups = findConnectedGroups(

@@ -6,8 +6,8 @@ import type { StepTone } from './followed-story.ts';
 import { useFollowingStore } from './following-store.ts';
 
 /**
- * Shows the outcome of a write: each log entry that it became, whether that was committed, and which nodes
- * have it. Clicking a node moves the cursor to its event.
+ * Shows the outcome of a write: the log entries created for it, whether each was committed, and which nodes
+ * have it. Clicking a node moves the cursor to the relevant event on that node.
  */
 defineProps<{ fates: readonly EntryOutcome[] }>();
 const run = useRunStore();

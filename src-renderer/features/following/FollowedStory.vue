@@ -11,7 +11,10 @@ import type { StepTone } from './followed-story.ts';
 import { formatMissingSteps } from './missing-steps.ts';
 import { useFollowingStore } from './following-store.ts';
 
-/** Shows the followed item step by step, with the time between steps and the steps that never happened. */
+/**
+ * Shows the history of the followed message, log entry or operation step by step, with the time between steps
+ * and any expected steps that never happened.
+ */
 const following = useFollowingStore();
 const run = useRunStore();
 const followed = computed(() => following.followed);
@@ -116,7 +119,8 @@ watch(
             @click="following.goTo(row.moment)"
           >
             <span class="mono text-t2">{{ formatEventTimestamp(row.moment.atNs).replace(' s', '') }}</span>
-            <!-- The faintest text colour is unreadable on the background of the current row. -->
+            <!-- Use a stronger text colour on the current row, because the faintest one is unreadable on
+                 its highlighted background. -->
             <span
               class="mono text-right whitespace-nowrap"
               :class="at === following.position ? 'text-t2' : 'text-t3'"

@@ -1,6 +1,6 @@
 /**
- * Summarizes the outcome of a write and which nodes have it. The summary appears above the steps of the
- * followed item. Pure.
+ * Summarizes the outcome of a write and which nodes have it. The inspector shows this summary when the user
+ * follows a log entry or a client operation.
  */
 import type {
   EntryStory,
@@ -23,7 +23,7 @@ export type EntryPresence = 'has' | 'removed' | 'lost' | 'never';
 export interface NodeEntryStatus {
   readonly node: NodeId;
   readonly holding: EntryPresence;
-  /** The event that led to this state, or null for `never`. */
+  /** The event that led to this state, or null if the entry never reached the node. */
   readonly event: EventId | null;
 }
 
@@ -128,7 +128,7 @@ export function summarizeOperationOutcome(
   return { tone: 'fault', sentence: 'It did not take effect.' };
 }
 
-/** Describes a committed write for each outcome that its client can see. */
+/** The summary of a committed write, for each outcome that its client can observe. */
 const COMMITTED_WRITE_TEXTS = {
   ok: { tone: 'ok', sentence: 'It took effect, and the client got the reply.' },
   fail: {

@@ -1,4 +1,7 @@
-/** The things that can be followed, and their text form in links and prompts. Pure. */
+/**
+ * The items that the user can follow through the cluster (a message, a log entry or a client operation), and
+ * their text form in links and prompts.
+ */
 import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type { ProtocolVocabulary } from '../../../src-main/api/index.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Converts the results of the entry, operation and chain queries to one shape for the timeline and the
- * inspector. Pure.
+ * Converts the history of a log entry, a client operation or a causal chain of events into one common format
+ * for the timeline and the inspector.
  */
 import { RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type {
@@ -30,7 +30,7 @@ import type { FollowTarget } from './follow-target.ts';
 export type StepTone = 'begun' | 'plain' | 'ok' | 'fault';
 
 export interface FollowedStep {
-  /** A node, or `load` for the clients. */
+  /** The id of the node on which the step happened, or `load` if it happened on a client. */
   readonly node: SourceId;
   readonly atNs: Nanoseconds;
   /** A short label, such as `durable`. */
@@ -55,7 +55,10 @@ export interface FollowedItem {
   readonly missing: readonly MissingStep[];
   /** A subtitle, such as the command or its outcome. */
   readonly note: string | null;
-  /** The outcomes of the related entries. `outcome` summarizes them for an operation. */
+  /**
+   * The outcome of each log entry that belongs to this item. For a client operation, the `outcome` field
+   * summarizes them.
+   */
   readonly fates: readonly EntryOutcome[];
   readonly outcome: { readonly tone: StepTone; readonly sentence: string } | null;
   /** Other entries that any node held at the same index. */
@@ -85,7 +88,7 @@ const LABELS: Record<StoryStage, string> = {
   completed: 'completed',
 };
 
-/** The labels for stages that repeat in each ballot that proposes the value. */
+/** Paxos labels for the stages that a value goes through again in every ballot that proposes it. */
 const IN_BALLOT: Partial<Record<StoryStage, string>> = {
   created: 'proposed',
   adopted: 're-proposed',
@@ -203,8 +206,8 @@ function toStep(
 }
 
 /**
- * Builds the steps for an event's causes and effects. Arrivals are omitted, because the message arrow shows
- * them and they have no effects.
+ * Builds the list of steps for an event's causes and effects. Message arrival events are omitted, because the
+ * timeline's message arrows already show them and they have no effects of their own.
  */
 export function buildFollowedChain(
   target: FollowTarget,

@@ -18,7 +18,10 @@ import { buildFollowedChain, buildFollowedEntry, buildFollowedOperation } from '
 const CHAIN_MAX = 200;
 /** How often the followed item is refreshed in a live run. */
 const LIVE_MS = 1_000;
-/** An item narrower than this fraction of the timeline is too small to make out. */
+/**
+ * If the followed item spans less than this fraction of the timeline's width, it is too small to see and the
+ * timeline zooms in.
+ */
 const DOT_SHARE = 0.03;
 
 /**
@@ -48,8 +51,9 @@ export const useFollowingStore = defineStore('following', () => {
   }
 
   /**
-   * Zooms the timeline to the item, from its start to its first success, if it is off screen or too small to
-   * see. For a causal chain, which can reach far back, any visible step is enough.
+   * Zooms the timeline to the followed item, from its start to its first successful step, if it is off screen
+   * or too small to see. A causal chain can reach far back in time, so it is left alone if any of its steps
+   * is visible.
    */
   function reveal({ kind, moments }: FollowedItem): void {
     const [first, last] = [moments[0], moments.at(-1)];
@@ -58,7 +62,8 @@ export const useFollowingStore = defineStore('following', () => {
     const keySteps = kind === 'message' ? moments : [first, done];
     const inSight = keySteps.some(({ atNs }) => viewportContains(timeline.view, atNs));
     const isDot = kind !== 'message' && done.atNs - first.atNs < viewportSpan(timeline.view) * DOT_SHARE;
-    // Following the live position would scroll the item out of view.
+    // Nothing to do if the item is already visible, unless the timeline is tracking the live run and would
+    // soon scroll it out of view.
     if (inSight && !isDot && (kind === 'message' || timeline.follow !== 'edge')) return;
     timeline.show(first.atNs, Math.max(done.atNs, first.atNs + 1_000));
   }
@@ -71,8 +76,8 @@ export const useFollowingStore = defineStore('following', () => {
   }
 
   /**
-   * Fetches the followed item, and reveals it when it is first found. In a live run, the first query may run
-   * before the item is recorded.
+   * Fetches the followed item, and scrolls to it the first time it is found. That may take several calls in a
+   * live run, because the item may not have been recorded yet.
    */
   async function refresh(): Promise<void> {
     const wanted = target.value;
@@ -183,8 +188,8 @@ export const useFollowingStore = defineStore('following', () => {
   watch(
     () => (run.live && target.value ? Math.floor(run.endNs / (LIVE_MS * 1e6)) : null),
     (tick) => {
-      // Skip the refresh while one is in flight. On a busy machine, each would supersede the last and none
-      // would be shown.
+      // Skip this refresh if another is in flight. Otherwise, on a busy machine, each request would supersede
+      // the previous one and no result would ever be shown.
       if (tick !== null && refreshesInFlight === 0) void refresh();
     },
   );

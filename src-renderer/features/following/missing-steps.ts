@@ -1,4 +1,7 @@
-/** Formats the steps that never happened, with one line per reason. Pure. */
+/**
+ * Formats the expected steps that never happened to a log entry or operation, such as replication to a node,
+ * with one line per reason.
+ */
 import type { MissingStep, NodeId } from '../../../src-main/api/index.ts';
 import { formatList } from '../../wording/format.ts';
 

@@ -5,7 +5,7 @@ import { formatTimestamp } from '../../../src-main/api/index.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useLocationStore } from '../places/location-store.ts';
 
-/** Shows which run this one was forked from, with a link to the fork point. */
+/** Shows which run this one was forked from, with a link to the time of the fork in that run. */
 const props = defineProps<{ from: ForkedFrom }>();
 const runs = useRunsStore();
 const place = useLocationStore();

@@ -24,12 +24,12 @@ export interface ForkDraft {
   readonly leader: { readonly id: string; readonly term: number } | null;
   readonly down: readonly string[];
   readonly paused: readonly string[];
-  /** The timers of the original run. */
+  /** The timer settings (election timeout and heartbeat interval) of the original run. */
   readonly timersBefore: Readonly<TimerValues>;
   timers: TimerValues;
   clients: number;
   keepFaults: boolean;
-  /** True to use a new random seed from the fork point onwards. */
+  /** True to use a new random seed from the time of the fork onwards. */
   newSeed: boolean;
 }
 
@@ -54,7 +54,8 @@ export const useForkStore = defineStore('fork', () => {
     const { info } = run;
     if (!run.runId || !info) return;
     const timers = readTimerValues(info.options);
-    // Read the state before pausing. The live state is available now, whereas a past state has to be queried.
+    // Read the cluster state before pausing playback. The live state is available immediately, whereas after
+    // pausing it would have to be queried from the trace.
     const { nodes, state } = cluster;
     const atNs = Math.round(cursor.atNs);
     cursor.pause();

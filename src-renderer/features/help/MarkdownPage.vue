@@ -4,8 +4,8 @@ import { onMounted, useTemplateRef, watch } from 'vue';
 import { headingId } from './sections.ts';
 
 /**
- * Renders a Help page. HTML in the Markdown is shown as text. Links to other pages open in the window, and
- * other links open externally.
+ * Renders a Help page. HTML in the Markdown is shown as text. Links to other Help pages open inside the app,
+ * and all other links open in the browser.
  */
 const props = defineProps<{
   markdown: string;

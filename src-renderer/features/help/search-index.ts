@@ -29,7 +29,7 @@ const SYNONYMS: ReadonlyMap<string, readonly string[]> = new Map([
   ['stored', ['kept', 'saved', 'location', 'path', 'data', 'directory']],
 ]);
 /**
- * Pages for developers of the lab or of trace tools. They mention nearly every topic, so they are ranked
+ * Pages for developers of Quorum Lab or of trace tools. They mention nearly every topic, so they are ranked
  * lower.
  */
 const DEVELOPER_PAGES: ReadonlySet<string> = new Set(['architecture', 'extending', 'trace-format', 'papers']);

@@ -13,9 +13,9 @@ import { useFollowingStore } from '../following/following-store.ts';
 import { describeBallotPhase } from './describe-ballot-phase.ts';
 
 /**
- * Shows the progress of a ballot's two phases at the cursor, with one box per voter in reply order and a line
- * at the quorum. The second phase refers to the followed slot. If none is followed, it uses the ballot's
- * first slot during the election and its latest slot afterwards.
+ * Shows the progress of a Paxos ballot's two phases at the playback cursor, with one box per voter in reply
+ * order and a line that marks the quorum. Phase 2 is shown for one log slot: the one that the user is
+ * following, or else the ballot's first slot during its election and its latest slot afterwards.
  */
 const props = defineProps<{
   ballot: number;
@@ -23,9 +23,12 @@ const props = defineProps<{
   settledNs?: number | undefined;
 }>();
 
-/** The refresh interval, short enough to see the boxes fill one by one. */
+/** The refresh interval. It is short enough to show the voters' replies arriving one by one. */
 const LOOK_MS = 100;
-/** Keep showing the first slot until a replay of the election has finished. */
+/**
+ * How long after the end of the election the first log slot is still shown, so that the display does not
+ * switch slots before a replay of the election has finished.
+ */
 const TAIL_NS = 5e6;
 const SPANS_SHOWN = 12;
 
@@ -48,7 +51,7 @@ const { answer: newest, error } = useQueryAtCursor(
   }),
   LOOK_MS,
 );
-/** Null while the result still belongs to the previously selected ballot. */
+/** The query result, or null while it still belongs to the previously selected ballot. */
 const answer = computed(() => (newest.value?.ballot === props.ballot ? newest.value : null));
 
 interface ShownPhase extends BallotPhase {

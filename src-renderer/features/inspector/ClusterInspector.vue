@@ -59,7 +59,8 @@ function sizeOf(quorum: number): string {
   return halves.map((half) => resolveQuorumSize(half.length, quorum)).join(' and ');
 }
 /**
- * True if the run is shutting down. A node stops gracefully without a `stop` fault only at the end of a run.
+ * True if the run is shutting down. This is inferred from a node that stopped gracefully without a `stop`
+ * fault, which happens only at the end of a run.
  */
 const isEnding = computed(() => {
   const stopped = new Set(displayed.faults.flatMap(({ type, targets }) => (type === 'stop' ? targets : [])));

@@ -35,7 +35,10 @@ import PaperSections from './PaperSections.vue';
 const props = defineProps<{ id: string }>();
 
 const CHAIN_ROWS = 40;
-/** A leader may start several leadership transfers, so fetch more than one event. */
+/**
+ * The number of the previous leader's events to fetch. One is not enough, because a leader may attempt
+ * several leadership transfers.
+ */
 const PREVIOUS_LEADER_EVENTS_MAX = 20;
 const run = useRunStore();
 const when = useTimestampFormatter();
@@ -56,7 +59,10 @@ const { answer: chain } = useTraceQuery('chain', () =>
   election.value ? { id: election.value.event, limit: CHAIN_ROWS } : null,
 );
 
-/** If the trace has no recorded faults, the loss of a leader is explained from its server log. */
+/**
+ * True if the trace records injected faults. If it does not, as with imported server logs, the loss of a
+ * leader is explained from that leader's own log events.
+ */
 const hasFaults = computed(() => run.coverage.faults !== 'none');
 
 const phases = computed(() => {
@@ -118,10 +124,14 @@ const wasTransferred = computed(() => {
     ) ?? false
   );
 });
-/** A sentence for the case that an operator forced the winner's election, or null if its own timer fired. */
+/**
+ * A sentence explaining that the user forced the winner to start the election, or null if its own election
+ * timer fired.
+ */
 const forcedTimeout = computed(() => {
   const leader = election.value?.leader;
-  // Use the last trigger, because the causal chain also includes the timers of earlier candidacies.
+  // Use the winner's last command or timeout, because the causal chain also includes the timeouts of its
+  // earlier, failed elections.
   const trigger = chain.value?.causes.findLast(
     ({ event }) => event.source === leader && (event.kind === 'operator' || event.kind === 'timer-fired'),
   )?.event;

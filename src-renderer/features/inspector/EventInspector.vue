@@ -24,7 +24,10 @@ const message = computed(() => (detail.value ? getMessageIdOfEvent(detail.value)
 const ballot = computed(() =>
   detail.value && hasBallots(run.protocol) ? ballotOfEvent(detail.value.event) : null,
 );
-/** True if the election timer fired at a different deadline than the one it was set to. */
+/**
+ * True if the election timer was reset after the `timer-armed` event, so that it fired at a different
+ * deadline.
+ */
 const wasTimerReset = computed(() => {
   const [armed, fired] = (chain.value?.causes ?? []).slice(-2).map(({ event }) => event);
   if (armed?.kind !== 'timer-armed' || fired?.kind !== 'timer-fired' || fired.timer !== 'election')

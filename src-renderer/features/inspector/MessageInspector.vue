@@ -14,7 +14,7 @@ import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
 import PaperSections from './PaperSections.vue';
 
-/** Shows and explains one copy of a message. */
+/** Shows and explains one message. Each copy of a duplicated message is shown separately. */
 const props = defineProps<{ id: string }>();
 
 const run = useRunStore();

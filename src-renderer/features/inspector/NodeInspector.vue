@@ -42,8 +42,8 @@ const CLUSTER = [
 ] as const;
 
 /**
- * Basic Paxos has no leadership transfer. For a failed node, the button that replaces its disk appears above
- * the error instead.
+ * The commands to offer for this node. Leadership transfer is omitted in basic Paxos, which has no leader.
+ * Disk replacement is omitted for a failed node, because that button is then shown above its error message.
  */
 const commands = computed(() =>
   CLUSTER.filter(

@@ -1,4 +1,4 @@
-/** Describes the phases of a ballot for screen readers. Pure. */
+/** Describes the phases of a Paxos ballot for screen readers. */
 import type { ReplyStage, BallotPhase } from '../../../src-main/api/index.ts';
 
 const STAGES: readonly (readonly [ReplyStage, string])[] = [

@@ -1,4 +1,4 @@
-/** Finds the Paxos ballot that an event or message belongs to, even if that ballot never won. Pure. */
+/** Finds the Paxos ballot that an event or message belongs to, even if that ballot never won. */
 import type { MessageType, Term, TraceEvent } from '../../../src-main/api/index.ts';
 
 /** The message types that make up the two phases of a ballot. */

@@ -15,7 +15,7 @@ import { formatCount } from '../../wording/format.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useShowLatencySample } from './latency-samples.ts';
 
-/** The key metrics of a run. Each time value links to the operation or election behind it. */
+/** The key metrics of a run. Each duration links to the operation or election that it was measured from. */
 const props = defineProps<{ data: LatencyData | null }>();
 const run = useRunStore();
 const show = useShowLatencySample(() => props.data);

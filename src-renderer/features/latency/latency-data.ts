@@ -22,7 +22,7 @@ export interface LatencyData {
   readonly ballots: readonly BallotCount[] | null;
   readonly faults: readonly FaultRow[];
   readonly buckets: readonly OperationBucket[];
-  /** One bucket that covers the whole run. */
+  /** The operation statistics for the whole run, as a single time bucket. */
   readonly whole: OperationBucket | null;
   /** The latency histogram of acknowledged operations. */
   readonly classes: QueryResult<'latencies'>['classes'];

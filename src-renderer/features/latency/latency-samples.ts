@@ -31,8 +31,8 @@ function findLeaderlessByDuration(
 }
 
 /**
- * Finds the location in another run at which a metric was closest to `ms`. Returns undefined for operation
- * latency, which can be looked up only in the open run.
+ * Finds the election or leaderless period in an overlaid run whose duration is closest to `ms`. Returns
+ * undefined for operation latency, because operations can be looked up only in the open run.
  */
 export function locateLatencySample(
   { elections, leaderless }: Pick<LatencyData, 'elections' | 'leaderless'>,

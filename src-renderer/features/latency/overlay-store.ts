@@ -21,7 +21,7 @@ export interface OverlaidRun {
   readonly classes: QueryResult<'latencies'>['classes'];
 }
 
-/** The maximum number of overlays: one for each series colour that the open run does not use. */
+/** The maximum number of overlaid curves. There are six chart colours, and the open run uses one. */
 export const OVERLAID_MAX = 5;
 
 /** The other runs and published curves that are overlaid on the latency distribution of the open run. */
@@ -55,7 +55,7 @@ export const useOverlayStore = defineStore('overlay', () => {
         queryTrace(bridge, runId, 'latencies', {}),
       ]);
       error.value = null;
-      // The run may have been clicked twice while it was loading.
+      // Avoid adding the run twice if the user clicked it again while it was loading.
       if (runs.value.some((other) => other.runId === runId)) return;
       runs.value = [...runs.value, { runId, title, elections, leaderless, classes }];
     } catch (cause) {

@@ -39,8 +39,8 @@ export function formatLocationQuery(place: WindowLocation): string {
 }
 
 /**
- * The window's current location, and navigation to other locations from the URL, from links, and after a file
- * is opened.
+ * The current location in the app (run, view, time and selection), and navigation to other locations from the
+ * URL, from links, and after a file is opened.
  */
 export const useLocationStore = defineStore('place', () => {
   const view = useViewStore();

@@ -5,8 +5,8 @@ import { parseLocationQuery, useLocationStore, formatLocationQuery } from './loc
 const URL_UPDATE_MS = 400;
 
 /**
- * Keeps the window's URL in sync with what it shows, navigates on load and on Back and Forward, and follows
- * `quorum-lab://` links. Returns a function that stops all this.
+ * Keeps the page URL in sync with what the UI shows, navigates on page load and on Back and Forward, and
+ * follows `quorum-lab://` links. Returns a function that removes its listeners.
  */
 export function syncUrl(): () => void {
   const place = useLocationStore();

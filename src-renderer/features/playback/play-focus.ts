@@ -3,9 +3,10 @@ import type { Ref } from 'vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 
 /**
- * Moves the focus to the Play/Pause button after the user clicks a button that moves the cursor. Otherwise
- * Space would activate that button again instead of pausing. Keyboard users keep their focus so that they can
- * repeat the action, unless it starts a replay.
+ * Moves the keyboard focus to the Play/Pause button after the user clicks a button that moves the playback
+ * cursor. Otherwise Space would activate the clicked button again instead of pausing. If the button was
+ * activated by keyboard, the focus stays on it so that the action can be repeated, unless the action starts a
+ * replay.
  */
 export function usePlayFocus(play: Ref<HTMLElement | null>): void {
   const cursor = useCursorStore();

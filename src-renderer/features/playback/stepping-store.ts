@@ -24,14 +24,14 @@ export const useSteppingStore = defineStore('stepping', () => {
   const history = useRunHistoryStore();
   const filter = useTimelineFilterStore();
   const checks = useChecksStore();
-  /** The item that the last step landed on. It is shown next to the cursor. */
+  /** The item that the user last stepped to. It is shown next to the playback cursor. */
   const met = ref<(StepResult & { kind: StepKind }) | null>(null);
   let isStepping = false;
 
   /**
-   * Finds the nearest item of a kind, or returns null if there is none. With a filter, the match may be far
-   * away, so the trace is searched in parts. Returns undefined if the cursor or the filter changes during the
-   * search.
+   * Finds the next or previous item of a kind, or returns null if there is none. With a filter, the match may
+   * be far away, so the trace is searched one chunk at a time. Returns undefined if the cursor or the filter
+   * changes during the search.
    */
   async function findStep(
     kind: StepKind,
@@ -86,7 +86,10 @@ export const useSteppingStore = defineStore('stepping', () => {
     }
   }
 
-  /** Steps through the findings in the checks store, because they are not necessarily stored in the trace. */
+  /**
+   * Finds the next or previous rule violation. It searches the checks store instead of the trace, because not
+   * all violations are stored in the trace.
+   */
   function stepFinding(direction: 'next' | 'previous'): StepResult | null {
     const { atNs } = cursor;
     const found =
@@ -99,8 +102,8 @@ export const useSteppingStore = defineStore('stepping', () => {
   }
 
   /**
-   * A step returns an event id. Select the message, election or fault that it belongs to, so that the
-   * inspector explains that.
+   * Selects the message, election or fault that the event `id` belongs to, so that the inspector shows that
+   * item instead of the bare event.
    */
   function selectStepResult(kind: StepKind, id: string): void {
     const election = history.elections.find((candidate) => candidate.event === id);

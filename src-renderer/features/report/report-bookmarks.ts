@@ -13,7 +13,9 @@ import type { ReportOptions, ReportData, ReportBookmark } from './report-data.ts
 import { renderImageFigure } from './report-picture.ts';
 import { headingCells, renderRunLink, numberCells } from './report-table.ts';
 
-/** The event kinds whose descriptions contain keys and values, and must be redacted. */
+/**
+ * The event kinds whose descriptions contain client keys and values, which are hidden in a redacted report.
+ */
 const WRITTEN_KINDS: ReadonlySet<string> = new Set(['invoke', 'complete', 'operator', 'request', 'answer']);
 
 export function renderBookmarksSection(data: ReportData, choice: ReportOptions): Markup {
