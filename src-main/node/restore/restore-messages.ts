@@ -80,8 +80,8 @@ export interface Restoration {
   /** The workload that was running. */
   workload: WorkloadRequest;
   /**
-   * The first operation number for clients in the forked run. It is higher than any used before, so that no
-   * new operation is mistaken for a retry of an old one.
+   * The first operation number for clients in the forked run. It is higher than any in the restored logs, so
+   * that no new operation is mistaken for a retry of an old one.
    */
   operationsFrom: number;
   /** Sentences that describe the state that could not be carried over to the new run. */
