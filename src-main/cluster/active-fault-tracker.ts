@@ -23,7 +23,7 @@ export interface TrackedFault extends InjectedFault {
 export class ActiveFaultTracker {
   readonly #record: (payload: EventPayload, cause?: EventId) => EventId;
   readonly #faults = new Map<FaultId, TrackedFault>();
-  /** The faults recorded for nodes that went down without the lab causing it. */
+  /** The fault recorded for each node that went down by itself or was stopped by another program. */
   readonly #outside = new Map<NodeId, FaultId>();
   #count = 0;
 
@@ -59,8 +59,9 @@ export class ActiveFaultTracker {
   /**
    * Records the start of a fault and returns its id.
    *
-   * @param confirmedBy The nodes on which the fault starts only once they have received it.
-   * @param timeIsUp Called after `forMs`, if that is given and the fault has not ended before.
+   * @param confirmedBy The nodes that apply the fault themselves, so that it starts on each only once that
+   *   node has received it.
+   * @param timeIsUp Called after `forMs`, if that is given and the fault is still active.
    */
   begin(
     fault: Fault,
@@ -82,7 +83,10 @@ export class ActiveFaultTracker {
     if (this.#faults.delete(id)) this.#record({ kind: 'fault-ended', fault: id }, cause);
   }
 
-  /** Records a fault that the lab did not start. `type` says what happened to the node. */
+  /**
+   * Records a fault that the supervisor did not inject, such as an unexpected crash. `type` says what
+   * happened to the node.
+   */
   beginOutside(node: NodeId, type: string, parameters: object): void {
     const id = this.#newId();
     this.#outside.set(node, id);

@@ -22,7 +22,10 @@ export interface CheckTraceOptions {
   readonly foreign?: boolean;
   /** If true, the check's memory and time are limited, for interactive use. */
   readonly bounded?: boolean;
-  /** How to interpret an external history, if not with the model that fits it best. */
+  /**
+   * Selects the data model with which an imported operation history is checked. By default, the best-fitting
+   * model is used.
+   */
   readonly asked?: ModelOptions;
   readonly onProgress?: (progress: CheckProgress) => void;
   /** Kills the process, which rejects the promise. */

@@ -1,8 +1,8 @@
 /**
- * Supervises the process that checks a run live. The checker only reads the spools, so it never blocks the
- * run. If it dies, it is restarted and rereads the spools from the beginning. If only windows are kept, that
- * beginning is gone. Earlier findings then remain valid, and the other rules can report only that data is
- * missing.
+ * Supervises the process that checks safety rules while a run is in progress. The checker only reads the
+ * spools (the event files that nodes write), so it never blocks the run. If it dies, it is restarted and
+ * rereads the spools from the beginning. Under a retention policy, the beginning may already be deleted.
+ * Violations found earlier then remain valid, and the remaining rules report only that data is missing.
  */
 import type { ProtocolFacts } from '../checks/model/rule.ts';
 import type { FromLiveChecker, LiveCheckStatus, ToLiveChecker } from '../checks/live/live-check-messages.ts';
@@ -23,9 +23,15 @@ export interface RunVerdict {
 const RESTART_MS = 100;
 const EXIT_GRACE_MS = 5_000;
 const FAILURES_MAX = 5;
-/** A checker that ran for this long does not count as a startup failure. */
+/**
+ * If a checker process exits after running for at least this long, the count of consecutive failures is
+ * reset.
+ */
 const STEADY_MS = 10_000;
-/** If the checker is silent for longer than this, the silence is added to its reported lag. */
+/**
+ * If the checker has not reported for longer than this, the time since its last report is added to its
+ * displayed lag.
+ */
 const REPORT_MS_MAX = 2_000;
 /**
  * A checker that is silent for this long is killed. It reports every second, except during a long
@@ -42,7 +48,7 @@ export class CheckerSupervisor {
   readonly #known = new Set<string>();
   #child: LabChildProcess<FromLiveChecker, ToLiveChecker> | undefined;
   #failures = 0;
-  /** When the current process first reported, or Infinity until then. */
+  /** When the current checker process sent its first report, or Infinity until then. */
   #atWorkMs = Infinity;
   #heardMs = 0;
   #standing: LiveCheckStatus | undefined;
@@ -54,7 +60,7 @@ export class CheckerSupervisor {
   #waiting: { readonly untilNs: Nanoseconds; readonly knows: () => void }[] = [];
 
   /**
-   * @param found Called once for each finding, even if a restarted process finds it again.
+   * @param found Called once for each rule violation, even if a restarted checker finds it again.
    * @param reached Called with the time up to which events have been checked, and with Infinity once checking
    *   has ended.
    */
@@ -95,7 +101,7 @@ export class CheckerSupervisor {
   start(): void {
     const child = new LabChildProcess<FromLiveChecker, ToLiveChecker>('checker', this.#reaper, (message) => {
       this.#resetWatchdog();
-      // A checker that fails reports the error and exits.
+      // Ignore a `failed` message: the checker exits after sending it, and the exit triggers a restart.
       if (message.kind !== 'failed') this.#take(message);
     });
     this.#child = child;
@@ -115,10 +121,10 @@ export class CheckerSupervisor {
   }
 
   /**
-   * Finishes checking. Call this when every source has ended and the spools still exist. It resolves after
-   * the checker has exited, so the spools can then be removed.
+   * Finishes checking. Call this after all processes have stopped recording and before their spool files are
+   * deleted. It resolves after the checker has exited, so the files can then be removed.
    *
-   * @returns Undefined if no checker process could finish.
+   * @returns The verdict, or undefined if no checker process could finish.
    */
   async finish(): Promise<RunVerdict | undefined> {
     const verdict = await new Promise<RunVerdict | undefined>((resolve) => {
@@ -150,7 +156,10 @@ export class CheckerSupervisor {
     if (kind === 'finished') this.#end({ rules, keys: standing.keys, findings: this.#findings });
   }
 
-  /** Keeps a rule marked as violated if it has findings, even if the current process did not see them. */
+  /**
+   * Keeps a rule marked as violated if an earlier checker process found violations, even if the restarted
+   * checker did not see them.
+   */
   #withFindings(standing: RuleStatus): RuleStatus {
     const { rule, checked, violations } = standing;
     const found = this.#findings.filter((finding) => finding.rule === rule).length;
@@ -173,8 +182,8 @@ export class CheckerSupervisor {
   }
 
   #restart(): void {
-    // Once the run has ended, a caller is waiting, so restarts are limited regardless of how long each
-    // process lasts.
+    // Reset the failure count after a checker has run for a while, but not once the run is ending. A caller
+    // is then waiting for the verdict, so the number of restarts must be bounded.
     if (!this.#isEnding && performance.now() - this.#atWorkMs > STEADY_MS) this.#failures = 0;
     if (++this.#failures > FAILURES_MAX) {
       this.#end(undefined);

@@ -1,6 +1,6 @@
 /**
- * Locates the entry files of the lab's child processes. This is the only place that distinguishes sources
- * from a bundle.
+ * Locates the entry files of child processes. This is the only place that needs to know whether the app runs
+ * from source or from a bundle.
  */
 import path from 'node:path';
 
@@ -34,9 +34,10 @@ const SOURCES: Record<ChildKind, string> = {
 const runsFromSource = import.meta.filename.endsWith('.ts');
 
 /**
- * Returns the absolute path of the file to fork. In the desktop build, all entries and chunks are in one
- * folder. When the lab runs from source, `QUORUM_LAB_CHILDREN` can name a build folder to use instead. Built
- * children start in half the time, and `npm test` starts about a thousand.
+ * Returns the absolute path of the script for a child process. In the desktop build, all such scripts are in
+ * one folder. When the app runs from source, `QUORUM_LAB_CHILDREN` can name a build folder to use instead.
+ * That speeds up `npm test`, which starts about a thousand child processes, because built scripts start in
+ * half the time.
  */
 export function childEntryPath(kind: ChildKind): string {
   const built = process.env['QUORUM_LAB_CHILDREN'];

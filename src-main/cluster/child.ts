@@ -1,4 +1,4 @@
-/** Starts a child process of the lab, exchanges messages with it and stops it. */
+/** Starts a child process, exchanges messages with it and stops it. */
 import { fork, type ChildProcess, type Serializable } from 'node:child_process';
 import { childEntryPath, type ChildKind } from './child-entries.ts';
 import { compileCacheFolder } from './compile-cache.ts';
@@ -12,8 +12,9 @@ export interface ChildExit {
 }
 
 /**
- * Whether the process was killed without warning, by itself or by another process. Windows has no signals: a killed process exits with code 1.
- * A process that fails also exits with 1, but it first writes to standard error or sends the lab an error, which the caller must check.
+ * True if the process was killed without warning, by itself or by another process. Windows has no signals: a
+ * killed process exits with code 1. A process that fails also exits with 1, but it first writes to standard
+ * error or sends its parent an error message. The caller must check for that message.
  */
 export function wasKilled(
   { code, signal, lastWords }: ChildExit,
@@ -32,12 +33,16 @@ export interface ChildLimits {
 }
 
 const STDERR_BYTES_KEPT = 8_192;
-/** How long a child may take to report that it is ready. A slow machine may have to start nine in a row. */
+/**
+ * How long a child process may take to report that it is ready. The limit is generous because a slow machine
+ * may be starting nine nodes at once.
+ */
 export const READY_MS_MAX = 30_000;
 
 /**
- * One child process. `In` is the type of its messages to the lab, and `Out` the type of the lab's messages to
- * it (`serialization: 'advanced'`). It runs on the same binary as the lab: Node.js, or Electron in Node mode.
+ * A child process of the supervisor. `In` is the type of the messages that it sends to the supervisor, and
+ * `Out` the type of those that it receives. It runs on the same binary as its parent: Node.js, or Electron in
+ * Node mode.
  */
 export class LabChildProcess<In extends { kind: string }, Out extends { kind: string }> {
   readonly pid: number;
@@ -64,7 +69,8 @@ export class LabChildProcess<In extends { kind: string }, Out extends { kind: st
         ...process.env,
         ELECTRON_RUN_AS_NODE: '1',
         NODE_OPTIONS: '',
-        // No child uses TLS, and some Node.js versions load these certificates on every start.
+        // Unset this to speed up startup: some Node.js versions always load the extra certificates, and no
+        // child process uses TLS.
         NODE_EXTRA_CA_CERTS: undefined,
       },
     });
@@ -95,7 +101,10 @@ export class LabChildProcess<In extends { kind: string }, Out extends { kind: st
     return !this.#ended && this.#process.exitCode === null && this.#process.signalCode === null;
   }
 
-  /** Sends a message. It does nothing if the child has exited, which `exited` reports. */
+  /**
+   * Sends a message to the child process. It does nothing if the child has exited; use `exited` to detect
+   * that.
+   */
   send(message: Out): void {
     if (this.#process.connected) this.#process.send(message as Serializable, () => undefined);
   }

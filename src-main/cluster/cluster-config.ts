@@ -29,18 +29,19 @@ export interface ClusterConfig {
   /** The size limits of the trace. The run ends when one is reached. */
   limits?: TraceLimits;
   /**
-   * If set, the trace keeps only the time windows around findings, so the run can last indefinitely. This
-   * requires `checked`.
+   * If set, the trace keeps only the events shortly before and after each rule violation, so the run can last
+   * indefinitely. This requires `checked`.
    */
   windows?: RetentionPolicy;
   /** An operation with no reply after this long ends with an unknown outcome. */
   operationTimeoutMs: number;
   /**
-   * If true, the clients' clock is frozen with the nodes' clocks while the cluster is stepped, so operations
-   * do not time out. Scenarios must not use it, because their steps rely on every call ending.
+   * If true, the clients' clock is frozen along with the nodes' clocks while the user steps through messages
+   * one at a time, so operations do not time out. Scenarios must not use it, because their steps rely on
+   * every operation eventually completing or timing out.
    */
   freezeClientsWhileStepping?: boolean;
-  /** The planted bug to enable on every node. */
+  /** The bug to inject deliberately into every node. */
   bug?: PlantedBug;
   /** Set if the run is a fork of another run. The restored disks must already be in `folder`. */
   fork?: ForkedStart;

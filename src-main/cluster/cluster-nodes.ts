@@ -51,8 +51,8 @@ export class ClusterNodes {
   #addresses: readonly PeerAddress[];
 
   /**
-   * @param restored The nodes of a fork. Those that will be started get a very long election timeout until
-   *   the fork sets the real one.
+   * @param restored The restored nodes, if this run was forked from another run. Those that will be started
+   *   get a very long election timeout at first, so that none starts an election before all are up.
    */
   constructor(
     common: NodeStartSettings,

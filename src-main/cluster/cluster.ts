@@ -1,5 +1,6 @@
 /**
- * A running cluster and all operator actions on it. Actions are recorded in the trace with the source `lab`.
+ * A running cluster and all operator actions on it. Each action is recorded in the trace, with `lab` as the
+ * event's source.
  */
 import type { RecordedCommand } from '../trace/model/commands.ts';
 import { randomUUID } from 'node:crypto';
@@ -144,7 +145,9 @@ export class Cluster implements RunningCluster {
     return this.#run.faults.acting;
   }
 
-  /** Delivers, drops or duplicates a node's held messages, and returns how many were released. */
+  /**
+   * Delivers, drops or duplicates messages that a fault is holding back for a node, and returns their number.
+   */
   async release(
     node: NodeId,
     which: HeldMessageSelector,
@@ -168,8 +171,8 @@ export class Cluster implements RunningCluster {
   }
 
   /**
-   * Turns step mode on or off. In step mode, all clocks are frozen and all messages are held. Throws {@link
-   * Refused} if the mode is already set.
+   * Turns step mode on or off. In step mode, all clocks are frozen and messages are delivered only on
+   * request. Throws {@link RejectedError} if the cluster is already in the requested mode.
    */
   async setStepping(on: boolean, cause?: EventId): Promise<void> {
     this.#assertRunning();
@@ -277,7 +280,10 @@ export class Cluster implements RunningCluster {
     return this.#run.faults.endAll(cause);
   }
 
-  /** Changes the options of all nodes, including later incarnations. Any rejections appear in the trace. */
+  /**
+   * Changes the options of all nodes. The changes stay in effect across restarts. If a node rejects them,
+   * that appears in the trace.
+   */
   setOptions(changes: OptionChanges, cause: EventId): void {
     this.#assertRunning();
     this.#run.nodes.setOptions(changes, cause);
@@ -292,7 +298,10 @@ export class Cluster implements RunningCluster {
     return this.#run.load.measure(ms);
   }
 
-  /** Runs one console operation. It also resolves for failed and unknown outcomes. */
+  /**
+   * Runs a single key-value operation for a user or scenario. The promise also resolves if the operation
+   * fails or has an unknown outcome.
+   */
   async call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult> {
     this.#assertRunning();
     try {

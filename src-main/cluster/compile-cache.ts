@@ -5,8 +5,8 @@
 import path from 'node:path';
 
 /**
- * The cache folder. It is inside the checkout, which the user owns, because code is executed from it. A build
- * has little to compile and uses no cache.
+ * The folder for Node.js's compile cache. Node.js executes code from it, so it is inside the user's own
+ * checkout instead of a shared temporary folder. Undefined in a bundled build, which has little to compile.
  */
 export const compileCacheFolder = import.meta.filename.endsWith('.ts')
   ? path.resolve(import.meta.dirname, '../../.cache/compiled')

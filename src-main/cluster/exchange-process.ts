@@ -32,9 +32,10 @@ export interface ExchangeLimits extends ProcessLimits {
 }
 
 /**
- * The limits for an import. A million events need 550 MiB and ten million need 980 MiB, including SQLite's
- * cache and index sorting. The total time grows with the file, so the time limits apply to periods without
- * progress. The indexes of a long trace are built in one such period.
+ * The resource limits for an import. A million events need 550 MiB and ten million need 980 MiB, including
+ * SQLite's cache and index sorting. The total time grows with the file, so the time limits apply to the time
+ * between two progress reports. They must allow for building a long trace's indexes, during which no progress
+ * is reported.
  */
 export const IMPORT_LIMITS: ExchangeLimits = {
   heapMibMax: 512,

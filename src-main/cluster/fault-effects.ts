@@ -37,8 +37,8 @@ export function fillRandomParameters(fault: Fault): Fault {
 }
 
 /**
- * Returns the function that applies a fault from outside, or undefined if the node must apply the fault
- * itself.
+ * Returns a function with which the supervisor applies a fault from outside the node, for example with a
+ * signal. Returns undefined if the node must apply the fault itself.
  */
 export function getExternalEffect(
   fault: NodeFault,

@@ -103,7 +103,8 @@ export class FaultManager {
         ),
       );
     const { fault } = acting;
-    // Wait until the node is down. Otherwise, it would stay down with no active fault.
+    // If the fault is still taking the node down, wait for that to finish. Otherwise, the node could go down
+    // after the fault has ended, and would never be restarted.
     if (takesNodeDown(fault)) await acting.begun;
     if (this.#active.get(id) === undefined) return;
     if (isLinkFault(fault))
@@ -159,7 +160,8 @@ export class FaultManager {
 
   async resume(id: NodeId, cause?: EventId): Promise<void> {
     const node = this.#node(id);
-    // Record the end first, so that none of the node's next events falls within the pause.
+    // Record the end of the pause before resuming the node, so that the trace shows none of its next events
+    // inside the pause.
     this.#endPause(id, cause);
     node.resume(cause);
     return Promise.resolve();
@@ -179,7 +181,7 @@ export class FaultManager {
     this.#active.endOutside(id, cause);
   }
 
-  /** Called when a node goes down unexpectedly, or because of an armed fault such as a crash point. */
+  /** Called when a node goes down unexpectedly, or kills itself because of a fault such as a crash point. */
   wentDown(node: NodeId, type: string, parameters: object): void {
     this.#takeUnsynced(node);
     this.#endPause(node);
@@ -188,7 +190,10 @@ export class FaultManager {
     this.#active.beginOutside(node, type, parameters);
   }
 
-  /** Sends a new node its faults before it starts. It may have the name of a removed node. */
+  /**
+   * Gives a newly added node its list of faults before it starts. Faults may already apply to it if it reuses
+   * the name of a removed node.
+   */
   async joined(node: NodeId): Promise<void> {
     await this.#notifyNodes([node]).allAcknowledged;
   }
@@ -226,7 +231,7 @@ export class FaultManager {
   async #actOn(fault: NodeFault, cause?: EventId): Promise<readonly NodeId[]> {
     const effect = getExternalEffect(fault);
     if (effect !== undefined) {
-      // The fault also ends a paused process, and with it the pause.
+      // Killing or stopping a paused process also ends its `pause` fault.
       if (fault.type !== 'pause') this.#endPause(fault.node, cause);
       await effect(this.#node(fault.node), cause);
       return [];
@@ -267,8 +272,8 @@ export class FaultManager {
   }
 
   /**
-   * Deactivates faults, and only then records that they have ended. Returns the unresponsive nodes. For
-   * those, the faults end when they respond again.
+   * Deactivates faults on the nodes, and only then records that they have ended. Returns the nodes that did
+   * not respond. On those nodes, the faults end once they respond again.
    */
   async #lift(
     ids: readonly FaultId[],
@@ -293,8 +298,8 @@ export class FaultManager {
     }
     const { unresponsive, allAcknowledged } = this.#notifyNodes(nodes);
     const over = allAcknowledged.then(() => this.#recalled(recalled, cause));
-    // A waiting caller gets the error. If a node was unresponsive, the caller has stopped waiting, so record
-    // the error instead.
+    // Normally the caller receives this error. If a node was unresponsive, the caller has already stopped
+    // waiting, so record the error in the trace instead.
     over.catch(async (error: unknown) => {
       if ((await unresponsive).length > 0) for (const id of ids) this.#couldNotEnd(id, error);
     });

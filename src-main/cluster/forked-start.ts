@@ -17,7 +17,7 @@ import type { ForkedStart } from './restore-disks.ts';
 export interface ForkedCluster {
   node(id: NodeId): ClusterMember;
   pause(id: NodeId, cause: EventId): Promise<void>;
-  /** Records that a node is down although the lab did not stop it. */
+  /** Records that a node is down although the supervisor did not stop it. */
   wentDown(id: NodeId, parameters: object): void;
   recordOperator(command: RecordedCommand, origin: string): EventId;
   record(payload: EventPayload, cause: EventId): void;
@@ -42,8 +42,8 @@ export function withElectionsDelayed(protocol: string, options: ProtocolOptions)
 }
 
 /**
- * True if the election timeout can be used to hold nodes back. That needs elections, and no lease reads,
- * because a lease's options cannot change at runtime.
+ * True if elections can be postponed by temporarily raising the election timeout. The protocol must have
+ * elections, and lease reads must be off, because with leases the timeout cannot change at runtime.
  */
 function canWait(protocol: string, options: ProtocolOptions): boolean {
   return !isLeaderlessProtocol(protocol) && withLeaderDefaults(options).reads !== 'lease';

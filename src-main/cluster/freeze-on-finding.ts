@@ -1,11 +1,11 @@
-/** Freezes a cluster as soon as a check reports a finding, so that its state can be inspected. */
+/** Freezes a cluster as soon as a live check finds a rule violation, so that its state can be inspected. */
 import { getErrorMessage } from '../runtime/error-message.ts';
 import type { NewFinding } from '../trace/model/rows.ts';
 import type { LabSpool } from './lab-spool.ts';
 import type { StepMode } from './step-mode.ts';
 
 export class FreezeOnFinding {
-  /** If true, a finding freezes the cluster. */
+  /** If true, a rule violation freezes the cluster. */
   on = false;
   readonly #stepping: StepMode;
   readonly #spool: LabSpool;
@@ -17,14 +17,15 @@ export class FreezeOnFinding {
     this.#spool = spool;
   }
 
-  /** The finding at which the cluster is frozen. Null if it is not frozen or was frozen manually. */
+  /** The rule violation that froze the cluster. Null if it is not frozen or was frozen manually. */
   get frozenAt(): NewFinding | null {
     return this.#stepping.on ? (this.#finding ?? null) : null;
   }
 
   /**
-   * Freezes the cluster at a finding. Returns undefined if freezing is off or the cluster is already frozen.
-   * Otherwise, the promise resolves once it is frozen, or with the reason for a failure.
+   * Freezes the cluster because of a rule violation. Returns undefined if this feature is off or the cluster
+   * is already frozen. Otherwise, it returns a promise that resolves once the cluster is frozen, with an
+   * error message if freezing failed.
    */
   freezeAt(finding: NewFinding): Promise<string | undefined> | undefined {
     if (!this.on || this.#freezing !== undefined || this.#stepping.on) return undefined;
@@ -33,7 +34,7 @@ export class FreezeOnFinding {
     return this.#freezing;
   }
 
-  /** Clears the finding, because step mode was changed manually. */
+  /** Forgets which violation froze the cluster. Called when the user turns step mode on or off. */
   forget(): void {
     this.#finding = undefined;
   }

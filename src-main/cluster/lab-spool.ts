@@ -1,5 +1,6 @@
 /**
- * Records the lab's own actions and observations, with the source `lab`. Every event is flushed immediately.
+ * Records the supervisor's own actions and observations as trace events, with `lab` as their source. Every
+ * event is flushed immediately.
  */
 import { getErrorMessage } from '../runtime/error-message.ts';
 import type { RecordedCommand } from '../trace/model/commands.ts';
@@ -14,7 +15,7 @@ export class LabSpool {
   /**
    * @param untraced If true, events are numbered but not written.
    * @param onFailure Called once, asynchronously, if events cannot be written.
-   * @throws Error if the spool cannot be created.
+   * @throws Error if the event file cannot be created.
    */
   constructor(folder: string, originNs: bigint, untraced: boolean, onFailure: (error: string) => void) {
     this.#spool = openSpool({ folder, source: 'lab', incarnation: 1, originNs }, untraced);

@@ -1,4 +1,7 @@
-/** Supervises the load process of a run. If it dies, it is restarted with the latest workload. */
+/**
+ * Supervises the load generator process, which runs the clients. If it dies, it is restarted with the latest
+ * workload.
+ */
 import type { NodeId } from '../consensus/replica.ts';
 import type {
   CallResult,
@@ -27,12 +30,15 @@ export interface Workload {
   readRatio: number;
 }
 
-/** Thrown if the load process is not available to run an operation. */
+/** Thrown if the load generator process is not available to run an operation. */
 export class LoadUnavailableError extends Error {}
 
 const RESTART_MS = 100;
 const FAILURES_MAX = 5;
-/** A process that ran for this long does not count as a startup failure. */
+/**
+ * If the load generator exits after running for at least this long, the count of consecutive failures is
+ * reset.
+ */
 const STEADY_MS = 10_000;
 
 export class LoadSupervisor {
@@ -51,7 +57,10 @@ export class LoadSupervisor {
   #callCount = 0;
   #ending = false;
 
-  /** `start` is sent to every incarnation, each with its own number and seed. */
+  /**
+   * @param start The start message. It is sent again after each restart, with a new incarnation number and
+   *   seed.
+   */
   constructor(start: LoadStartMessage, reaper: Reaper, record: (payload: EventPayload) => void) {
     this.#start = start;
     this.#reaper = reaper;
@@ -72,20 +81,20 @@ export class LoadSupervisor {
     this.#child?.send({ kind: 'workload', ...workload });
   }
 
-  /** Freezes or resumes the clients' clock, including in later incarnations. */
+  /** Freezes or resumes the clients' clock. The setting stays in effect if the load generator restarts. */
   setClockFrozen(on: boolean): void {
     if (on === this.#isClockFrozen) return;
     this.#isClockFrozen = on;
     this.#child?.send({ kind: 'stand-still', on });
   }
 
-  /** Updates the node addresses, including for later incarnations. */
+  /** Updates the node addresses. They stay in effect if the load generator restarts. */
   updateAddresses(members: readonly PeerAddress[]): void {
     this.#start = { ...this.#start, members: [...members] };
     this.#child?.send({ kind: 'members', members: [...members] });
   }
 
-  /** Starts a load process. Rejects with the reason if it cannot start. */
+  /** Starts the load generator process. Rejects with the reason if it cannot start. */
   async start(): Promise<void> {
     const of = ++this.#incarnation;
     let error: string | undefined;
@@ -137,13 +146,14 @@ export class LoadSupervisor {
       return;
     }
     setTimeout(() => {
-      if (!this.#ending) this.start().catch(() => undefined); // The exit handler retries a failed start.
+      if (!this.#ending) this.start().catch(() => undefined); // Ignore the error: if this start fails, the process's exit handler schedules another attempt.
     }, RESTART_MS * this.#failures);
   }
 
   /**
-   * Runs one console operation. It also resolves for failed and unknown outcomes, and rejects with {@link
-   * NoLoad} if the load process is not running.
+   * Runs a single key-value operation for a user or scenario. The promise also resolves if the operation
+   * fails or has an unknown outcome. It rejects with {@link LoadUnavailableError} if the load generator is
+   * not running.
    */
   call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult> {
     const child = this.#child;

@@ -1,6 +1,6 @@
 /**
- * The interface of a cluster member: a process across all its incarnations, with its disk. `NodeSupervisor`
- * implements it for Quorum Lab's own nodes.
+ * The interface of a cluster member: a process that can be restarted, together with its disk.
+ * `NodeSupervisor` implements it for Quorum Lab's own nodes.
  */
 import type { OptionChanges, ProtocolOptions } from '../consensus/protocols.ts';
 import type { ChainHash, NodeId, OperatorInput, StorageId } from '../consensus/replica.ts';
@@ -8,7 +8,7 @@ import type { PeerAddress, ReleaseAction, HeldMessageSelector } from '../node/no
 import type { EventId } from '../trace/model/events.ts';
 import type { InjectedFault } from '../trace/model/faults/fault.ts';
 
-/** How long a member or load process has to shut down gracefully. */
+/** How long a node or the load generator has to shut down gracefully. */
 export const STOP_GRACE_MS = 5_000;
 
 /** The facts about a member that scenarios can query. */
@@ -28,23 +28,23 @@ export interface ClusterMember extends ControlledNode {
   /** True if the member was removed from the cluster and is not started again. */
   readonly removed: boolean;
   /**
-   * The chain hash that the member was asked to report at startup. Undefined if its log does not have that
-   * entry.
+   * The hash of its log that the member reported at startup, for the index given in its start message.
+   * Undefined if its log does not have that entry.
    */
   readonly hash: ChainHash | undefined;
-  /** The error that the last incarnation reported, if it failed. */
+  /** The error that the member's most recent process reported, if it failed. */
   readonly error: string | undefined;
   /** The member's data folder. */
   readonly folder: string;
-  /** The file outside the data folder that records the last write. */
+  /** The file outside the data folder that records the last write, used to detect a rolled-back disk. */
   readonly witness: string | undefined;
   /** The folder of the latest copy of the member's disk, if one was made. */
   readonly diskCopy: string;
   readonly hasDiskCopy: boolean;
 
   /**
-   * Starts a new incarnation from the member's disk. Rejects if it cannot start, with `Refused` if the member
-   * itself reports why. If a start is already in progress, it waits for that one.
+   * Starts the member's process from its disk. Rejects if it cannot start, with `RejectedError` if the
+   * process itself reports the reason. If a start is already in progress, it waits for that one.
    */
   start(cause?: EventId): Promise<void>;
   /** Sends SIGKILL. Resolves when the process has exited and the exit is recorded. */
@@ -65,22 +65,25 @@ export interface ClusterMember extends ControlledNode {
   /** Makes a consistent copy of the disk. A running process is paused while it is copied. */
   copyDisk(cause?: EventId): Promise<void>;
 
-  /** Updates the node addresses, including for later incarnations. */
+  /** Updates the node addresses. They stay in effect across restarts. */
   updateAddresses(members: readonly PeerAddress[]): void;
   /**
-   * Sets the member's faults, including for later incarnations. Resolves when they are in effect, or right
-   * away if the member is paused or down. It stays pending while the member is unresponsive.
+   * Sets the member's faults, which persist across restarts. Resolves when they are in effect, or right away
+   * if the member is paused or down. The promise stays pending while the member is unresponsive.
    */
   setFaults(faults: readonly InjectedFault[]): Promise<void>;
-  /** Releases held messages and returns how many were released, or undefined if the member did not reply. */
+  /**
+   * Delivers or drops messages that a fault is holding back. Returns their number, or undefined if the member
+   * did not reply.
+   */
   release(which: HeldMessageSelector, how: ReleaseAction, cause: EventId): Promise<number | undefined>;
   /**
-   * Returns the arrival time of the oldest held message. It is Infinity if none is held, and undefined if the
-   * member did not reply.
+   * Returns the arrival time of the oldest message that a fault is holding back. It is Infinity if there is
+   * none, and undefined if the member did not reply.
    */
   heldSinceNs(): Promise<number | undefined>;
   /**
-   * Sets the member's options, including for later incarnations. `changes` is the difference from its current
+   * Sets the member's options, which persist across restarts. `changes` is the difference from its current
    * options.
    */
   setOptions(options: ProtocolOptions, changes: OptionChanges, cause: EventId): void;

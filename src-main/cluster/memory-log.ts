@@ -8,7 +8,7 @@ import { readProcessUsage } from './process-usage.ts';
 export type NamedProcesses = Iterable<readonly [name: string, pid: number | undefined]>;
 
 export interface ProcessMemory {
-  /** The process name. All incarnations of a node count as one process. */
+  /** The process name. A node keeps the same name, and the same statistics, when it restarts. */
   process: string;
   /** The resident memory in the first sample. `maxBytes` is the peak, and `lastBytes` is the last sample. */
   firstBytes: number;

@@ -1,4 +1,4 @@
-/** Manages a node's process across all its incarnations. */
+/** Starts, stops and restarts the process of one node. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EMPTY_CONFIGURATION } from '../consensus/configuration.ts';
@@ -27,8 +27,8 @@ import { deriveStreamSeed } from '../node/stream-seed.ts';
 export interface NodeProcessEvents {
   record(payload: EventPayload, cause?: EventId): void;
   /**
-   * Called when the node goes down without the lab stopping it. `type` is `kill` (by a signal), `stop` or
-   * `crash`.
+   * Called when the node goes down without the supervisor stopping it. `type` is `kill` (by a signal), `stop`
+   * or `crash`.
    */
   down(node: NodeId, type: string, parameters: object): void;
   changed(): void;
@@ -55,7 +55,7 @@ export class NodeSupervisor implements ClusterMember {
   #error: string | undefined;
   #ending: { how: 'killed' | 'stopped'; cause?: EventId } | undefined;
   #ended: Promise<void> = Promise.resolve();
-  /** The start of the current incarnation. */
+  /** Resolves when the current process has started. */
   #started: Promise<void> = Promise.resolve();
   #ready = false;
   /** True once the node has run on its current disk, so the disk must not be empty. */
@@ -194,7 +194,7 @@ export class NodeSupervisor implements ClusterMember {
       }
       this.#events.changed();
     });
-    // Each incarnation gets its own seed. Otherwise, a restarted node would repeat the same timeouts.
+    // Derive a new seed for each start. Otherwise, a restarted node would repeat the same election timeouts.
     child.send({
       ...this.#start,
       incarnation: of,
@@ -204,7 +204,8 @@ export class NodeSupervisor implements ClusterMember {
     try {
       await child.started();
     } catch (error) {
-      // A process that reported an error exits by itself. Any other is killed after the grace period.
+      // A process that reported an error exits by itself. Kill it if it is still running after the grace
+      // period.
       await child.waitForExit(FAILED_GRACE_MS);
       await this.#ended;
       throw error;
@@ -264,7 +265,8 @@ export class NodeSupervisor implements ClusterMember {
   }
 
   resume(cause?: EventId): void {
-    // Record this first, so that none of the node's next events comes before the resume event.
+    // Record the resume event before sending SIGCONT, so that it precedes the node's next events in the
+    // trace.
     this.#events.record({ kind: 'process-resumed', node: this.id }, cause);
     this.#paused = false;
     this.#child?.signal('SIGCONT');
@@ -286,7 +288,7 @@ export class NodeSupervisor implements ClusterMember {
   async setFaults(faults: readonly InjectedFault[]): Promise<void> {
     this.#start = { ...this.#start, faults };
     if (!this.alive || this.#paused) {
-      // A paused node reads this as soon as it resumes.
+      // Do not wait for an acknowledgement: a paused node reads this message only when it resumes.
       this.#child?.send({ kind: 'faults', version: ++this.#version, faults });
       return;
     }

@@ -9,8 +9,8 @@ import { createServer, type Server } from 'node:net';
 const LOWEST = 20_000;
 const HIGHEST = 32_700;
 /**
- * The ports per block. The first marks the reservation. There are about twice as many others as needed,
- * because other programs may use some.
+ * The number of ports that a cluster reserves. The first port serves as a lock on the block. The rest are for
+ * nodes, with about twice as many as needed because other programs may use some.
  */
 const BLOCK = 20;
 /** The number of free ports required, because a cluster has up to nine nodes. */
@@ -83,9 +83,9 @@ export class ClusterPorts {
 }
 
 /**
- * Returns the ports of a block after its first, safest first. Linux prefers every second port of the
- * ephemeral range for outgoing connections. Those come last, because one could be taken while its node is
- * down.
+ * Returns a block's node ports, ordered by how unlikely another program is to take them. Linux prefers
+ * alternate ports of the ephemeral range for outgoing connections. Those ports come last, because one could
+ * be taken while its node is down.
  */
 function quietFirst(first: number, { low }: Range): number[] {
   const ports = Array.from({ length: BLOCK - 1 }, (_, offset) => first + 1 + offset);

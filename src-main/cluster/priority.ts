@@ -6,9 +6,9 @@ import { execFile } from 'node:child_process';
 import { constants, setPriority } from 'node:os';
 
 /**
- * Makes a process use only idle CPU time. On Linux, it uses the idle scheduling class, which is preempted
- * immediately. With only a nice value, the process would finish its time slice, which takes longer than a
- * commit. This cannot be undone without privileges.
+ * Makes a process use only idle CPU time. On Linux, it uses the idle scheduling class, in which a process is
+ * preempted immediately. A nice value is not enough: the process would still finish its time slice, which can
+ * take longer than a whole commit. This cannot be undone without privileges.
  */
 export function setIdlePriority(pid: number): void {
   if (process.platform !== 'linux') {

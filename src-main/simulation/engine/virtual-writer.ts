@@ -19,7 +19,7 @@ export interface WriteTime {
 }
 
 /**
- * Writes to a simulated disk for one incarnation. A write takes time and then becomes durable, even if the
+ * Performs the disk writes of one simulated process. A write takes time and then becomes durable, even if the
  * process is paused in the meantime.
  */
 export class VirtualDiskWriter implements Disk {
@@ -63,7 +63,7 @@ export class VirtualDiskWriter implements Disk {
     this.#timeline.after(takes, () => {
       if (this.#inFlight !== batch) return;
       this.#inFlight = undefined;
-      // A paused process has already passed the write to the operating system.
+      // The write completes even if the process is paused, because the operating system already has the data.
       if (this.#lifetime.paused) this.#disk.absorb(batch);
       else this.#lifetime.run(() => this.#commit(batch));
       this.#lifetime.run(() => this.#written(batch, done));

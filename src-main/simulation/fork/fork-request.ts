@@ -4,7 +4,8 @@ import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { Schedule } from '../schedule/schedule.ts';
 
 /**
- * Asks to run the schedule, write its trace, and verify that it matches the original up to the fork point.
+ * A request to simulate a forked schedule, write its trace, and verify that the trace matches the original
+ * run up to the time of the fork.
  */
 export interface SimulationForkRequest {
   kind: 'fork';

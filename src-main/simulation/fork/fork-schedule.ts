@@ -8,7 +8,10 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import { formatTimestamp } from '../../trace/model/time-format.ts';
 import type { ScheduleAction, ForkOrigin, Schedule, StablePhase } from '../schedule/schedule.ts';
 
-/** How a fork differs from the original run. Omitted fields are unchanged. */
+/**
+ * The changes that a forked run makes to the original run from the time of the fork onwards. Omitted fields
+ * are unchanged.
+ */
 export interface ForkContinuation {
   readonly options?: OptionChanges;
   /** Replaces the actions after the fork point. Each must come after that point. */
@@ -25,7 +28,7 @@ export const FORK_TAIL_NS = 2e9;
 /**
  * Returns the schedule of the forked run.
  *
- * @throws RangeError with a user-facing message if the continuation is invalid.
+ * @throws RangeError with a user-facing message if the requested changes are invalid.
  */
 export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation: ForkContinuation): Schedule {
   const { options, actions: instead, seed, forNs } = continuation;
@@ -76,8 +79,9 @@ function optionsAt({ options, actions }: Schedule, atNs: Nanoseconds): ProtocolO
 }
 
 /**
- * Returns the fork's stable phase. It is dropped if an action falls within it, and its bounds grow with the
- * election timeout.
+ * Returns the final, stable phase of the forked run, in which liveness is checked. It returns null if one of
+ * the fork's actions falls within that phase. The phase's time limits grow if the fork raises the election
+ * timeout.
  */
 function stableAfter(
   { stable, options: before }: Schedule,

@@ -11,8 +11,8 @@ import { assertSamePrefix } from './same-prefix.ts';
 /**
  * Runs a forked schedule and writes its trace.
  *
- * @throws ReplayMismatch if the replay differs from the recording.
- * @throws Error with a user-facing message if the run ended before the fork point.
+ * @throws ReplayMismatchError if the replay differs from the recording.
+ * @throws Error with a user-facing message if the run ended before the time of the fork.
  */
 export async function forkTrace(request: SimulationForkRequest): Promise<SimulationForkResult> {
   const { traceFile, atNs, schedule, header, file } = request;

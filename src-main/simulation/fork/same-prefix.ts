@@ -4,13 +4,16 @@ import { TraceConnection } from '../../trace/reader/connection.ts';
 
 const COLUMNS = 'source, incarnation, seq, at_ns, step, cause, kind, body';
 
-/** Thrown if this version cannot reproduce the recorded run. The message says where the replay differs. */
+/**
+ * Thrown if this version of the app cannot reproduce the recorded run. The message says where the replay
+ * differs.
+ */
 export class ReplayMismatchError extends Error {}
 
 /**
  * Checks that two traces have the same events up to `atNs`, and returns the number of those events.
  *
- * @throws ReplayMismatch if an event differs.
+ * @throws ReplayMismatchError if an event differs.
  */
 export function assertSamePrefix(recorded: string, replayed: string, atNs: Nanoseconds): number {
   const same = samePrefix(recorded, replayed, atNs);
@@ -25,7 +28,8 @@ export function assertSamePrefix(recorded: string, replayed: string, atNs: Nanos
  * that differs.
  */
 function samePrefix(recorded: string, replayed: string, atNs: Nanoseconds): number | EventId {
-  // The connection may open an unnamed copy of the trace, if its last write was interrupted.
+  // Open the recorded trace through `TraceConnection`, which reads from a temporary copy if the trace's last
+  // write was interrupted.
   const trace = new TraceConnection(recorded, { anyVersion: true });
   const { database } = trace;
   try {

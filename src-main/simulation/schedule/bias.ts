@@ -1,6 +1,6 @@
 /**
- * Biases schedule generation so that a planted bug can show up: options that do not mask it, and faults that
- * trigger it (the "needs" column in the list of bugs). Everything else stays random.
+ * Biases random schedules so that a deliberately injected bug is likely to show up. It picks options that do
+ * not mask the bug and faults that trigger it. Everything else stays random.
  */
 import type { ProtocolId, ProtocolOptions, Protocols } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS, plantedBugsOf, type PlantedBug } from '../../node/planted-bugs.ts';
@@ -19,7 +19,10 @@ import {
 } from './patterns.ts';
 import type { ScheduleAction, SimulatedEnvironment, LinkQuality, MinorityNodeFate } from './schedule.ts';
 
-/** The planted bugs that can be simulated. `applied-not-atomic` needs real disk transactions. */
+/**
+ * The injectable bugs that the simulation supports. `applied-not-atomic` is excluded because it needs real
+ * disk transactions.
+ */
 export type SimulatedBug = Exclude<PlantedBug, 'applied-not-atomic'>;
 
 export const SIMULATED_BUGS: readonly SimulatedBug[] = PLANTED_BUGS.filter(isSimulated);
@@ -39,9 +42,11 @@ export interface ScheduleBias {
   readonly environment?: Partial<SimulatedEnvironment>;
   /** The weights of the fault kinds. Kinds that are not listed keep their defaults. */
   readonly weights?: Partial<Readonly<Record<FaultKind, number>>>;
-  /** The maximum number of random faults in addition to the pattern. */
+  /** The maximum number of random faults, in addition to the scripted ones from `pattern`. */
   readonly actionsMax?: number;
-  /** The length of the fault phase, as a multiple of the maximum election timeout. */
+  /**
+   * The duration of the phase in which faults are injected, as a multiple of the maximum election timeout.
+   */
   readonly timeouts?: number;
   readonly rest?: MinorityNodeFate;
   /** The fraction of calls that are reads, and whether calls often go to a random node. */
@@ -52,7 +57,10 @@ export interface ScheduleBias {
   readonly pattern?: (setting: FaultGenerationContext, chaosNs: Nanoseconds) => readonly ScheduleAction[];
 }
 
-/** Returns the bias for a planted bug, or an empty bias if the protocol does not have that bug. */
+/**
+ * Returns the schedule settings that make an injected bug likely to show up. They are empty if the protocol
+ * does not have that bug.
+ */
 export function getScheduleBias(protocol: ProtocolId, bug: SimulatedBug): ScheduleBias {
   const biases: Readonly<Partial<Record<SimulatedBug, ScheduleBias>>> = SCHEDULE_BIASES[protocol];
   return biases[bug] ?? {};

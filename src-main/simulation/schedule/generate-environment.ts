@@ -8,8 +8,8 @@ import type { ClientPlan, SimulatedEnvironment, LinkQuality, PlannedCall } from 
 const MS = 1e6;
 
 /**
- * Generates the fault-free environment. Delays are small relative to the election timeout, so a leader is
- * elected quickly.
+ * Generates the simulated network, disk and clock behaviour that applies when no fault is active. Delays are
+ * small relative to the election timeout, so a leader is elected quickly.
  */
 export function generateEnvironment(dice: RandomChoices, options: ProtocolOptions): SimulatedEnvironment {
   const timeoutNs = options.electionTimeoutMs.min * MS;
@@ -83,7 +83,8 @@ function generateCall(
 }
 
 function generateReadMode(dice: RandomChoices, options: ProtocolOptions): ClientReadMode {
-  // A leaderless protocol cannot confirm a read without the log.
+  // A leaderless protocol supports neither lease nor ReadIndex reads, so choose between log reads and stale
+  // reads.
   if (!('reads' in options))
     return dice.weighted<ClientReadMode>({ stale: 1, lease: 0, 'read-index': 0, log: 6 });
   const { reads } = options;

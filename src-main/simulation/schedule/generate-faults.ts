@@ -13,11 +13,11 @@ import {
 import type { RandomChoices } from './random-choices.ts';
 import type { ScheduleAction, NodeRef } from './schedule.ts';
 
-/** The cluster for which faults are generated. */
+/** The cluster settings and the random source that fault generators use. */
 export interface FaultGenerationContext {
   readonly dice: RandomChoices;
   readonly options: ProtocolOptions;
-  /** References to all initial voters, starting with `@0` for the leader. */
+  /** Relative references to all initial voters (`@0`, `@1`, …), where `@0` is the leader. */
   readonly nodeRefs: readonly NodeRef[];
   /** The crash points that the protocol supports. */
   readonly deathPoints: readonly FailpointName[];
@@ -96,8 +96,8 @@ export function linksBothWays(left: readonly NodeRef[], right: readonly NodeRef[
 }
 
 /**
- * Generates delay, loss, replay or reordering on links. Each is a separate fault, so that shrinking can
- * remove one at a time.
+ * Generates delay, loss, replay or reordering on links. Each is a separate fault, so that the minimizer can
+ * remove them one at a time from a failing schedule.
  */
 export function generateLinkFaults(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice, nodeRefs, timeoutNs } = setting;

@@ -11,8 +11,8 @@ type OptionGenerator = (
 ) => ProtocolOptions;
 
 /**
- * The option generator of each protocol. Every option is randomized, because defaults can hide bugs. Given
- * options are kept.
+ * For each protocol, a function that picks random values for its options. All options that the caller does
+ * not set are randomized, because defaults can hide bugs.
  */
 export const OPTION_GENERATORS: Readonly<Record<ProtocolId, OptionGenerator>> = {
   raft: generateRaftOptions,
@@ -82,7 +82,7 @@ function generateBasicPaxosOptions(
     ...timers,
     ...{ maxEntriesPerMessage, maxBytesPerMessage, maxUncommittedBytes },
     ...generateAcceptorOptions(dice, voters.length),
-    // Without backoff, there is no guarantee that any value is ever chosen.
+    // Always use a non-zero backoff, because competing proposers could otherwise livelock.
     backOffMs: dice.pick([20, 50, 50, 200]),
   };
   const quorums = 'quorums' in given ? { prepare: 0, accept: 0, ...given.quorums } : drawn.quorums;

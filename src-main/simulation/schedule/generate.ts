@@ -109,7 +109,7 @@ function generateActions(
   refused: AnyProtocol['refuses'] = {},
 ): ScheduleAction[] {
   const { dice, timeoutNs } = setting;
-  // Randomize the weights and disable some fault kinds, so that schedules differ in character.
+  // Randomize the weights and disable some fault kinds, so that each schedule has a different mix of faults.
   const weights = { ...DEFAULT_WEIGHTS };
   for (const kind of Object.keys(weights) as FaultKind[]) {
     const usual = bias.weights?.[kind] ?? weights[kind];
@@ -167,8 +167,8 @@ function generateAction(
 }
 
 /**
- * Generates the stable phase. Its bounds assume that a failed election costs one timeout, and that ten do not
- * fail in a row.
+ * Generates the final, stable phase of a run, in which liveness is checked. Its time limits assume that a
+ * failed election costs one timeout, and that ten elections do not fail in a row.
  */
 function generateStablePhase(
   dice: RandomChoices,

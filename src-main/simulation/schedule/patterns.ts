@@ -73,9 +73,9 @@ class ActionScript {
 }
 
 /**
- * Figure 8 of the Raft paper. n1 leads and replicates only to n2. n5 then leads without reaching any node. n1
- * leads again and replicates its old entry to n3, which makes a majority. Finally, n5 returns with the newer
- * term in its log.
+ * Reproduces Figure 8 of the Raft paper. n1 leads and replicates an entry only to n2. n5 then leads without
+ * reaching any node. n1 leads again and replicates its old entry to n3, which makes a majority. Finally, n5
+ * returns with an entry from a newer term.
  */
 export function figure8Pattern(setting: FaultGenerationContext): ScheduleAction[] {
   const script = new ActionScript(setting).campaign('n1').wait(0.3, 0.8);
@@ -200,7 +200,10 @@ export function readsAtOldLeaderPattern(setting: FaultGenerationContext): Schedu
   return script.actions;
 }
 
-/** n3 misses what n1 and n2 commit. n2 then loses its disk and is partitioned together with n3. */
+/**
+ * Makes n3 miss the entries that n1 and n2 commit. Then wipes n2's disk and partitions n2 and n3 from the
+ * rest, so that neither has those entries.
+ */
 export function wipedVoterPattern(setting: FaultGenerationContext): ScheduleAction[] {
   const { dice, nodeRefs } = setting;
   const rest = nodeRefs.length === 3 ? ['n3'] : ['n3', 'n4'];

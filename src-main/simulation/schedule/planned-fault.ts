@@ -1,13 +1,16 @@
 /**
- * The schema of a fault that is planned before the leader is known, so its nodes may be relative references
- * (see `NodeRef`).
+ * The schema of a fault in a simulation schedule. The leader is not known when the schedule is written, so
+ * nodes may be given as relative references such as `@0` (see `NodeRef`).
  */
 import { z } from 'zod';
 import type { NodeId } from '../../consensus/replica.ts';
 import { faultSchema } from '../../trace/model/faults/fault-schema.ts';
 import type { NodeRef } from './schedule.ts';
 
-/** Validates a planned fault with the ordinary fault schema, treating each reference as a distinct node. */
+/**
+ * Validates a scheduled fault against the ordinary fault schema, treating each relative node reference (such
+ * as `@0`) as a distinct node.
+ */
 export const plannedFaultSchema = z.looseObject({ type: z.string() }).superRefine((fault, context) => {
   const { error } = faultSchema.safeParse(withPlaceholders(fault));
   for (const { path, message } of error?.issues ?? []) context.addIssue({ code: 'custom', path, message });

@@ -40,7 +40,7 @@ export interface SimulatedEnvironment {
   readonly clientLinks: LinkQuality;
   /** How long a write takes. If both bounds are 0, it is durable immediately. */
   readonly writeNs: { readonly min: Nanoseconds; readonly max: Nanoseconds };
-  /** The delay between an input arriving and the turn that processes it. */
+  /** The delay between the arrival of an input at a node and the node processing it. */
   readonly turnNs: Nanoseconds;
   /** The maximum fraction by which a clock runs faster or slower than real time. */
   readonly drift: number;
@@ -51,7 +51,10 @@ export interface PlannedCall {
   readonly number: number;
   /** The delay after the client's previous call, or after the start of the run. */
   readonly afterNs: Nanoseconds;
-  /** The operation. A cas expects the value that the client last read or wrote for the key. */
+  /**
+   * The kind of operation. A compare-and-set (`cas`) expects the value that the client last read or wrote for
+   * the key.
+   */
   readonly call: 'put' | 'get' | 'delete' | 'cas';
   readonly key: string;
   /** The read mode of a get. */
@@ -63,7 +66,10 @@ export interface PlannedCall {
 export interface ClientPlan {
   readonly id: string;
   readonly calls: readonly PlannedCall[];
-  /** If a reply takes longer than this, the operation is also sent to another node with the same id. */
+  /**
+   * If a reply takes longer than this, the client also sends the operation to another node, keeping the same
+   * operation id.
+   */
   readonly attemptNs: Nanoseconds;
   /** An unanswered operation times out after this many times `attemptNs`. */
   readonly attemptsMax: number;
@@ -91,7 +97,7 @@ export type ScheduleAction = { readonly atNs: Nanoseconds } & (
       readonly fault: Fault;
       /**
        * How long the fault lasts, or how long the node stays down if the fault kills it. If absent, it lasts
-       * until the stable phase.
+       * until the run's final, stable phase.
        */
       readonly forNs?: Nanoseconds;
     }
@@ -106,8 +112,8 @@ export type ScheduleAction = { readonly atNs: Nanoseconds } & (
       readonly kind: 'fork';
       readonly from: ForkOrigin;
       /**
-       * True if the fork ends a stable phase that had already started. Faults may then resume, and liveness
-       * is not checked.
+       * True if the run was forked during its final, stable phase, and the fork ends that phase. Faults may
+       * then be injected again, and liveness is not checked.
        */
       readonly endsStablePhase: boolean;
       /** The seed for all randomness from here on. If absent, the original random streams continue. */
@@ -123,8 +129,8 @@ export interface ForkOrigin {
 }
 
 /**
- * What happens to a node outside the healthy majority. With `bridge`, it can still reach part of the
- * majority.
+ * What happens in the run's final phase to a node outside the healthy majority: it crashes, is isolated
+ * (`cut`), or can reach only part of the majority (`bridge`).
  */
 export type MinorityNodeFate = 'crash' | 'cut' | 'bridge';
 
@@ -137,7 +143,7 @@ export interface StablePhase {
   /** Within this time, there must be a commit that is followed by `calmNs` without a leader change. */
   readonly settleWithinNs: Nanoseconds;
   readonly calmNs: Nanoseconds;
-  /** The interval between probe writes. */
+  /** The interval between the writes that the liveness check issues. */
   readonly probeNs: Nanoseconds;
 }
 

@@ -6,8 +6,9 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { LinkQuality, NodeRef } from '../schedule/schedule.ts';
 
 /**
- * Where in a turn a node crashes: on sending a message, before a write, after a write is durable but before
- * it is reported, before applying entries, or on replying to a client.
+ * The places at which a node can be made to crash in a version 1 schedule: on sending a message, before a
+ * write, after a write is durable but before it is reported, before applying entries, or on replying to a
+ * client.
  */
 export type LegacyCrashPoint = 'send' | 'write' | 'written' | 'apply' | 'answer';
 
@@ -21,7 +22,7 @@ export type LegacyFault =
       readonly cuts: readonly Pair[];
       readonly forNs: Nanoseconds;
     }
-  /** Overrides the quality of links. */
+  /** Overrides the latency and loss settings of links. */
   | {
       readonly kind: 'links';
       readonly links: readonly Pair[];
@@ -29,8 +30,8 @@ export type LegacyFault =
       readonly forNs: Nanoseconds;
     }
   /**
-   * Kills a node immediately, or the `nth` time that it reaches `point`. If `power` is true, unsynced data is
-   * lost.
+   * Kills a node immediately, or the `nth` time that it reaches the given crash point. If `power` is true,
+   * the kill is a power loss, and unsynced data is lost.
    */
   | {
       readonly kind: 'kill';

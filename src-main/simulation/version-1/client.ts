@@ -124,7 +124,9 @@ export class LegacyClient {
     });
   }
 
-  /** The request is at the node, perhaps for the second time, or long after. */
+  /**
+   * Delivers a request to a node. It may be a duplicate, or may arrive long after the client has moved on.
+   */
   #reach({ id, data, read, invoke }: PendingOperation, to: NodeId): void {
     const back = this.#world.links.ofClient(to, this.#plan.id);
     const client = {

@@ -15,7 +15,7 @@ export interface LegacyFaultEnvironment {
   readonly links: SimulatedLinks;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly resolve: (node: NodeRef) => NodeId;
-  /** True if a quorum with intact disks remains without this node's disk. */
+  /** True if the cluster would still have a quorum of intact disks after losing this node's disk. */
   readonly mayLose: (node: SimNode) => boolean;
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
   readonly newId: () => FaultId;

@@ -18,13 +18,17 @@ interface LegacyTrigger {
 }
 
 /**
- * The armed crash points of a simulated process, extended with the points that only version 1 schedules use.
+ * The enabled crash points of a simulated process, including the legacy crash points that only version 1
+ * schedules use.
  */
 export class LegacyAwareCrashPoints extends ArmedCrashPoints {
   #triggers: LegacyTrigger[] = [];
   #isArmedByFaults = false;
 
-  /** Calls `die` the `nth` time that the process reaches `point`. `die` must not return. */
+  /**
+   * Calls the `die` callback the `nth` time that the process reaches the given crash point. The callback must
+   * not return.
+   */
   armLegacy(point: LegacyCrashPoint, nth: number, die: () => void): void {
     this.#triggers.push({ at: SEAMS[point], left: nth, die });
     this.armed = true;

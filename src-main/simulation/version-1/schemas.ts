@@ -9,7 +9,7 @@ const pair = z.tuple([node, node]);
 /**
  * Returns the schemas of all version 1 faults.
  *
- * @param quality The schema of a link's quality.
+ * @param quality The schema of a link's latency and loss settings.
  */
 export function legacyFaultSchemas<Q extends z.ZodType>(quality: Q) {
   return [
