@@ -13,8 +13,8 @@ export interface ProcessLimits {
    */
   cpuMsMax: number;
   /**
-   * The wall-clock limit per task. It is lower if the system does not report CPU time (see {@link
-   * BUSY_TIMES}).
+   * The wall-clock limit per task. A lower limit applies if the system does not report CPU time (see {@link
+   * BUSY_FACTOR}).
    */
   wallMsMax: number;
 }
@@ -34,7 +34,10 @@ export class ProcessWatchdog {
   #timer: NodeJS.Timeout | undefined;
   #cpuMsBefore = 0;
   #sinceMs = 0;
-  /** The limit that was exceeded, as a phrase for "it … and was stopped". Undefined if none was. */
+  /**
+   * Describes the limit that the process exceeded, as a verb phrase for an error message. Undefined if it
+   * stayed within its limits.
+   */
   exceeded: string | undefined;
 
   constructor(

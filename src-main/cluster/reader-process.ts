@@ -48,9 +48,9 @@ const INSPECTED_MIB_MAX = 32;
 const QUERY_LIMITS: ProcessLimits = { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 3_000, wallMsMax: QUERY_MS_MAX };
 
 /**
- * Returns the combined limits for starting a reader, opening the trace and answering an initial `info` query.
- * They allow at least three times what a valid trace of this size needs, and decide within two seconds of CPU
- * time. The wall-clock limit allows for a busy machine.
+ * Returns the total resource limits for starting a reader process, opening the trace and answering the first
+ * `info` query. The limits are at least three times what a valid trace of this size needs, but still reject a
+ * malicious file within two seconds of CPU time. The wall-clock limit is higher, to allow for a busy machine.
  */
 export function openingLimits(bytes: number): ProcessLimits {
   const mib = Math.min(Math.floor(bytes / MIB), INSPECTED_MIB_MAX);
@@ -138,8 +138,8 @@ export class ReaderProcess {
 
   /** Opens a trace. Rejects with {@link TraceOpenError} if it cannot be opened. */
   static async open(file: string, reaper: Reaper, options: ReadingOptions = {}): Promise<ReaderProcess> {
-    // An older trace is migrated first, which is slow if it is large. An external one is migrated in a
-    // private copy.
+    // A trace in an older format is migrated first, which needs higher limits if it is large. An external
+    // trace is migrated in a private copy.
     const migrating = fileNeedsMigration(file) ? migrationLimits(file) : undefined;
     const reader = new ReaderProcess(file, reaper, options, migrating);
     try {
@@ -197,15 +197,15 @@ export class ReaderProcess {
     this.#timeFirst();
     if (waiting === undefined) return undefined;
     const taken = { ...waiting };
-    // Clear the callbacks. A Map's discarded tables keep their entries until a major garbage collection,
-    // which would retain and copy megabytes of results.
+    // Clear the callbacks so that the query's result can be freed. V8 keeps a Map's deleted entries in its
+    // old hash tables until a major garbage collection, which would retain megabytes of results.
     waiting.resolve = waiting.reject = () => undefined;
     return taken;
   }
 
   /**
-   * Starts the timeout and limits for the first pending query. Queries run one at a time, so all usage
-   * belongs to that one.
+   * Starts the timeout and resource limits for the oldest pending query. Queries run one at a time, so all of
+   * the process's resource use is attributed to that query.
    */
   #timeFirst(): void {
     clearTimeout(this.#deadline);

@@ -1,7 +1,7 @@
 /**
- * Ensures that no child outlives the lab. Children normally exit when their IPC channel closes, but a paused
- * (SIGSTOP) process cannot. A detached shell therefore keeps the list of pids, and kills them when the lab's
- * end of its pipe closes for any reason.
+ * Ensures that no child process outlives the supervisor. Children normally exit when their IPC channel
+ * closes, but a paused (SIGSTOP) process cannot. A detached shell therefore keeps the list of pids, and kills
+ * them when its pipe from the supervisor closes for any reason.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 
@@ -23,8 +23,8 @@ export class Reaper {
   constructor() {
     if (process.platform === 'win32') return;
     this.#shell = spawn('/bin/sh', ['-c', SCRIPT], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
-    // If the shell fails to start or is killed, the lab continues, and children still exit when their channel
-    // closes.
+    // Ignore errors from the shell. Without it, child processes that are not paused still exit when their IPC
+    // channel closes.
     this.#shell.on('error', () => undefined);
     this.#shell.stdin?.on('error', () => undefined);
     this.#shell.unref();

@@ -1,7 +1,8 @@
 /**
- * Supervises the recorder for the duration of a run. If it dies, it is restarted and resumes at the end of
- * the trace. For an unwatched run it has idle priority, because the spools buffer its backlog. If that
- * starves it, it is replaced by one with normal priority.
+ * Supervises the recorder, the process that merges the nodes' event files (spools) into the trace. If it
+ * dies, it is restarted and resumes at the end of the trace. If the run is not being viewed live, the
+ * recorder runs at idle priority, because unprocessed events can wait in the spools. If it then gets too
+ * little CPU time, it is replaced by one with normal priority.
  */
 import type {
   FromRecorder,
@@ -27,7 +28,7 @@ export interface RecordingConfig {
    */
   givesWay: boolean;
   limits?: TraceLimits;
-  /** If set, only the time windows around findings are kept. */
+  /** If set, only the events shortly before and after each rule violation are kept. */
   windows?: RetentionPolicy;
 }
 
@@ -46,7 +47,10 @@ export interface RecordingEvents {
 
 const RESTART_MS = 100;
 const FAILURES_MAX = 5;
-/** A recorder that ran for this long, or was killed externally, does not count as a startup failure. */
+/**
+ * If a recorder exits after running for at least this long, or is killed by another program, the exit does
+ * not count towards the restart limit.
+ */
 const STEADY_MS = 10_000;
 const CLOSING_SILENCE_MS_MAX = 120_000;
 
@@ -142,8 +146,8 @@ export class RecorderSupervisor {
       if (lasted > STEADY_MS || (lasted >= 0 && exit.signal !== null && killSignals.has(exit.signal)))
         this.#failures = 0;
       if (this.#closing || child !== this.#child) return;
-      // A recorder that resigned because of its low priority has not failed. Replace it with one at normal
-      // priority.
+      // A recorder that exited because it got too little CPU time at idle priority has not failed. Replace it
+      // with one at normal priority.
       if (givesWay && !this.#hasIdlePriority) this.start().catch(() => undefined);
       else this.#restart();
     });
@@ -164,7 +168,7 @@ export class RecorderSupervisor {
     }
     setTimeout(() => {
       if (this.#closing) return;
-      this.start().catch(() => undefined); // The exit handler retries a failed start.
+      this.start().catch(() => undefined); // Ignore the error: if this start fails, the process's exit handler schedules another attempt.
     }, RESTART_MS * this.#failures);
   }
 
@@ -193,8 +197,8 @@ export class RecorderSupervisor {
   }
 
   /**
-   * Reports how far the checks have got. If only windows are kept, the recorder discards nothing after that
-   * time.
+   * Tells the recorder the time up to which events have been checked. Under a retention policy, it keeps all
+   * later events, because a violation may still be found in them.
    */
   checked(untilNs: Nanoseconds): void {
     if (this.#config.windows === undefined) return;
@@ -203,7 +207,8 @@ export class RecorderSupervisor {
   }
 
   /**
-   * Closes the trace as complete. Every source must have ended. Rejects if the recorder fails to close it.
+   * Marks the trace as complete and closes it. All other processes must have stopped recording. Rejects if
+   * the recorder fails to close it.
    */
   async close(reason: string): Promise<{ events: number; gaps: number }> {
     this.#closing = true;

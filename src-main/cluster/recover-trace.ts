@@ -1,21 +1,25 @@
 /**
- * Recovers an interrupted run, by having a recorder process import the remaining spool data into its trace.
+ * Recovers an interrupted run: a recorder process adds the events that remain in the run's spool files to its
+ * trace.
  */
 import { existsSync, rmSync } from 'node:fs';
 import type { FromRecorder, ToRecorder } from '../trace/trace-messages.ts';
 import { LabChildProcess } from './child.ts';
 import type { Reaper } from './reaper.ts';
 
-/** Receives the number of bytes that remain in the spools. */
+/** A callback that receives the number of bytes of recorded events that are still to be imported. */
 export type RecoveryProgress = (backlogBytes: number) => void;
 
-/** The recorder reports progress every second, except while it opens or closes a large trace. */
+/**
+ * The recorder is considered stuck after this long without a message. It normally reports every second, but
+ * is silent while it opens or closes a large trace.
+ */
 const SILENCE_MS_MAX = 120_000;
 
 /**
- * Imports the remaining spools into the trace, closes it as truncated and removes the spools. A trace that is
- * still being recorded or cannot be recovered is left unchanged, and can still be opened. `reason` says why
- * it was not closed, if that is known.
+ * Imports the remaining spool files into the trace, closes it as truncated and deletes those files. A trace
+ * that is still being recorded or cannot be recovered is left unchanged, and can still be opened. `reason`
+ * says why the run was interrupted, if that is known.
  */
 export async function recoverInterruptedTrace(
   traceFile: string,

@@ -1,6 +1,6 @@
 /**
- * Manages the lifecycle of a run: its nodes, load process, recorder and checker, and the events that they
- * report. The lab only supervises them and carries no cluster traffic.
+ * Manages the lifecycle of a run: its nodes, load generator, recorder and checker, and the events that they
+ * report. No cluster traffic passes through this process.
  */
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
@@ -46,8 +46,8 @@ export interface ClusterEvents {
   /** Called with new findings. */
   found?(findings: readonly NewFinding[]): void;
   /**
-   * Called when the cluster is being frozen at a finding because of `stopsAtFinding`. `frozen` resolves once
-   * all clocks are frozen and all messages are held, or with the reason for a failure.
+   * Called when a rule violation starts to freeze the cluster, because `stopsAtFinding` is on. The `frozen`
+   * promise resolves once the cluster is frozen, with an error message if freezing failed.
    */
   stoppedAt?(finding: NewFinding, frozen: Promise<string | undefined>): void;
   /**
@@ -100,7 +100,8 @@ export class ClusterRun {
       events.recordingFailed?.(error),
     );
     const record = this.spool.record.bind(this.spool);
-    // Create the reaper last, so that it is not leaked if the folder cannot be written.
+    // Create the reaper process only after the steps that can fail, so that it is not left running if the
+    // run's folder cannot be written.
     this.#reaper = new Reaper();
     this.recording = untraced ? undefined : this.#newRecording(spoolFolder);
     if (config.checked === true && !untraced) {
@@ -188,8 +189,8 @@ export class ClusterRun {
       run.spool.record({ kind: 'run-started', nodes: ids });
       if (config.fork === undefined) await run.#startNew();
       else await run.#startForked(config.fork);
-      // Start the checker last, so that it does not slow down the nodes' startup. It reads from the beginning
-      // anyway.
+      // Start the checker last, so that it does not slow down the nodes' startup. It misses nothing, because
+      // it reads the recorded events from the beginning.
       run.checking?.start();
       return run;
     } catch (error) {
@@ -248,7 +249,8 @@ export class ClusterRun {
       if (verdict !== undefined && this.config.windows !== undefined)
         this.spool.record({ kind: 'verdict', keys: verdict.keys, rules: verdict.rules });
       const closed = (await this.recording?.close(reason)) ?? { events: 0, gaps: 0 };
-      // The trace now holds every event. Windows cannot remove a folder while a file in it is open.
+      // The trace now holds every event, so delete the spool files. Close our own first, because Windows
+      // cannot remove a folder while a file in it is open.
       this.spool.close();
       rmSync(path.join(this.config.folder, 'spool'), { recursive: true, force: true });
       return { ...closed, verdict };
@@ -282,8 +284,8 @@ export class ClusterRun {
 }
 
 /**
- * Returns a function that removes the paths in `places` that do not exist yet, so that a failed start removes
- * only what it created.
+ * Notes which of the given paths do not exist yet, and returns a function that deletes those paths. A failed
+ * start can then remove only what it created.
  */
 function remover(places: readonly string[]): () => void {
   const made = places.filter((place) => !existsSync(place));

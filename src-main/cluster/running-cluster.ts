@@ -22,9 +22,9 @@ import type { NamedProcesses } from './memory-log.ts';
 import type { ClusterRunResult } from './run.ts';
 
 /**
- * The operations that both real and simulated clusters support. Each throws or rejects with `Refused` if it
- * is not possible now. `cause` is the operator event that requested it. A fault is in effect once its promise
- * resolves.
+ * The operations that both real and simulated clusters support. Each throws or rejects with `RejectedError`
+ * if it is not possible now. `cause` is the id of the trace event that requested the operation. A fault is in
+ * effect once its promise resolves.
  */
 export interface ControllableCluster {
   readonly protocol: ProtocolId;
@@ -36,7 +36,9 @@ export interface ControllableCluster {
   /** The time since the start of the run. */
   readonly nowNs: Nanoseconds;
   recordOperator(command: RecordedCommand, origin: string, refused?: string): EventId;
-  /** If true, the cluster is frozen at the next finding. Absent if the cluster does not support this. */
+  /**
+   * If true, the cluster is frozen at the next rule violation. Absent if the cluster does not support this.
+   */
   stopsAtFinding?: boolean;
   inject(fault: Fault, cause?: EventId, forMs?: number): Promise<FaultId>;
   endFault(id: FaultId, cause?: EventId): Promise<void>;
@@ -66,13 +68,13 @@ export interface ControllableCluster {
   call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult>;
 }
 
-/** A cluster of real processes. Actions are recorded in the trace with the source `lab`. */
+/** A cluster of real processes. Each action is recorded in the trace, with `lab` as the event's source. */
 export interface RunningCluster extends ControllableCluster {
   readonly nodes: readonly ClusterMember[];
   node(id: NodeId): ClusterMember;
   readonly runId: string;
   readonly workload: Workload;
-  /** The cluster's processes by name, including the lab itself. */
+  /** The cluster's processes by name, including the supervisor. */
   readonly processes: NamedProcesses;
   /** Undefined if the run is not recorded. */
   readonly recorderPid: number | undefined;
@@ -90,8 +92,8 @@ export interface RunningCluster extends ControllableCluster {
   /** Measures the workload for `ms` milliseconds. Rejects if the load process exits first. */
   measure(ms: number): Promise<WorkloadMetrics>;
   /**
-   * If `stopsAtFinding` is on, waits until all events so far have been checked. Otherwise, a caller that ends
-   * the run right after its last step would miss a freeze caused by that step.
+   * If `stopsAtFinding` is on, waits until all events so far have been checked for violations. Otherwise, a
+   * caller could end the run before a violation caused by its last action has frozen the cluster.
    */
   checked(): Promise<void>;
   /** Stops all processes and closes the trace, if there is one. Calling it again returns the same promise. */

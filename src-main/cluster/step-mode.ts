@@ -17,7 +17,7 @@ export class StepMode {
   readonly #nodes: ClusterNodes;
   readonly #faults: FaultManager;
   readonly #clients: Pick<LoadSupervisor, 'setClockFrozen'> | undefined;
-  /** The faults that implement step mode. */
+  /** The `clock-freeze` and `hold` faults that implement step mode. */
   #ids: FaultId[] = [];
 
   /** @param clients If given, the clients' clock is frozen too. */
@@ -43,7 +43,10 @@ export class StepMode {
     this.syncClientClock();
   }
 
-  /** Keeps the clients' clock in sync with step mode, which also ends if its faults are healed one by one. */
+  /**
+   * Freezes or resumes the clients' clock to match step mode. This is needed because step mode also ends when
+   * the user heals its faults one by one.
+   */
   syncClientClock(): void {
     this.#clients?.setClockFrozen(this.on);
   }

@@ -23,16 +23,16 @@ const HEAP_MIB_MAX = 64;
 const MS_PER_MIB_MAX = 200;
 const MS_MAX_AT_LEAST = 10_000;
 const PROBLEMS_MAX = 8;
-/** The weight of each part in the progress, based on how long it takes. */
+/** The share of each verification step in the overall progress, based on how long the step takes. */
 const WEIGHTS: Readonly<Record<VerifiedPart, number>> = { pages: 0.4, forms: 0.6 };
 
 /**
- * Verifies a trace's pages and row formats in two parallel processes, because a second CPU is usually
- * available.
+ * Verifies a trace's SQLite pages and its row formats. The two checks run in parallel processes, because a
+ * second CPU is usually available.
  */
 export class TraceVerifier {
   /**
-   * Resolves with the problems as phrases, most serious first. The list is empty for a valid file, and
+   * Resolves with a description of each problem, most serious first. The list is empty for a valid file, and
    * undefined if verification was stopped.
    */
   readonly ended: Promise<readonly string[] | undefined>;
@@ -97,7 +97,8 @@ class PartVerifier {
   }
 
   /**
-   * Returns the progress from 0 to 1. For pages, it is estimated from the bytes that the process has read.
+   * Returns the progress from 0 to 1. For the check of SQLite pages, it is estimated from the bytes that the
+   * process has read.
    */
   share(): number {
     if (this.#over) return 1;

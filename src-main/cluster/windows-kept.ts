@@ -1,8 +1,9 @@
 import type { RetentionPolicy } from '../trace/trace-messages.ts';
 
 /**
- * The retention settings for `--keep windows`: how much is kept around a finding, and how late a finding may
- * be reported. For a busy cluster, this is a few hundred megabytes.
+ * The retention settings for `--keep windows`, which keeps only the events around each rule violation. They
+ * set how much time is kept before and after a violation, and how long recent events are kept in case a
+ * violation is reported late. For a busy cluster, this amounts to a few hundred megabytes.
  */
 export const DEFAULT_WINDOW_RETENTION: RetentionPolicy = {
   beforeMs: 10_000,

@@ -33,8 +33,8 @@ type ReplicaCommand = Exclude<
 >;
 
 /**
- * Command parameters that are not recorded. The recorded command keeps its released format, because a
- * replayed run must record exactly the same events.
+ * Command parameters that are left out of the trace. Adding them would change the recorded events, and
+ * replays of older runs must produce exactly the same events.
  */
 export interface UnrecordedParameters {
   /**
@@ -42,15 +42,18 @@ export interface UnrecordedParameters {
    * is started or stopped.
    */
   readonly starts?: readonly NodeId[];
-  /** The workload to apply instead of the recorded one, used to pause its clients. */
+  /** The workload to apply instead of the one in the recorded command. It is used to pause the clients. */
   readonly workload?: WorkloadRequest;
-  /** If set, a heal fails unless every node is healed, except for this one, whose disk is being replaced. */
+  /**
+   * If set, the heal command fails unless all nodes are healed. The named node is exempt, because its disk is
+   * being replaced. Use `nobody` to exempt no node.
+   */
   readonly requireHealedExcept?: NodeId | 'nobody';
 }
 
 /** The origin of a command and how long the caller waits for it. */
 export interface CommandCaller extends Omit<CommandContext, 'cause'> {
-  /** The origin to record, such as `window` or `scenario`. */
+  /** The source of the command, as recorded in the trace: for example `window` (the UI) or `scenario`. */
   readonly origin: string;
   readonly unrecorded?: UnrecordedParameters;
 }
@@ -306,8 +309,8 @@ function toMembershipRequest(
 }
 
 /**
- * Builds the result of a heal. Throws {@link RejectedError} with the reasons if a required node was not healed. All
- * other nodes are healed by then.
+ * Builds the result of a heal command. Throws {@link RejectedError} with the reasons if a required node was
+ * not healed. The remaining nodes stay healed.
  */
 function toHealCommandResult(
   done: HealResult,

@@ -11,8 +11,8 @@ export function committedConfiguration(
 ): Configuration | undefined {
   let newest: { index: number; configuration: Configuration } | undefined;
   for (const { configuration: known } of snapshot?.state.nodes ?? []) {
-    // A restarted node reports neither the index of its configuration nor that it is committed, so skip only
-    // those known to be uncommitted.
+    // Skip only configurations that are known to be uncommitted. A restarted node does not report whether its
+    // configuration is committed, so that case counts as committed.
     if (known === null || known.committed === false) continue;
     // This node has not learned the membership yet.
     if (known.configuration.voters.length === 0) continue;

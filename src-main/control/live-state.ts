@@ -5,7 +5,7 @@ import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 import type { NodeState } from '../trace/model/state.ts';
 import { realClock, type ControlClock } from './control-clock.ts';
 
-/** A node's receipt of an operator command, with the reason if it rejected the command. */
+/** Confirms that a node received an operator command, with the reason if the node rejected it. */
 export interface CommandReceipt {
   readonly node: NodeId;
   readonly refusal: string | undefined;
@@ -17,23 +17,32 @@ export type ObservedSnapshot = Pick<LiveSnapshot, 'atNs' | 'state' | 'notable'> 
 
 /** The number of commands whose receipts are kept. */
 const COMMANDS_KEPT = 200;
-/** The number of notable events that are kept for callers who wait for one. */
+/** The number of recent significant events that are kept, so that callers can wait for one. */
 const EVENTS_KEPT = 2_000;
 
 /** The view of a cluster that scenario steps and commands use. */
 export interface ClusterObserver {
   readonly clock: ControlClock;
   readonly latest: ObservedSnapshot | undefined;
-  /** The number of notable events received so far. */
+  /**
+   * The number of significant ("notable") events received so far. Pass it to `eventsSince` later to get the
+   * newer ones.
+   */
   readonly position: number;
-  /** Returns the events received at or after that position. */
+  /** Returns the significant events that arrived since the `position` property had the given value. */
   eventsSince(position: number): TraceEvent[];
   /** Returns the running leader with the highest term, according to the recording. */
   leader(): NodeId | undefined;
   node(id: NodeId): NodeState | undefined;
-  /** Returns all receipts of the command with this operator event, oldest first. */
+  /**
+   * Returns the nodes' acknowledgements of a command, oldest first. `cause` is the id of the command's trace
+   * event.
+   */
   receipts(cause: EventId): readonly CommandReceipt[];
-  /** Resolves with the first defined result of `look`, or with undefined after `msMax`. */
+  /**
+   * Calls `look` on each snapshot, and resolves with its first result that is not undefined. Resolves with
+   * undefined after `msMax`.
+   */
   until<T>(
     look: (snapshot: ObservedSnapshot) => T | undefined,
     msMax: number,
@@ -48,9 +57,12 @@ export class LiveState<S extends ObservedSnapshot = ObservedSnapshot> implements
   readonly clock: ControlClock;
   #snapshot: S | undefined;
   readonly #waiting = new Set<(snapshot: S) => boolean>();
-  /** The command receipts, keyed by the lab's operator event. */
+  /** The nodes' acknowledgements of each command, keyed by the id of the command's trace event. */
   readonly #receipts = new Map<EventId, Map<EventId, CommandReceipt>>();
-  /** The retained notable events, in order of arrival. The first is at position `#forgotten`. */
+  /**
+   * The most recent significant events, in order of arrival. `#forgotten` counts the older ones that were
+   * discarded.
+   */
   readonly #events = new Map<EventId, TraceEvent>();
   #forgotten = 0;
 
@@ -131,7 +143,10 @@ export class LiveState<S extends ObservedSnapshot = ObservedSnapshot> implements
     }
   }
 
-  /** Collects command receipts. A node records the command and any rejection in the same step. */
+  /**
+   * Collects the nodes' acknowledgements of commands. A node records a command and any rejection of it in the
+   * same step.
+   */
   #collectReceipts({ notable }: ObservedSnapshot): void {
     for (const { id, event } of notable) {
       if (event.kind !== 'operator' || event.cause === undefined || event.source === 'lab') continue;

@@ -67,7 +67,7 @@ export class ClusterOperator {
       for (const node of promote) await this.#caughtUp(node, deadline);
       await this.change(this.#changesOf(request), transition, order);
     } catch (error) {
-      // Stop the new nodes, because no configuration includes them.
+      // The change was rejected, so stop the nodes that were started for it.
       if (error instanceof RejectedError) await this.#retire(joined, order.cause);
       throw error;
     }
@@ -108,8 +108,8 @@ export class ClusterOperator {
       const { configuration } = inForce;
       const changed = changeConfiguration(configuration, changes, transition);
       if (isChangeRejected(changed)) {
-        // After a restart, the leader may not report the change as committed yet, so wait for a node to do
-        // so.
+        // Check whether the change is already in progress. A restarted leader may not report it as committed
+        // yet, in which case this waits instead of sending it again.
         const isThere = asked && includesChanges(configuration, changes, transition);
         const settling =
           isThere || inForce.committed === false || (isJoint(configuration) && configuration.autoLeave);
@@ -156,8 +156,8 @@ export class ClusterOperator {
 
   /**
    * Removes a node, gives it an empty disk with a new id and adds it back as a learner, because a node that
-   * lost its votes and entries must not return as a voter. If membership is fixed, the node stays in the
-   * configuration but only learns, because its disk no longer matches.
+   * lost its votes and entries must not return as a voter. If the protocol has no membership changes, the
+   * node stays in the configuration, but it cannot vote because its disk id no longer matches.
    */
   async replace(node: NodeId, order: CommandContext): Promise<void> {
     const known = committedConfiguration(this.#live.latest);
@@ -327,8 +327,8 @@ export class ClusterOperator {
   }
 
   /**
-   * Sends a command, waits for its receipt and returns any rejection. Throws {@link RejectedError} if the node
-   * cannot receive commands.
+   * Sends a command, waits for the node to acknowledge it, and returns the reason if the node rejected it.
+   * Throws {@link RejectedError} if the node cannot receive commands.
    */
   async #sendCommand(
     node: NodeId,

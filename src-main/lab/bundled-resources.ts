@@ -1,4 +1,4 @@
-/** Lists the bundled profiles, scenarios and published curves for the UI. */
+/** Lists the bundled timing profiles, scenarios and published measurements for the UI. */
 import type { ProfileSummary, ScenarioSummary } from '../api/contract.ts';
 import type { PublishedCurves } from '../experiments/model/results.ts';
 import { listProfiles } from '../scenarios/profile.ts';
@@ -16,12 +16,15 @@ export function profileSummaries(): ProfileSummary[] {
   }));
 }
 
-/** Cached, because reading the scenarios blocks the lab, and Home requests them every time it is shown. */
+/**
+ * Cached, because reading the scenario files blocks this process, and the Home view requests them every time
+ * it is shown.
+ */
 let scenarios: ScenarioSummary[] | undefined;
 
 /**
- * Lists the bundled scenarios. Those with planted bugs are titled by what happens, because their names would
- * reveal the bug.
+ * Lists the bundled scenarios. A scenario with an injected bug gets a title that describes the symptom,
+ * because its name would reveal the bug.
  */
 export function scenarioSummaries(): ScenarioSummary[] {
   scenarios ??= [
@@ -42,7 +45,7 @@ function protocolRank({ cluster }: ScenarioMetadata): number {
   return PROTOCOL_IDS.indexOf(cluster.protocol ?? 'raft');
 }
 
-/** Lists the curves that others have published. */
+/** Lists the measurement curves from published papers, for comparison with experiment results. */
 export function publishedCurves(): PublishedCurves[] {
   return listPublications().map((name) => {
     const { curves, ...about } = readPublication(name);

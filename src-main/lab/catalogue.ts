@@ -1,6 +1,6 @@
 /**
- * Caches the list of runs between starts in one small JSON file in the data folder, so that Home opens
- * immediately.
+ * Caches the list of runs in a small JSON file in the data folder, so that the Home view opens immediately
+ * after the app starts.
  */
 import { closeSync, openSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { z } from 'zod';
@@ -42,8 +42,8 @@ const catalogueSchema = z.object({
       /** The original file's size and modification time when it was copied. */
       original: printSchema.optional(),
       /**
-       * The result of verification; no problems means that the trace is valid. It stays accurate as long as
-       * the copy is not linked to its original.
+       * The result of verifying the trace. An empty list of problems means that it is valid. The result stays
+       * accurate unless the copy is a hard link to the original file, which may change.
        */
       verified: z.object({ problems: z.array(z.string().max(2_000)).max(16) }).optional(),
       /** The title that the user gave the run. */
@@ -59,7 +59,7 @@ type Runs = z.infer<typeof catalogueSchema>['runs'];
 export class RunCatalogue {
   #file: string;
   #runs = new Map<RunId, Runs[string]>();
-  /** The catalogue file's fingerprint when it was last read or written. */
+  /** The size and modification time of the catalogue file when it was last read or written. */
   #read: FileFingerprint | undefined;
 
   constructor(file: string) {
@@ -77,8 +77,8 @@ export class RunCatalogue {
   }
 
   /**
-   * Registers the private copy of an external trace. `original` is the source file's fingerprint before it
-   * was copied.
+   * Registers the private copy of an external trace. `original` holds the source file's size and modification
+   * time before it was copied.
    */
   addExternal(runId: RunId, file: string | undefined, original: FileFingerprint | undefined): void {
     this.#change(runId, { file, original, verified: undefined, summary: undefined });
@@ -151,8 +151,8 @@ export class RunCatalogue {
   }
 
   /**
-   * Applies a change under a lock, to the current contents of the file, because other lab processes also
-   * write it.
+   * Applies a change to the current contents of the file while holding a lock, because other instances of the
+   * app also write it.
    */
   #withLock(change: () => void): void {
     const lock = takeLock(`${this.#file}.lock`);
@@ -175,7 +175,8 @@ export class RunCatalogue {
     if (now === undefined || isSame(this.#read, now)) return;
     const runs = read(this.#file);
     if (runs === 'of a later lab') {
-      // Leave that file to the later version, and use a separate one.
+      // A newer version of the app wrote this catalogue. Leave it untouched, and use a separate file for this
+      // version.
       this.#file = this.#file.replace(/(\.json)?$/, `.version-${VERSION}.json`);
       this.#refresh();
       return;

@@ -1,6 +1,6 @@
 /**
- * Manages the current course: either the built-in one or a teacher's exercise pack, which is saved for the
- * next start.
+ * Manages the current set of exercises (the "course"): either the built-in set or a teacher's exercise pack,
+ * which is saved for the next start.
  */
 import { existsSync, rmSync } from 'node:fs';
 import { parseCourse, readCourse, shippedCourse, type Course } from '../exercises/course.ts';
@@ -12,7 +12,7 @@ export class CourseStore {
   #shipped: Course | undefined;
   #pack: Course | undefined;
   #isRead = false;
-  /** Why the saved pack can no longer be used. */
+  /** The reason why the saved exercise pack can no longer be used, or null. */
   #problem: string | null = null;
 
   constructor(file: string) {
@@ -39,7 +39,10 @@ export class CourseStore {
     return this.#pack ?? this.#own;
   }
 
-  /** Finds an exercise in the current or the built-in course, because an attempt may predate the pack. */
+  /**
+   * Finds an exercise by name. It also searches the built-in exercises, because a student may have started
+   * one before the current exercise pack was loaded.
+   */
   find(name: string | undefined): Exercise | undefined {
     return [...this.current.exercises, ...this.#own.exercises].find(({ id }) => id === name);
   }
@@ -58,7 +61,7 @@ export class CourseStore {
     rmSync(this.#file, { force: true });
   }
 
-  /** The built-in course. It is cached, because its files do not change while the lab runs. */
+  /** The built-in set of exercises. It is cached, because its files do not change while the app runs. */
   get #own(): Course {
     return (this.#shipped ??= shippedCourse());
   }

@@ -1,4 +1,4 @@
-/** Cleans up at startup after lab processes that were killed. */
+/** Cleans up at startup after earlier instances of the app that were killed. */
 import { existsSync, readdirSync } from 'node:fs';
 import { removeAbandonedScratch } from '../runtime/scratch.ts';
 import { openDataRoot, type DataRoot } from './data-root.ts';

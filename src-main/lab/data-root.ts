@@ -1,4 +1,7 @@
-/** The data folder that the desktop app, CLI and browser host share for runs, settings, logs and trash. */
+/**
+ * The data folder for runs, settings, logs and trash. The desktop app, the CLI and the browser server share
+ * it.
+ */
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
@@ -10,8 +13,8 @@ export interface DataRoot {
   /** The folder for private copies of external traces. Created on first use. */
   foreign: string;
   /**
-   * The folder with one marker file per run being recorded, which names its process and spools. Created on
-   * first use.
+   * The folder with one marker file per run that is being recorded. Each marker names the recording process
+   * and its spool folder. Created on first use.
    */
   recordings: string;
   logs: string;

@@ -20,12 +20,15 @@ import type { LiveRun } from './live-run.ts';
 import type { StudentResultsStore } from './student-results.ts';
 import type { RunManager } from './runs.ts';
 
-/** Newer events are not graded yet, because a paused process may still write an older one. */
+/**
+ * Events younger than this are not graded yet, because a delayed process may still write an event with an
+ * earlier timestamp.
+ */
 const SETTLED_NS = 500e6;
-/** How long to wait for a button's action to start. Finishing can take minutes. */
+/** How long to wait for the action behind an exercise button to start. The action itself can take minutes. */
 const PRESSED_MS = 1_000;
 
-/** An attempt in progress. */
+/** A student's attempt at an exercise, while its cluster is running. */
 interface LiveAttempt {
   readonly exercise: Exercise;
   readonly reading: IncrementalGrader;
@@ -57,8 +60,8 @@ export class ExerciseService {
   }
 
   /**
-   * Returns the exercise variant for this seat. Neighbours usually get different bugs, and each solved
-   * attempt moves on to another one. Throws if the exercise does not exist.
+   * Returns the variant of an exercise for this student. Students who sit next to each other usually get
+   * different bugs, and solving one variant moves on to another. Throws if the exercise does not exist.
    */
   begin(name: string): Exercise {
     const exercise = this.#courses.find(name);
@@ -100,7 +103,8 @@ export class ExerciseService {
     const name = await findExerciseId(ask);
     const exercise = this.#courses.find(name);
     const reading = exercise && (await gradeWholeTrace(exercise, ask));
-    // Only update this student's own attempts, because other people's runs can be opened too.
+    // Save the grade only if the attempt belongs to the current student, because the app can also open other
+    // people's runs.
     if (reading !== undefined && this.#results.has(runId)) this.#results.take(runId, reading.graded);
     const attempt =
       exercise === undefined || reading === undefined ? null : this.#toAttempt(exercise, reading);
@@ -124,8 +128,8 @@ export class ExerciseService {
   }
 
   /**
-   * Returns the input that caused an event. All events from that input, including its disk write, count as
-   * the same answer.
+   * Returns the input (such as a message or timeout) that caused an event. When a student selects an event as
+   * the answer, all events caused by the same input count as equivalent.
    */
   async #stimulusOf(runId: RunId, id: string): Promise<string> {
     const ask = this.#runs.queryFunctionFor(runId);
@@ -148,12 +152,13 @@ export class ExerciseService {
     if (reason !== undefined) throw new Error(reason);
     const pressed = live.perform(buildOfferScenario(exercise, offer));
     await Promise.race([pressed, setTimeout(PRESSED_MS, undefined, { ref: false })]);
-    // The outcome is recorded in the trace.
+    // Ignore the error here, because the action's outcome is recorded in the trace.
     pressed.catch(() => undefined);
   }
 
   /**
-   * Returns why the run's exercise forbids a command, or undefined if it is allowed or there is no exercise.
+   * Returns the reason why the run's exercise forbids a command, or undefined if it is allowed or there is no
+   * exercise.
    */
   reasonAgainst(live: LiveRun, command: Command): string | undefined {
     const attempting = this.#attemptingIn(live);

@@ -36,8 +36,8 @@ const POLL_MS = 2_000;
 /** The minimum interval between progress reports. */
 const PROGRESS_MS = 500;
 /**
- * How long to wait for an experiment to stop. Threads need up to one trial, and a cluster needs its shutdown
- * time.
+ * How long to wait for an experiment to stop. Simulation threads must finish their current trial, and a real
+ * cluster must shut down.
  */
 const STOP_MS_MAX = 20_000;
 
@@ -57,9 +57,9 @@ export class ExperimentService {
   #lookAgain = false;
   #next: NodeJS.Timeout | undefined;
   #soon: NodeJS.Timeout | undefined;
-  /** Why the last experiment ended early. */
+  /** The reason why the last experiment ended early, or null. */
   #failure: string | null = null;
-  /** Why the results could not be read last time. */
+  /** The error from the last attempt to read the results, or null. */
   #lookError: string | null = null;
 
   constructor(root: string, reaper: Reaper, assertNoCluster: () => void) {
@@ -68,7 +68,7 @@ export class ExperimentService {
     this.#assertNoCluster = assertNoCluster;
   }
 
-  /** Why a cluster cannot be started now, or undefined if it can. */
+  /** The reason why a cluster cannot be started now, or undefined if it can. */
   get obstacle(): string | undefined {
     return this.#running?.engine === 'process'
       ? 'An experiment is running on real processes. Stop it first, because two clusters on one machine affect each other’s timing.'
@@ -121,7 +121,8 @@ export class ExperimentService {
       child.send({ kind: 'run', root: this.#root, order });
       void child.exited.then(({ code, lastWords }) => {
         this.#running = undefined;
-        // Cancel the pending progress report. The end is reported together with the results.
+        // Cancel the pending progress report, because the next results update will report that the experiment
+        // has ended.
         this.#forgetSoon();
         if (code !== 0) {
           const reason = failure ?? lastWords ?? 'The experiment process exited without an error message.';
@@ -134,8 +135,9 @@ export class ExperimentService {
   }
 
   /**
-   * Tests the given claims, or all if the list is empty. Resolves when the first has started, and rejects
-   * like {@link run}.
+   * Runs the experiments that test the given claims (published statements about Raft and Paxos), or all
+   * claims if the list is empty. Resolves when the first experiment has started, and rejects like {@link
+   * run}.
    */
   async measureClaims(claims: readonly string[]): Promise<void> {
     const listed = await this.ask('claims', {});
@@ -201,7 +203,7 @@ export class ExperimentService {
       },
     );
     void reader.exited.then(({ lastWords }) => {
-      // A reader that was stopped for being idle has no pending queries.
+      // Ignore the exit of a reader that was stopped for being idle, because it had no pending queries.
       if (this.#reader !== reader) return;
       this.#reader = undefined;
       const waiting = [...this.#waiting.values()];
@@ -231,7 +233,8 @@ export class ExperimentService {
       .then(() => {
         this.#looking = undefined;
         if (this.#lookAgain) {
-          // These results are stale: an experiment that has since ended would still appear to be running.
+          // Another refresh was requested during this one, so these results may be stale. Read them again
+          // instead of publishing them.
           this.#lookAgain = false;
           this.#refresh();
           return;

@@ -26,8 +26,8 @@ const COPIED_BYTES_MAX = 2 * 2 ** 30;
 const CHUNK_BYTES = 8 * 2 ** 20;
 const COPY_TRIES = 3;
 /**
- * The size of the write-ahead log's header. It changes on a checkpoint, in which case a live trace must be
- * copied again.
+ * The size of the write-ahead log's header. If the header changes while a live trace is being copied, a
+ * checkpoint has happened and the copy must be repeated.
  */
 const WAL_HEAD_BYTES = 32;
 const SIDE_FILES = ['-wal', '-journal'];
@@ -57,7 +57,7 @@ export class ExternalTraceStore {
   /**
    * Copies a local trace to the staging folder, with its write-ahead log or rollback journal.
    *
-   * @throws TraceRefused if the file cannot be a trace.
+   * @throws Error if the file is not a trace.
    */
   async take(original: string, progress: CopyProgress = () => undefined): Promise<StagedTrace> {
     checkTraceHeader(original);

@@ -1,4 +1,4 @@
-/** Forks runs: starts a new run from a point in time of another one. */
+/** Forks runs: starts a new run from the state that another run had at a given time. */
 import { existsSync, rmSync } from 'node:fs';
 import type { ForkResponse, ForkRequest, RunId } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
@@ -28,7 +28,8 @@ const REST_MS_MIN = 2_000;
 export async function forkRun(runs: RunManager, reaper: Reaper, asked: ForkRequest): Promise<ForkResponse> {
   const { traceFile, info } = await traceOf(runs, asked.runId);
   const title = runs.saved.title(asked.runId) ?? info.title;
-  // The live view may be slightly ahead of the trace.
+  // Clamp the time to the end of the trace, because the live view can be slightly ahead of what has been
+  // written.
   const atNs = info.status === 'recording' ? Math.min(asked.atNs, info.durationNs) : asked.atNs;
   const moment: ForkPoint = { traceFile, info: { ...info, title }, atNs };
   const replay = readReplaySource(info);
@@ -128,8 +129,8 @@ async function onProcesses(
       ...(bug === undefined ? {} : { bug }),
       ...toTraceLimits(asked),
     };
-    // Two clusters would affect each other's timing. Stop the original only now, so that a failed fork does
-    // not stop it.
+    // Stop the original run, because two clusters would affect each other's timing. Do it only now that the
+    // disks are restored, so that a failed fork leaves the original running.
     if (runs.live.has(asked.runId)) await runs.live.stop(asked.runId, 'it was forked');
     const { workload } = fork.restoration;
     const { clients = workload.clients } = asked;
@@ -143,7 +144,8 @@ async function onProcesses(
       notRestored: fork.restoration.notRestored,
     };
   } catch (error) {
-    // The nodes' disks are useless without a trace.
+    // The fork failed. If it wrote no trace, delete its folder, because the restored disks are of no use on
+    // their own.
     if (folder !== undefined && !existsSync(traceFilePath(folder)))
       rmSync(folder, { recursive: true, force: true });
     throw error;

@@ -1,4 +1,7 @@
-/** Describes the lab's host, either the desktop app or the browser server, and its capabilities. */
+/**
+ * Describes the environment that the backend runs in, either the desktop app or the browser server, and its
+ * capabilities.
+ */
 import { explainPauseUnsupported } from '../runtime/platform.ts';
 import { labVersion } from '../runtime/version.ts';
 import type { Capabilities } from '../api/contract.ts';
@@ -7,7 +10,7 @@ import { UPLOAD_BYTES_MAX } from './file-opener.ts';
 
 const CLIENTS_MAX = 256;
 
-/** The services that the host provides to the lab. */
+/** The services that the desktop app or the browser server provides to the backend. */
 export interface LabHost {
   kind: 'desktop' | 'browser';
   /** Shows the native open dialog. Resolves with the chosen paths, or none if the user cancelled. */

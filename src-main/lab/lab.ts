@@ -1,4 +1,7 @@
-/** Implements the API on top of live clusters and saved traces, for both the desktop and the browser host. */
+/**
+ * Implements the API that the UI calls, on top of live clusters and saved traces. The desktop app and the
+ * browser server both use it.
+ */
 import { v7 as uuid } from 'uuid';
 import type { LabMethods, MethodName, RunId, StartedRun } from '../api/contract.ts';
 import { InvalidCallError, parseCall, parseSubscription, type ParsedCall } from '../api/schemas.ts';
@@ -38,7 +41,7 @@ import type { UploadedFile } from './upload.ts';
 export interface Lab {
   /** Validates and executes a call from the UI. Rejects with an Error that has a user-facing message. */
   call(method: unknown, params: unknown, origin?: string): Promise<unknown>;
-  /** Like `call`, but returns the result as JSON text, for hosts that only forward it. */
+  /** Like `call`, but returns the result as JSON text, for callers that only forward it to the UI. */
   callText(method: unknown, params: unknown): Promise<string>;
   /**
    * Subscribes to a stream, and returns a function that unsubscribes. `push` must resolve once the UI has

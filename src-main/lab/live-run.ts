@@ -25,7 +25,10 @@ import type { RunHeader, TraceLimits } from '../trace/trace-messages.ts';
 import { traceFilePath } from './run-folder.ts';
 
 const SNAPSHOTS_PER_SECOND = 30;
-/** The snapshot rate when no window is watching and only a scenario or command is waiting. */
+/**
+ * The snapshot rate when the UI is not showing this run, and only a scenario or command is waiting for its
+ * state.
+ */
 const SNAPSHOTS_PER_SECOND_UNWATCHED = 10;
 /** The timeout for a command that needs the replicas' agreement. */
 const COMMAND_MS_MAX = 30_000;
@@ -44,7 +47,7 @@ export interface LiveRunPlan {
   /** Set if the run starts from a point in time of another run. */
   fork?: ForkedStart;
   bug?: PlantedBug;
-  /** Whether to freeze the cluster at the first finding. */
+  /** Whether to freeze the cluster at the first rule violation. */
   stopAtFinding?: boolean;
   limits?: TraceLimits;
 }
@@ -59,7 +62,7 @@ export interface LiveRunEvents {
 }
 
 export class LiveRun {
-  /** The planted bug to show to the user. Undefined in an exercise, where the student has to find it. */
+  /** The injected bug to show to the user. Undefined in an exercise, where the student has to find it. */
   readonly visibleBug: PlantedBug | undefined;
   readonly header: RunHeader;
   readonly traceFile: string;
@@ -71,7 +74,7 @@ export class LiveRun {
   readonly #live: LiveState<LiveSnapshot>;
   readonly #watchers: Set<(snapshot: LiveSnapshot) => void>;
   readonly #aborted = new AbortController();
-  /** Aborted when the cluster is frozen at a finding, so that the scenario performs no further steps. */
+  /** Aborted when a rule violation freezes the cluster, so that the scenario performs no further steps. */
   readonly #frozen: AbortSignal;
   readonly #scenario: Scenario | undefined;
   readonly #options: ProtocolOptions;
@@ -207,7 +210,10 @@ export class LiveRun {
     return this.#watched(() => this.#performer.execute(command, asker));
   }
 
-  /** Runs `work` with snapshots enabled, because waiting for a condition needs them. */
+  /**
+   * Runs `work` while the recorder sends live snapshots of the cluster's state, which `work` needs in order
+   * to wait for conditions.
+   */
   async #watched<T>(work: () => Promise<T>): Promise<T> {
     this.#commandsInFlight++;
     this.#adjustWatch();
@@ -259,7 +265,7 @@ export class LiveRun {
   async stop(reason: string): Promise<(() => Promise<ScenarioResult>) | undefined> {
     this.#aborted.abort();
     const isLeft = this.#scenario !== undefined && isOpenEnded(this.#scenario.steps);
-    // Mark the end, so that the shutdown is not attributed to the user.
+    // Record an end marker, so that the shutdown events after it are not mistaken for the user's actions.
     if (isLeft) this.note({ kind: 'end' }, 'lab');
     // Give the scenario time to record its own end in the trace.
     const performed = await Promise.race([

@@ -11,7 +11,10 @@ export interface LiveRunsEvents {
   changed(): void;
   /** Reports an error from background work that has no caller. */
   failed(error: string): void;
-  /** Returns an external reason why no cluster can be started now, if there is one. */
+  /**
+   * Returns the reason why something else, such as a running experiment, prevents starting a cluster now.
+   * Undefined if nothing does.
+   */
   obstacle(): string | undefined;
 }
 
@@ -23,7 +26,7 @@ export class LiveRuns {
   readonly #ends = new Map<RunId, Set<(reason: string) => void>>();
   /** The runs that are starting. Their folders exist, but they are neither live nor saved. */
   readonly #starting = new Map<RunId, Promise<unknown>>();
-  /** For each run, the function that removes its recording marker. */
+  /** For each run, the function that removes the marker file that shows it is being recorded. */
   readonly #recorded = new Map<RunId, () => void>();
   #closed = false;
 
@@ -97,7 +100,7 @@ export class LiveRuns {
   /** Stops all runs, including those that are starting. */
   async close(): Promise<void> {
     this.#closed = true;
-    // A run that is starting stops itself once it is up.
+    // Wait for the runs that are still starting. Each one stops itself once it is up.
     await Promise.allSettled(this.#starting.values());
     await Promise.allSettled(
       [...this.#runs.keys()].map((runId) => this.stop(runId, 'Quorum Lab was closed')),
@@ -174,7 +177,7 @@ export class LiveRuns {
       this.#ends.delete(runId);
       this.#events.changed();
     }
-    // Skip the evaluation if the lab is shutting down.
+    // Skip evaluating the scenario's expectations if the app is shutting down.
     if (judge !== undefined && !this.#closed) {
       await judge().then(
         (result) => saveScenarioVerdict(live.folder, result, live.visibleBug),

@@ -1,6 +1,6 @@
 /**
- * Decides how often to send live snapshots. Each redraw costs the UI, the GPU and this process the same,
- * however little has changed.
+ * Decides how often to send live snapshots to the UI. They are throttled when little is happening, because
+ * each redraw has the same CPU and GPU cost however little has changed.
  */
 import type { LiveSnapshot } from '../trace/model/live-snapshot.ts';
 
@@ -29,7 +29,10 @@ function isFrozen({ state }: LiveSnapshot): boolean {
   return state.faults.some(({ type }) => type === 'clock-freeze');
 }
 
-/** True if clients are active. It checks the last two buckets, because the latest has only just started. */
+/**
+ * True if clients are active. It checks the last two time buckets of operation counts, because the latest
+ * bucket may have only just started.
+ */
 function isServing({ operations }: LiveSnapshot): boolean {
   return operations.slice(-2).some(({ invoked, acknowledged }) => invoked + acknowledged > 0);
 }

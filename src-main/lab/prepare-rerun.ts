@@ -114,8 +114,8 @@ async function ofScenario(
 }
 
 /**
- * Parses a scenario generated from manual commands. Errors omit the line and column, because there is no file
- * to edit.
+ * Parses a scenario that was generated from the commands that a user gave interactively. Errors omit the line
+ * and column, because there is no file to edit.
  */
 function doneByHand({ title }: TraceInfo, text: string, protocol: ProtocolId): Scenario {
   try {
@@ -127,8 +127,8 @@ function doneByHand({ title }: TraceInfo, text: string, protocol: ProtocolId): S
 }
 
 /**
- * Carries the run's own options, which may differ from its profile, over to a new protocol. Options that only
- * the new protocol has come from the profile.
+ * Converts a run's options for use with another protocol. Options that both protocols share keep the run's
+ * values. Options that only the new protocol has are taken from the named profile.
  */
 function takenOver(
   given: ProtocolOptions,
@@ -151,7 +151,7 @@ function optionsIn({ options, protocol }: TraceInfo): { bug?: string; options: P
   return bug === undefined ? { options: resolved } : { bug, options: resolved };
 }
 
-/** Prepares the rerun of a random schedule, which defines its own options. */
+/** Prepares the rerun of a randomly generated simulation schedule, which defines its own options. */
 function ofSchedule(
   info: TraceInfo,
   schedule: Schedule,

@@ -46,7 +46,10 @@ export interface SimulatedClusterConfig {
   readonly options: ProtocolOptions;
   readonly seed: number;
   readonly bug?: SimulatedBug;
-  /** Defaults to the speed of loopback and a fast disk. */
+  /**
+   * The simulated network, disk and clock behaviour. The default resembles loopback networking and a fast
+   * disk.
+   */
   readonly environment?: SimulatedEnvironment;
   readonly operationTimeoutMs: number;
 }
@@ -115,8 +118,8 @@ export class SimulatedCluster implements ControllableCluster {
   }
 
   /**
-   * Returns why the options cannot be changed at runtime, or undefined if they can. The message starts with
-   * the option's name.
+   * Returns an error message if the options cannot be changed at runtime, or undefined if they can. The
+   * message starts with the option's name.
    */
   validateOptionChanges(changes: OptionChanges): string | undefined {
     return this.#simulation.protocol.options.validateChanges(this.options, changes);

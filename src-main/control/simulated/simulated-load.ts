@@ -1,4 +1,4 @@
-/** The clients of a simulated run. They use the same code as the load process, in virtual time. */
+/** The clients of a simulated run. They use the same code as the real load generator, in virtual time. */
 import type { Workload as Shape } from '../../cluster/load-supervisor.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { ClientConsole } from '../../node/client/console.ts';

@@ -8,7 +8,7 @@ import { RejectedError } from '../../trace/model/rejected-error.ts';
 
 export class SimulatedStepMode {
   readonly #simulation: Simulation;
-  /** The faults that implement step mode. */
+  /** The `clock-freeze` and `hold` faults that implement step mode. */
   #ids: FaultId[] = [];
 
   constructor(simulation: Simulation) {
