@@ -31,7 +31,10 @@ export type ReportSection = (typeof REPORT_SECTIONS)[number]['name'];
 
 export interface ReportOptions {
   readonly sections: ReadonlySet<ReportSection>;
-  /** True to omit the keys and values written by clients and operators. A scenario may contain them too. */
+  /**
+   * True to hide the keys and values that clients and users wrote. The scenario text is omitted as well,
+   * because it may contain them.
+   */
   readonly redacted: boolean;
 }
 
@@ -73,7 +76,7 @@ export interface ReportData {
   readonly checked: ReportCheckResult | null;
   /** The findings in time order. Empty if the Checks section was not requested. */
   readonly findings: readonly ReportFinding[];
-  /** The bucketed operations of the run, for the latency chart. */
+  /** The run's client operations, aggregated into time buckets for the latency chart. */
   readonly buckets: readonly OperationBucket[];
 }
 
@@ -90,7 +93,7 @@ export interface TimelineImageRange extends Pick<BookmarkRow, 'atNs' | 'fromNs' 
 
 export interface ReportContext {
   readonly ask: RunQueryFunction;
-  /** Renders an image of the Timeline around a point in time. */
+  /** Renders an image of the Timeline around a given time. */
   paint(moment: TimelineImageRange, info: TraceInfo): Promise<ReportImage | null>;
   /** Checks the whole trace. */
   check(): Promise<ReportCheckResult>;
@@ -105,8 +108,8 @@ const BUCKETS = 160;
 const BUCKET_NS_MIN = 20_000_000;
 
 /**
- * Gathers the data for a report. The queries run one at a time, so that the reader can still serve the
- * window. Rejects if a query fails.
+ * Gathers the data for a report. The queries run one at a time, so that the trace reader stays responsive to
+ * the rest of the UI. Rejects if a query fails.
  */
 export async function gatherReportData(
   { ask, paint, check, madeAt, onProgress }: ReportContext,

@@ -1,4 +1,7 @@
-/** Prepares the findings of a run for a report, with enough evidence to read them without the trace. */
+/**
+ * Prepares the findings (rule violations) of a run for a report, with enough detail to understand them
+ * without opening the trace.
+ */
 import type { Evidence, FindingRow, TraceCheck, TraceInfo } from '../../../src-main/api/index.ts';
 import { mergeFindings } from '../checks/check-rows.ts';
 import type { ListedFinding } from '../checks/check-rows.ts';
@@ -13,7 +16,7 @@ export interface ReportFinding extends ListedFinding {
 /** The maximum number of images. Only the first finding of each rule gets one. */
 const PICTURES_MAX = 4;
 const EVIDENCE_MAX = 12;
-/** The minimum context shown on each side of the evidence. */
+/** The minimum time shown before and after the events involved in a violation. */
 const AROUND_NS_MIN = 25_000_000;
 
 export async function gatherReportFindings(
@@ -27,7 +30,8 @@ export async function gatherReportFindings(
   for (const finding of mergeFindings(check, recorded)) {
     const { rule, atNs, operation } = finding;
     const evidence = finding.evidence ?? (await eventsOf({ ask }, finding));
-    // A finding about a client operation has its own diagram.
+    // A violation that involves a client operation gets a linearizability diagram instead of a Timeline
+    // image.
     const isPictured = operation === undefined && !pictured.has(rule) && pictured.size < PICTURES_MAX;
     if (isPictured) pictured.add(rule);
     const picture = isPictured ? await paint({ atNs, ...around(atNs, evidence), isWhole: true }, info) : null;
@@ -37,8 +41,8 @@ export async function gatherReportFindings(
 }
 
 /**
- * Loads the events of a finding that has no described evidence. Events that are no longer in the trace are
- * skipped.
+ * Loads the descriptions of a finding's events, for findings that have only event ids. Events that are no
+ * longer in the trace are skipped.
  */
 async function eventsOf({ ask }: Pick<ReportContext, 'ask'>, { events }: FindingRow): Promise<Evidence[]> {
   const evidence: Evidence[] = [];
@@ -49,7 +53,7 @@ async function eventsOf({ ask }: Pick<ReportContext, 'ask'>, { events }: Finding
   return evidence;
 }
 
-/** Returns the time range of the evidence, with a margin. */
+/** Returns the time range that covers a violation and the events involved in it, with a margin. */
 function around(atNs: number, evidence: readonly Evidence[]): { fromNs: number; toNs: number } {
   const momentsNs = [atNs, ...evidence.map((one) => one.atNs)];
   const [firstNs, lastNs] = [Math.min(...momentsNs), Math.max(...momentsNs)];

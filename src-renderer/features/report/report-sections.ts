@@ -80,8 +80,8 @@ function msText(measure: RunMeasure, coverage: Coverage, ms: number | null): str
 }
 
 /**
- * Returns the text of an empty section. `absent` claims that nothing happened, so it is used only if the
- * trace fully records this aspect.
+ * Returns the text for a section that has no rows. The `absent` text states that nothing happened, so it is
+ * used only if the trace records this kind of data in full.
  */
 function emptyText(aspect: CoverageAspect, coverage: Coverage, absent: string): string {
   if (coverage[aspect] === 'full') return absent;

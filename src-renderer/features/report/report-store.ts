@@ -31,8 +31,7 @@ export const useReportStore = defineStore('report', () => {
   const busy = computed(() => progress.value !== null);
 
   /**
-   * Generates the report and asks the host to save it. If that fails, the dialog stays open and shows the
-   * error.
+   * Generates the report and saves it as a file. If that fails, the dialog stays open and shows the error.
    */
   async function make(): Promise<void> {
     const { runId } = run;

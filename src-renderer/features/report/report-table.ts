@@ -16,7 +16,10 @@ export interface TableSection {
   rows: readonly Markup[];
 }
 
-/** Renders a section with one table, or with the text `none` if there are no rows. */
+/**
+ * Renders a section that contains one table. If there are no rows, it shows the placeholder text from the
+ * `none` field instead.
+ */
 export function renderTableSection(part: TableSection): Markup {
   const content =
     part.rows.length === 0
@@ -61,7 +64,7 @@ export function numberCells(...values: (string | number)[]): Markup[] {
   );
 }
 
-/** Renders a link that opens this point of the run in Quorum Lab. */
+/** Renders a link that opens the run in Quorum Lab at this time. */
 export function renderRunLink({ runId }: TraceInfo, atNs: number, select?: string): Markup {
   const link = formatLink({
     runId,

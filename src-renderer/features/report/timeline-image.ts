@@ -1,5 +1,5 @@
 /**
- * Renders the Timeline around a point in time as an image for the report, in the light theme and at double
+ * Renders the Timeline around a given time as an image for the report, in the light theme and at double
  * resolution.
  */
 import type { TraceInfo } from '../../../src-main/api/index.ts';
@@ -94,8 +94,8 @@ export async function renderTimelineImage(
 }
 
 /**
- * Returns the range saved with the bookmark if it contains the time and is narrow enough. Otherwise returns
- * one second on each side.
+ * Returns the time range to draw: the range saved with the bookmark if it contains the bookmark's time and is
+ * narrow enough, or else one second on either side of that time.
  */
 function viewAround(
   { atNs, fromNs, toNs, isWhole = false }: TimelineImageRange,

@@ -7,7 +7,7 @@ import { useConnectionStore } from '../../stores/bridge.ts';
 /** Shows the path of the data folder, so that users can find their traces in a file manager. */
 const connection = useConnectionStore();
 const folder = computed(() => connection.capabilities?.dataFolder);
-/** In a browser, the settings are stored by the browser instead. */
+/** In a browser, the data folder does not contain the settings, because the browser stores them. */
 const what = computed(() =>
   connection.capabilities?.host === 'desktop' ? 'Traces, settings and logs' : 'Traces and logs',
 );

@@ -5,7 +5,9 @@ import CrashPicture from './CrashPicture.vue';
 import { useLibraryStore } from './library-store.ts';
 import OpenTrace from './OpenTrace.vue';
 
-/** The welcome screen that replaces the empty run list. It introduces the lab and offers the first steps. */
+/**
+ * The welcome screen that replaces the empty run list. It introduces Quorum Lab and offers the first steps.
+ */
 const library = useLibraryStore();
 const buttons = useTemplateRef('buttons');
 

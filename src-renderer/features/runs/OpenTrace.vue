@@ -7,7 +7,8 @@ import { useRunsStore } from '../../stores/runs.ts';
 import { useLibraryStore } from './library-store.ts';
 
 /**
- * The button that opens a trace. It uses the host's file dialog if there is one, and a file input otherwise.
+ * The button that opens a trace. It uses the native file dialog in the desktop app, and a file input in a
+ * browser.
  */
 const connection = useConnectionStore();
 const library = useLibraryStore();

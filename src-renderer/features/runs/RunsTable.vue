@@ -53,7 +53,7 @@ const numbers = computed(() => numberDuplicateTitles(runs.runs));
 const deleting = ref<RunSummary | null>(null);
 const renaming = ref<string | null>(null);
 const draft = ref('');
-/** The window width decides which of the less important columns are shown. */
+/** The width of the app window determines which of the less important columns are shown. */
 const room = useEffectiveWindowWidth();
 const narrow = computed(() => room.value < 1000);
 const medium = computed(() => room.value >= 1100);

@@ -22,7 +22,7 @@ const NO_LOG = /\.(?:qlab|ya?ml|json|ndjson|edn)$/i;
 /** The operation in progress, so that its button can show a busy state. */
 export type LibraryTask = 'start' | 'scenario' | 'open' | 'file' | 'sample' | 'delete' | 'rename';
 
-/** Actions that start, open, rename and delete runs, and the error of the last attempt. */
+/** Actions that start, open, rename and delete runs, and the error from the last one that failed. */
 export const useLibraryStore = defineStore('library', () => {
   const bridge = useBridge();
   const runs = useRunsStore();
@@ -37,8 +37,8 @@ export const useLibraryStore = defineStore('library', () => {
   const busy = ref<LibraryTask | null>(null);
   const error = ref<{ task: LibraryTask; text: string } | null>(null);
   /**
-   * The value of `view.choices` when the last attempt started. If the user has switched views since, the
-   * result does not navigate away.
+   * How many times the user had switched views when the last action started. If the count has changed by the
+   * time the action finishes, the view that the user chose is kept.
    */
   let choices = 0;
 
@@ -98,7 +98,7 @@ export const useLibraryStore = defineStore('library', () => {
     return answer !== undefined;
   }
 
-  /** Opens a trace through the host's file dialog. */
+  /** Opens a trace through the operating system's file dialog. */
   async function openDialog(): Promise<void> {
     await openStarted(await attempt('open', () => bridge.call('openTraceDialog', {})));
   }
@@ -121,7 +121,7 @@ export const useLibraryStore = defineStore('library', () => {
   async function openFile(file: WindowFile, stopAtFinding = false): Promise<void> {
     const isYaml = /\.ya?ml$/i.test(file.name);
     if (isYaml || /\.json$/i.test(file.name)) {
-      // Do not read an oversized file here. The host reports the error for it.
+      // Do not read an oversized file here. The backend reports the error for it.
       const read =
         file.size > WORKSHOP_CHARS_MAX ? '' : await readTextFile(file).catch((cause: Error) => cause);
       if (read instanceof Error) {

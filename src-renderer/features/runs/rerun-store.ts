@@ -31,7 +31,9 @@ interface Pair {
   readonly second: RunId;
 }
 
-/** The user counts as still watching a run if the cursor is within this distance of its end. */
+/**
+ * The user is considered to be watching the end of a run if the playback cursor is within this time of it.
+ */
 const NEWEST_NS = 1e9;
 
 /** Repeats a run with another protocol, profile or seed, and then compares the two runs. */
@@ -47,11 +49,14 @@ export const useRerunStore = defineStore('again', () => {
   const announcer = useAnnouncer();
   const notices = useNoticesStore();
   const draft = ref<RerunDraft | null>(null);
-  /** The lab's plan for the new run. Null while it is loading, or if the run cannot be repeated. */
+  /**
+   * The backend's description of what the repeated run will do. Null while it is loading, or if the run
+   * cannot be repeated.
+   */
   const plan = shallowRef<RerunPlan | null>(null);
   /** Why the run cannot be repeated, or why it failed to start. */
   const problem = ref<string | null>(null);
-  /** The draft whose run is being started or simulated. */
+  /** The dialog values of the run that is currently being started or simulated, or null. */
   const starting = shallowRef<RerunDraft | null>(null);
   const busy = computed(() => draft.value !== null && starting.value === draft.value);
   const awaited = shallowRef<Pair | null>(null);
@@ -66,8 +71,8 @@ export const useRerunStore = defineStore('again', () => {
   function begin(runId: RunId): void {
     const summary = runs.byId.get(runId);
     if (!summary) return;
-    // Home normally loads the profiles, but a window opened from a link skips Home. If loading fails, the run
-    // keeps its own profile.
+    // The Home view normally loads the profiles, but it is skipped when the app is opened from a link. If
+    // loading fails, the run keeps its own profile.
     if (runs.profiles.length === 0) runs.loadChoices().catch(() => undefined);
     draft.value = {
       runId,

@@ -8,7 +8,7 @@ import { useLibraryStore } from './library-store.ts';
 
 /**
  * The bundled sample recording of a leader crash. While it is open, its bookmarks serve as captions, and the
- * window shows the latest one before the cursor.
+ * UI shows the latest one before the playback cursor.
  */
 export const useSampleStore = defineStore('sample', () => {
   const library = useLibraryStore();

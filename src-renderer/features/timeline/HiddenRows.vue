@@ -5,7 +5,10 @@ import { computed } from 'vue';
 import { useDrawingScale } from '../../components/surface.ts';
 import type { TimelineLayout } from './picture/layout.ts';
 
-/** When the window is too short for all rows of the Timeline, names the hidden rows and scrolls to them. */
+/**
+ * When the app window is too short to show all rows of the Timeline, lists the hidden rows and lets the user
+ * scroll to them.
+ */
 const props = defineProps<{ frame: HTMLElement | null; layout: TimelineLayout; heightPx: number }>();
 
 /** A row that is clipped by less than this is still readable. */

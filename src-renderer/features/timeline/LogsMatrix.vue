@@ -70,13 +70,16 @@ function textOf({ ballot, removed }: MatrixCell): string {
   return ballot === 0 ? '?' : run.words.number(ballot);
 }
 
-/** Returns the term of the entry that this cell's entry replaced, if both numbers fit. */
+/**
+ * Returns the term of the overwritten entry to show in a cell, or an empty string if there is none or it does
+ * not fit next to the current term.
+ */
 function replacedIn(cell: MatrixCell): string {
   const before = cell.term !== null && cell.removed ? run.words.number(cell.removed.term) : '';
   return before.length + textOf(cell).length > 3 ? '' : before;
 }
 
-/** Follows the cell's entry through the cluster. */
+/** Starts following the cell's log entry, which shows how it was replicated across the cluster. */
 function follow(cell: MatrixCell): void {
   const term = followableTerm(cell);
   if (term !== null) void following.follow({ kind: 'entry', index: cell.index, term });
@@ -86,7 +89,7 @@ function isFollowed(cell: MatrixCell): boolean {
   return term !== null && following.isFollowed({ kind: 'entry', index: cell.index, term });
 }
 
-/** The only cell in the tab order. The arrow keys move to the others. */
+/** The key of the focused cell. Only one cell is reachable with Tab; the arrow keys move to the others. */
 const focused = ref('');
 const stop = computed(() => {
   const cells = rows.value.flatMap(({ node, cells: ofNode }) =>
@@ -251,7 +254,8 @@ onUnmounted(dispose);
             >
               <template v-if="value">
                 <span class="sr-only">{{ value.whole }}</span>
-                <!-- Truncate at the start, because workload values differ in their trailing counter. -->
+                <!-- Truncate the start of the value instead of the end, because generated values differ
+                     only in their trailing counter. -->
                 <span class="block truncate [direction:rtl]" aria-hidden="true"
                   ><bdi>{{ value.short }}</bdi></span
                 >

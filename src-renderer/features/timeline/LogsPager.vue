@@ -4,7 +4,7 @@ import { useRunStore } from '../../stores/run.ts';
 
 /** The buttons that page through the log matrix. */
 defineProps<{
-  /** True if the matrix is following the ends of the logs. */
+  /** True if the log matrix scrolls automatically to show the newest entries. */
   atEnds: boolean;
 }>();
 const emit = defineEmits<{ turn: [pages: number]; ends: [] }>();

@@ -29,8 +29,9 @@ import { describeMessageDrawing } from './omitted-messages.ts';
 import { tooltipText } from './tooltip.ts';
 
 /**
- * The Timeline drawing, on three canvases: the scene changes with the view and the data, the overlay with the
- * cursor and the pointer, and the gutter with the row labels rarely changes.
+ * The Timeline drawing. It uses three canvases so that each is redrawn only when needed: the main one changes
+ * with the view and the data, the overlay changes with the cursor and the pointer, and the one with the row
+ * labels rarely changes.
  */
 const props = defineProps<{ data: TimelineData | null }>();
 const emit = defineEmits<{ plotWidth: [px: number] }>();
@@ -84,8 +85,8 @@ const clocks = computed(() => {
   return computeLogicalClocks({ nodes: run.nodes, ...data, window: data.loaded.window });
 });
 /**
- * The zero point of a relative or causal ruler. It is constant in other modes, so that moving the cursor does
- * not redraw the scene.
+ * The time that the ruler labels as zero, in relative or causal mode. In other modes it is constant, so that
+ * moving the cursor does not redraw the main canvas.
  */
 const zeroNs = computed(() =>
   clocks.value || timeline.rulerMode === 'relative' ? (timeline.originNs ?? cursorNs.value) : 0,
@@ -111,11 +112,11 @@ const picture = computed(() =>
 );
 
 const names = shallowRef<readonly PlacedLabel[]>([]);
-/** The picture plus the label positions found while painting it, for hit testing. */
+/** The Timeline layout together with the label positions found while painting it, for hit testing. */
 const scene = computed(() => ({ ...picture.value, names: names.value }));
 
 /**
- * The row labels. Live state arrives 30 times per second, so the gutter is redrawn only when this text
+ * The row labels. Live state arrives 30 times per second, so their canvas is redrawn only when this text
  * changes.
  */
 const rowWords = computed(() => ({

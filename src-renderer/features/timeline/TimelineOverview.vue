@@ -16,13 +16,13 @@ import { GUTTER_PX } from './picture/layout.ts';
 import { throttledRef } from './throttled-ref.ts';
 
 /**
- * A strip that shows the whole run and highlights the visible range. Drag the range, or click elsewhere to
- * move it there.
+ * A minimap that shows the whole run and highlights the visible time range. Drag the range, or click
+ * elsewhere to move it there.
  */
 const props = defineProps<{
   faults: readonly FaultRow[];
   elections: readonly ElectionRow[];
-  /** A note on what the Timeline above does not draw. */
+  /** A note that says which messages the Timeline above leaves out, or null. */
   note: string | null;
 }>();
 
@@ -39,7 +39,10 @@ const palette = computed(() => makePalette(appearance.tokens, run.words));
 const density = shallowRef<readonly DensityBucket[]>([]);
 const bucketNs = ref(1);
 const plotPx = computed(() => Math.max(1, size.value.widthPx - GUTTER_PX));
-/** In a live run, the strip grows only when its bars are reloaded, not 30 times per second. */
+/**
+ * In a live run, the minimap is extended only when its data is reloaded, instead of on every state update (30
+ * times per second).
+ */
 const loadedEndNs = ref(-1);
 const shownEndNs = computed(() => (run.live && loadedEndNs.value > 0 ? loadedEndNs.value : run.endNs));
 const whole = computed(() => ({ fromNs: 0, toNs: Math.max(shownEndNs.value, 1) }));
@@ -67,7 +70,8 @@ async function load(): Promise<void> {
     bucketNs.value = endNs / buckets;
     loadedEndNs.value = endNs;
   } catch {
-    // Keep the previous data. The main Timeline queries the same reader and reports the error.
+    // Keep the previous data and ignore the error. The main Timeline queries the same trace and already
+    // reports it.
   } finally {
     isLoading = false;
   }

@@ -27,7 +27,7 @@ const timelineFilter = useTimelineFilterStore();
 const ROWS_MAX = 400;
 const TYPE_HEADS = { events: 'kind', messages: 'type', operations: 'call', ballots: 'ballot' } as const;
 type What = keyof typeof TYPE_HEADS;
-/** The kind of rows. Basic Paxos starts with ballots, which are what its Timeline mainly shows. */
+/** What the table lists. For basic Paxos the default is ballots, which are what its Timeline mainly shows. */
 const what = ref<What>(run.words.isLed ? 'events' : 'ballots');
 const choices = computed(() => [
   ...(run.words.isLed ? [] : [{ value: 'ballots', label: 'Ballots' } as const]),
@@ -68,7 +68,7 @@ const events = useTraceQuery(
       : null,
   () => edgeTick.value,
 );
-// If a partial search has found nothing yet, continue it automatically.
+// The search runs in chunks. If the last chunk had no matches, continue with the next one automatically.
 watch(events.answer, (given) => {
   if (given?.goOnNs !== undefined && given.events.length === 0) goOnNs.value = given.goOnNs;
 });
@@ -155,7 +155,10 @@ function ballotPasses(row: BallotRow): boolean {
   if ((nodes && !nodes.includes(row.proposer)) || (terms && !terms.includes(row.ballot))) return false;
   return !text || describeBallotHistory(row, run.words).toLowerCase().includes(text.toLowerCase());
 }
-/** Applies the node and text filters. Operations have no message type, term or fate. */
+/**
+ * Applies the node and text filters to a client operation. The filters for message type, term and delivery
+ * status do not apply to operations.
+ */
 function operationPasses(row: OperationRow): boolean {
   const { nodes, text } = timelineFilter.filter;
   if (nodes && (row.node === null || !nodes.includes(row.node))) return false;
@@ -168,7 +171,7 @@ function operationSentence(row: OperationRow): string {
   const at = row.index === null ? '' : `, ${run.words.entry} ${formatCount(row.index)}`;
   return `${row.id}: ${formatOperation(row)}, ${row.outcome}${took}${at}${row.error ? `: ${row.error}` : ''}`;
 }
-/** How far an unfinished search has got. */
+/** The time up to which the trace has been searched, if the search is not finished. */
 const searchedNs = computed(() => {
   if (what.value === 'events') return events.answer.value?.goOnNs;
   return what.value === 'messages' ? messages.answer.value?.goOnNs : undefined;
@@ -211,7 +214,7 @@ const chosen = computed(() => {
   )?.key;
 });
 const body = ref<HTMLElement | null>(null);
-/** The only row in the tab order. */
+/** The key of the one row that is reachable with Tab: the selected row, or else the first. */
 const stop = computed(() => chosen.value ?? rows.value[0]?.key);
 
 function go(row: Row): void {

@@ -10,7 +10,10 @@ export interface ChosenValue {
   readonly whole: string;
 }
 
-/** Returns the value chosen at a position, or undefined if none is chosen or the trace does not record it. */
+/**
+ * Returns the value chosen in the Paxos slot at array position `at`, or undefined if none has been chosen or
+ * the trace does not record it.
+ */
 export function chosenValue({ chosen, commands }: LogWindow, at: number): ChosenValue | undefined {
   const whole = commands[at];
   if (!chosen?.[at] || whole === undefined || whole === null) return undefined;
@@ -24,7 +27,8 @@ export interface SlotDescription {
   /** The value chosen in this slot. */
   readonly value: string;
   /**
-   * The ballot in which the slot's value was first proposed, for following it. Null if no node holds a value.
+   * The ballot in which the slot's value was first proposed. It identifies the value when the user follows it
+   * through the cluster. Null if no node holds a value.
    */
   readonly term: Term | null;
   readonly nodes: readonly { readonly node: NodeId; readonly text: string }[];

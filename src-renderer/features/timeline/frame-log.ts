@@ -1,4 +1,4 @@
-/** What one Timeline frame drew and how long it took, for benchmarks and tests that drive the window. */
+/** What one Timeline frame drew and how long it took, for benchmarks and end-to-end tests. */
 export interface DrawnFrame {
   /** The value of `performance.now()` when painting started. */
   readonly atMs: number;
@@ -6,7 +6,10 @@ export interface DrawnFrame {
   readonly drawMs: number;
   readonly lanes: number;
   readonly primitives: number;
-  /** The time range of the frame. `isRight` is true if its data was loaded for this range and zoom level. */
+  /**
+   * The time range shown in the frame. `isRight` is true if the frame used data loaded for this range and
+   * zoom level, rather than older cached data.
+   */
   readonly fromNs: number;
   readonly toNs: number;
   readonly isRight: boolean;

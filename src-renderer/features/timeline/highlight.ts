@@ -10,7 +10,7 @@ import { drawMark } from './picture/lane-marks.ts';
 import { FAULT_ROWS_MAX, SPAN_ROW_PX } from './picture/layout.ts';
 import type { TimelinePicture } from './picture/paint.ts';
 
-/** Finds the selected item in the picture. Returns undefined if it is not drawn. */
+/** Finds the selected item among the things drawn on the Timeline. Returns undefined if it is not drawn. */
 export function findSelectedHit(
   picture: TimelinePicture,
   item: SelectedItem | null,

@@ -4,9 +4,9 @@ import type { LogIndex, LogWindow, ProtocolVocabulary } from '../../../src-main/
 import { formatCount } from '../../wording/format.ts';
 
 /**
- * Returns the first index of a range of `count` columns that shows the ends of the logs, with some room after
- * them. The range moves a quarter of its width at a time, so that the cells stay still while entries are
- * appended.
+ * Returns the first log index to display so that the ends of the logs are visible within `count` columns,
+ * with some empty columns after them. The result changes in steps of a quarter of `count`, so that the cells
+ * do not shift with every appended entry.
  */
 export function firstIndexAtTail(lastIndex: LogIndex, count: number): LogIndex {
   const step = Math.max(1, Math.floor(count / 4));
@@ -16,8 +16,8 @@ export function firstIndexAtTail(lastIndex: LogIndex, count: number): LogIndex {
 }
 
 /**
- * Like `firstIndexAtTail` if `index` is visible in that range. Otherwise returns a range that has `index` near its
- * start.
+ * Returns the first log index to display so that `index` is visible. It shows the ends of the logs if that
+ * includes `index`, and otherwise puts `index` near the left edge.
  */
 export function firstIndexAround(index: LogIndex | null, lastIndex: LogIndex, count: number): LogIndex {
   const first = firstIndexAtTail(lastIndex, count);

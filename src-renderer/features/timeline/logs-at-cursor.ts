@@ -25,7 +25,7 @@ export interface LogsAtCursor {
   toEnds(): void;
 }
 
-/** Loads `count` positions of every node's log, as of the cursor. */
+/** Loads `count` consecutive entries of each node's log, as they were at the playback cursor. */
 export function useLogsAtCursor(count: ComputedRef<number>): LogsAtCursor {
   const run = useRunStore();
   const cursor = useCursorStore();

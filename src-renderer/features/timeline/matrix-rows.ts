@@ -31,7 +31,7 @@ export interface MatrixCell {
   readonly unknownHere: boolean;
   /** True if the node has promised a higher ballot since it accepted this entry. */
   readonly outbid: boolean;
-  /** True at the node's commit index and at its applied index, respectively. */
+  /** True if this cell is at the node's commit index (`commitMark`) or applied index (`appliedMark`). */
   readonly commitMark: boolean;
   readonly appliedMark: boolean;
   /** The tooltip text. Empty for an ordinary empty cell. */
@@ -87,7 +87,8 @@ function cellOf(
     commitMark: index === node.commit,
     appliedMark: index === node.applied,
   };
-  // The node may still hold a different value from the chosen one.
+  // Omit the command if this node holds a different value from the one that was chosen, because only the
+  // chosen command is known.
   const command = chosen !== null && chosen !== term ? null : (window.commands[at] ?? null);
   return { ...cell, title: titleOf(node, cell, command, words) };
 }
@@ -145,7 +146,8 @@ export function findAdjacentCell(
 }
 
 /**
- * Returns the term of the entry that a cell lets the user follow: its current entry, or else the removed one.
+ * Returns the term of the entry to follow when a cell is clicked: that of its current entry or, if it is
+ * empty, of the entry that was removed from it.
  */
 export function followableTerm({ term, removed }: Pick<MatrixCell, 'term' | 'removed'>): Term | null {
   return term ?? removed?.term ?? null;

@@ -10,7 +10,10 @@ import type { TimelineScope } from './scope.ts';
 
 const ZOOM_IN = 0.25;
 
-/** Creates the gesture handlers. `picture` returns what is currently on screen. */
+/**
+ * Creates the gesture handlers. The `picture` callback returns the layout and data that are currently on
+ * screen.
+ */
 export function createPlotGestures(scope: TimelineScope, picture: () => TimelinePicture): PlotGestures {
   const { run, cursor, selection, timeline } = scope;
 

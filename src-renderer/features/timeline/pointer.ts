@@ -99,7 +99,7 @@ export function usePlotPointer(
     'wheel',
     (event) => {
       const { x } = at(event);
-      // Over the gutter, let the wheel scroll the lanes.
+      // Over the row labels on the left, let the wheel scroll vertically instead of zooming.
       if (x < 0 && !event.ctrlKey) return;
       event.preventDefault();
       const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_PX : 1;

@@ -1,6 +1,6 @@
 /**
- * The state that a timeline depends on. The Timeline view uses the window's open run. A view with two
- * timelines provides a scope around each, so that each has its own run, cursor and viewport.
+ * The state that a timeline depends on: its run, cursor, selection and viewport. The Timeline view uses the
+ * open run. A view with two timelines provides a separate scope for each.
  */
 import { inject, provide } from 'vue';
 import type { InjectionKey } from 'vue';
@@ -48,7 +48,9 @@ export interface ScopedSelection {
   clear(): void;
 }
 
-/** A reactive `ViewportController` (`reactive(createViewpoint(…))`), together with the display options. */
+/**
+ * The viewport state and display options of one timeline. It is a `ViewportController` wrapped in `reactive`.
+ */
 export interface ScopedTimeline {
   view: Viewport;
   readonly follow: FollowMode;
@@ -83,7 +85,7 @@ export function provideTimelineScope(scope: TimelineScope): void {
   provide(SCOPE, scope);
 }
 
-/** Returns the scope provided by an ancestor component, or else a scope for the window's open run. */
+/** Returns the timeline state provided by an ancestor component, or else the state for the open run. */
 export function useTimelineScope(): TimelineScope {
   return inject(SCOPE, windowScope, true);
 }

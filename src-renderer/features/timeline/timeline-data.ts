@@ -70,8 +70,8 @@ export function useTimelineData(
         filter: filter.active ? filter.filter : undefined,
       });
       if (ended || asked !== generation) return;
-      // When following, move the view together with its new data, unless the user has moved it in the
-      // meantime.
+      // When the view scrolls automatically, move it only now that its data has arrived, unless the user has
+      // moved it in the meantime.
       if (timeline.follow !== 'none' && timeline.view === before) timeline.view = view;
       keep(answer);
       error.value = null;
@@ -83,7 +83,10 @@ export function useTimelineData(
     }
   }
 
-  /** Caches a response. Drops older entries that reached the end of the recording if it has grown since. */
+  /**
+   * Caches a response. If the trace has grown, also drops cached ranges that included its previous end,
+   * because they are now incomplete.
+   */
   function keep(answer: TimelineData): void {
     const settled = cache.filter(
       ({ loaded }) => loaded.edgeNs === answer.loaded.edgeNs || loaded.window.toNs < loaded.edgeNs,

@@ -39,7 +39,7 @@ export function messageEndNs(row: MessageRow): number | null {
   return row.deliveredNs ?? row.arrivedNs;
 }
 
-/** Returns the fate of a message as users read it. */
+/** Returns the display text for a message's delivery status. */
 export function describeFate(fate: MessageRow['fate']): string {
   return fate === 'under-way' ? 'in flight' : fate;
 }

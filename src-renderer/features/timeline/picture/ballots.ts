@@ -1,7 +1,7 @@
 /**
  * Lays out basic Paxos ballots in their proposers' lanes. Ballots too narrow to tell apart are merged into
- * runs, and when there are thousands, the trace supplies only counts. So the number of shapes never exceeds
- * the number of pixels.
+ * blocks, and when there are thousands, only their counts are loaded. This keeps the number of shapes below
+ * the width in pixels.
  */
 import type { BallotBucket, BallotRow, NodeId } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -45,7 +45,7 @@ export interface PlacedBallots {
 
 /** The minimum width of a ballot that is drawn individually. A narrower box could not show its outcome. */
 const SINGLE_PX_MIN = 9;
-/** The maximum gap between two ballots of the same run. */
+/** The maximum gap between two ballots that are merged into the same block. */
 const GAP_PX_MAX = 4;
 
 export const NO_BALLOTS: PlacedBallots = { single: [], runs: [] };
@@ -108,7 +108,7 @@ function narrowOf({ row, x, endX }: PlacedBallot): Narrow {
 }
 
 /**
- * Groups narrow ballots into runs.
+ * Merges adjacent narrow ballots into blocks.
  * @param narrow The ballots, in time order.
  */
 function runsOf(narrow: readonly Narrow[], lane: LaneRow, plotPx: number): MergedBallots[] {
@@ -170,7 +170,10 @@ export function ballotBox({ lane, x, endX }: PlacedBallot): {
   return { x, y: lane.centerPx - lane.leaderPx / 2, width: endX - x - 1, height: lane.leaderPx };
 }
 
-/** Returns the ballot or run at `x` (pixels from the left edge of the plot) on a node's lane. */
+/**
+ * Returns the ballot or block of merged ballots at `x` (pixels from the left edge of the plot) in a node's
+ * lane.
+ */
 export function findBallotAt(
   { single, runs }: PlacedBallots,
   node: NodeId,

@@ -11,7 +11,7 @@ import { PiecewiseLinear } from './piecewise-linear.ts';
 export interface LogicalClocks {
   /** The mapping from time to columns for each node. */
   readonly lanes: ReadonlyMap<NodeId, PiecewiseLinear>;
-  /** The mean mapping of all nodes, for items that belong to no lane. */
+  /** The average of all nodes' mappings from time to columns, used for items that belong to no node. */
   readonly cluster: PiecewiseLinear;
   readonly sent: ReadonlyMap<MessageId, number>;
   readonly ended: ReadonlyMap<MessageId, number>;

@@ -1,4 +1,7 @@
-/** The data for the clients row: acknowledged operations, and the periods in which none was acknowledged. */
+/**
+ * The data for the Timeline's clients row: acknowledged operations, and the periods in which none was
+ * acknowledged.
+ */
 import type { ElectionRow, OperationBucket, OperationRow } from '../../../../src-main/api/index.ts';
 import { formatDuration } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -17,9 +20,9 @@ const SILENCE_NS_MIN = 150_000_000;
 const SILENT_BUCKETS_MIN = 3;
 
 /**
- * Finds runs of buckets in which operations were pending or invoked but none was acknowledged. If a run
- * overlaps an election, its label uses that election's exact downtime. Otherwise it is only as precise as the
- * buckets, and says "about".
+ * Finds consecutive time buckets in which operations were pending or invoked but none was acknowledged. If
+ * such a period overlaps an election, its label uses that election's exact downtime. Otherwise the duration
+ * is only as precise as the buckets, and the label says "about".
  */
 export function findDowntimePeriods(
   buckets: readonly OperationBucket[],
@@ -58,7 +61,10 @@ export function findDowntimePeriods(
   return periods;
 }
 
-/** Returns the full-scale value of the row: the largest acknowledged count of any bucket, and at least 1. */
+/**
+ * Returns the value that corresponds to a full-height bar: the most operations acknowledged in any bucket,
+ * and at least 1.
+ */
 export function bucketScale(buckets: readonly OperationBucket[]): number {
   let most = 0;
   for (const bucket of buckets) most = Math.max(most, bucket.acknowledged);

@@ -10,11 +10,14 @@ import { formatCount } from '../../../wording/format.ts';
 import type { MergedBallots, PlacedBallot, PlacedBallots } from './ballots.ts';
 import { drawCross } from './draw-marks.ts';
 
-/** The text inset, which leaves room for the previous ballot's cross. */
+/**
+ * The left padding of a ballot's label. It leaves room for the cross that marks the previous ballot as
+ * preempted.
+ */
 const INSET_PX = 8;
 const LINE_PX = 14;
 const CROSS_PX = 4.5;
-/** The clearance between a cross and any text. */
+/** The minimum distance between any text and the cross that marks a preempted ballot. */
 const CROSS_ROOM_PX = 7;
 /** With more preemption lines than this, none are drawn, because they would hide the ballots. */
 const LINES_MAX = 120;
@@ -138,7 +141,8 @@ function linesOf(row: BallotRow, { number }: ProtocolVocabulary, fits: (text: st
     const sentence = `preempted by ${winner}`;
     return fits(sentence) ? [name, [sentence]] : [name, ['preempted'], [`by ${winner}`]];
   }
-  // If space is short, the value is the most informative part of a write.
+  // Label alternatives, longest first. For a write, drop the command name and then the key, because the value
+  // is the most informative part.
   const what = [command, command.replace(/^put /, ''), command.replace(/^put \S+ /, '')];
   if (end !== 'chosen') return [name, what];
   const from = value?.from ?? 'another';
@@ -204,7 +208,7 @@ function writePause(
   return 1;
 }
 
-/** Writes the counts below a block of merged ballots, if there is room under the log strip. */
+/** Writes the numbers of chosen and preempted ballots below a block of merged ballots, if there is room. */
 function writeRun(
   context: CanvasRenderingContext2D,
   { lane, x, endX, chosen, outbid }: MergedBallots,

@@ -10,7 +10,7 @@ import type { DowntimePeriod } from './clients.ts';
 import { bucketScale, placeOperations } from './clients.ts';
 import type { TimelineLayout } from './layout.ts';
 
-/** Returns the number of shapes drawn, like the other drawing functions. */
+/** Draws the Timeline's clients row and returns the number of shapes drawn. */
 export function drawClients(
   context: CanvasRenderingContext2D,
   given: {
@@ -25,7 +25,8 @@ export function drawClients(
 ): number {
   const { buckets, silences, operations } = given;
   const shaded = drawSilences(context, silences, layout, axis, palette);
-  // Individual operations already show that they are unanswered, so the downtime label is omitted.
+  // When operations are drawn individually, their long bars already show the downtime, so its label is
+  // omitted.
   if (operations) return shaded + drawOperations(context, operations, layout, axis, palette);
   const drawn = drawBuckets(context, buckets, layout, axis, palette);
   return shaded + drawn + writeSilences(context, silences, layout, axis, palette);

@@ -145,8 +145,8 @@ function writeElection(
   const [sans, mono] = [palette.sans(12), palette.mono(12)];
   const titleEnd = drawSpanLabel(context, title, start, y, shownRight, palette.t1, sans);
   const inside = Number(titleEnd > 0);
-  // The breakdown goes next to the bar, with the title if that did not fit inside. If space is short, show
-  // only the total.
+  // Write the durations of the election phases next to the bar, preceded by the title if that did not fit
+  // inside. If space is short, show only the total.
   const outside = inside ? sum : `${title}  ${sum}`;
   const [total = sum] = outside.split(' = ');
   const from = Math.max(shownRight, 0) + INSET_PX;

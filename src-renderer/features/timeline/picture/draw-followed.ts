@@ -1,6 +1,6 @@
 /**
- * Draws the followed entry or operation on top of the scene. Everything else is dimmed, its messages are
- * highlighted, and its events are marked on the lanes.
+ * Highlights the log entry or operation that the user is following on the Timeline. Everything else is
+ * dimmed, its messages are emphasized, and its events are marked on the lanes.
  */
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import type { Palette } from '../../../drawing/palette.ts';

@@ -7,7 +7,7 @@ import { RULER_LABEL_ROW, SPAN_BAR_PX, SPAN_ROW_PX } from './layout.ts';
 
 const INSET_PX = 16;
 
-/** The row labels at the cursor. */
+/** The labels of the Timeline's rows, which describe each node's state at the cursor. */
 export interface GutterLabels {
   readonly nodes: readonly { readonly id: string; readonly words: string; readonly down: boolean }[];
   readonly clients: string;

@@ -1,6 +1,6 @@
 /**
- * Draws the role bars of the lanes. Their labels are drawn separately, so that they appear on top of the
- * messages.
+ * Draws the bars that show each node's role over time. Their labels are drawn separately, so that they appear
+ * on top of the messages.
  */
 import type { Palette } from '../../../drawing/palette.ts';
 import { textWidth } from '../../../drawing/text-width.ts';
@@ -9,12 +9,12 @@ import type { LaneRect } from './segments.ts';
 import { segmentLabel } from './segments.ts';
 
 const LABEL_INSET_PX = 8;
-/** The width of a leader's star, including the gap after it. */
+/** The width of the star icon that marks a leader, including the gap after it. */
 const STAR_PX = 18;
 /** The distance from the cross that marks a crash to its label. */
 const DEATH_PX = 14;
 
-/** Draws the bars and returns their number. */
+/** Draws the bars that show the nodes' roles, and returns how many were drawn. */
 export function drawLaneBars(
   context: CanvasRenderingContext2D,
   rects: readonly LaneRect[],
@@ -74,7 +74,7 @@ function drawBaseline(context: CanvasRenderingContext2D, rect: LaneRect, palette
   context.setLineDash([]);
 }
 
-/** Draws the labels and symbols on the bars, and returns their number. */
+/** Draws the labels and symbols on the role bars, and returns how many were drawn. */
 export function drawLaneLabels(
   context: CanvasRenderingContext2D,
   rects: readonly LaneRect[],

@@ -16,7 +16,7 @@ const CROWD = 160;
 const [HEAD_COS, HEAD_SIN] = [Math.cos(0.42), Math.sin(0.42)];
 
 function arrowStyleOf(arrow: MessageArrow, palette: Palette): ArrowStyle {
-  // A rejection keeps the colour of its message type and is dashed.
+  // A message that rejects a request has the usual colour for its type, but is dashed.
   const dash = arrow.row.granted === false ? [3, 3] : [];
   switch (arrow.style) {
     case 'vote':

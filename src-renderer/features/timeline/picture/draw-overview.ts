@@ -1,4 +1,4 @@
-/** Draws the overview strip, which shows the whole run. */
+/** Draws the Timeline's minimap, which shows the whole run. */
 import type { DensityBucket, ElectionRow, FaultRow, TraceInfo } from '../../../../src-main/api/index.ts';
 import { formatTimestamp } from '../../../../src-main/api/index.ts';
 import type { Palette } from '../../../drawing/palette.ts';

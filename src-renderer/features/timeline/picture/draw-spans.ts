@@ -54,8 +54,8 @@ export function drawFaults(
     drawn += 2;
     const start = instant ? left + MARK_PX : Math.max(left, 0) + INSET_PX;
     const next = faults.slice(position + 1).find((other) => rowOf(other.row, layout) === shownRow);
-    // A band has its title inside, and an instantaneous fault has it alongside. If more faults overlap than
-    // there are rows, the next one limits the title.
+    // A fault's title goes inside its bar, or next to its marker if it is instantaneous. The title must end
+    // before the next fault in the same row, which can overlap this one when there are too few rows.
     const nextPx = next ? axis.x(next.item.fromNs) : Infinity;
     const limit = Math.min(nextPx, instant ? layout.plotPx : right);
     if (limit - start <= 12) continue;
@@ -91,7 +91,7 @@ function drawInstant(context: CanvasRenderingContext2D, x: number, middle: numbe
   context.fill();
 }
 
-/** Draws each rejected request as a struck-through ring in the faults row. */
+/** Draws each user command that was rejected as a struck-through circle in the faults row. */
 export function drawRejectedRequests(
   context: CanvasRenderingContext2D,
   refused: readonly EventDetail[],
@@ -121,7 +121,7 @@ export function drawRejectedRequests(
   return drawn;
 }
 
-/** The radius of the ring that marks a rejected request. */
+/** The radius of the circle that marks a rejected user command. */
 export const REJECTED_RADIUS_PX = 5;
 
 /**
@@ -188,8 +188,8 @@ export function drawFindings(
 }
 
 /**
- * Writes text on a span row if it fits before `limit`. Returns the x position where it ends, or 0 if it did
- * not fit.
+ * Writes a label in the elections or faults row if it fits before the x position `limit`. Returns the x
+ * position where it ends, or 0 if it did not fit.
  */
 export function drawSpanLabel(
   context: CanvasRenderingContext2D,

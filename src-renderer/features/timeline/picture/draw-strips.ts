@@ -1,4 +1,7 @@
-/** Draws the log progress strip below each lane's bar, and the lease line on top of a leader's bar. */
+/**
+ * Draws the thin band below each node's role bar that shows log activity, and the line on top of a leader's
+ * bar that shows its lease.
+ */
 import type { LeasePeriod } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
 import { GREY, parseColour } from '../../../drawing/colour.ts';
@@ -13,8 +16,8 @@ const STRIP_PX = 4;
 const APPENDED_ALPHA = 0.45;
 
 /**
- * Draws a strip below each lane that shows when the node's log grew and when its commit index advanced.
- * Returns the number of shapes drawn.
+ * Draws a thin band below each node's role bar that shows when its log grew and when its commit index
+ * advanced. Returns the number of shapes drawn.
  */
 export function drawLogStrips(
   context: CanvasRenderingContext2D,

@@ -40,7 +40,7 @@ export type TimelineHit =
   | { readonly kind: 'clients'; readonly atNs: number }
   | { readonly kind: 'ruler'; readonly atNs: number };
 
-/** The parts of a picture that hit testing needs. */
+/** The parts of the Timeline's layout and data that hit testing needs. */
 export type HitTestScene = Pick<
   TimelinePicture,
   'layout' | 'axis' | 'arrows' | 'marks' | 'ballots' | 'faults' | 'names'

@@ -18,13 +18,13 @@ export interface PlacedMark {
 const REACH_PX = 5;
 /** The offset of a marker that would otherwise cover one of a different shape. */
 const BESIDE_PX = 11;
-/** The maximum distance of a marker from its true time. */
+/** The furthest that a marker may be shifted from the position of its timestamp. */
 const ASIDE_PX_MAX = 2 * BESIDE_PX;
 
 /**
- * Places markers on the log strip below the bars, where no arrows end. A marker covers an earlier one of the
- * same shape (such as a configuration that was adopted and then committed), and is shifted sideways
- * otherwise.
+ * Positions the markers just below each node's role bar, where no arrows end. When two markers of the same
+ * shape collide (such as a configuration that was adopted and then committed), the later one covers the
+ * earlier. A marker of a different shape is shifted sideways instead.
  */
 export function placeMarks(
   marks: readonly LaneMark[],
@@ -78,8 +78,8 @@ export const LANE_MARK_LABELS: Record<LaneMarkKind, string> = {
 };
 
 /**
- * Draws the markers: a diamond for membership, a square for a snapshot, a triangle for a transfer and a ring
- * for a lease. A filled marker means completed.
+ * Draws the markers: a diamond for a membership change, a square for a snapshot, a triangle for a leadership
+ * transfer and a circle for a lease. A filled marker means that the action has completed.
  */
 export function drawMarks(
   context: CanvasRenderingContext2D,
