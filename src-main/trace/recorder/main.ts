@@ -18,8 +18,8 @@ import { StarvationDetector } from './starvation.ts';
 
 const ELECTIONS_MAX = 20;
 /**
- * If more than this remains to be recorded when the run ends, a low-priority recorder hands over to one with
- * normal priority, because a user is waiting for the trace.
+ * If more than this remains to be recorded when the run ends, a low-priority recorder exits so that one with
+ * normal priority can finish, because a user is waiting for the trace.
  */
 const CLOSING_BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
 const CLOSING_REPORT_MS = 1_000;
