@@ -1,4 +1,7 @@
-/** Converts the calls of a history into operations on a model. */
+/**
+ * Converts the calls of a client history into operations on a model (the sequential data type that the
+ * history is checked against).
+ */
 import { commandText } from '../../runtime/command-text.ts';
 import { canonicalEdn } from '../../trace/exchange/edn.ts';
 import { isPair, hasKeyInValue, ednToPlainText, extractKey } from '../../trace/exchange/history-line.ts';
@@ -42,7 +45,8 @@ export class InitialValueError extends Error {}
 /**
  * Selects the model and converts the calls into its operations.
  *
- * @throws Unfit for an unsupported call, and NoBeginning if `initial` is invalid for the model.
+ * @throws UnsupportedCallError for a call that the model does not support, and InitialValueError if `initial`
+ *   is invalid for the model.
  */
 export function interpretHistory(
   written: readonly HistoryCall[],
@@ -69,9 +73,9 @@ export function interpretHistory(
 }
 
 /**
- * Separates keys from values, as in Jepsen's `independent` tests. Unless the model is keyed, this happens
- * only if every call names a key, because a single register may also hold pairs. The argument of a delete is
- * always a key, with or without a value.
+ * Splits `[key value]` pairs into keys and values, as in Jepsen's `independent` tests. Unless the model is a
+ * key-value store, this is done only if every call has such a pair, because a single register may also hold
+ * pairs. The argument of a delete is always a key, with or without a value.
  */
 function withKeys(calls: readonly HistoryCall[], isKeyed: boolean): readonly HistoryCall[] {
   const isDelete = (call: HistoryCall): boolean => canonicalCallName(call) === 'delete';
@@ -163,7 +167,7 @@ function requireSet(call: HistoryCall): readonly Value[] {
 
 function requireResult(call: HistoryCall, model: Model): Value {
   const result = toModelValue(call.gave);
-  // Like an empty set, a counter may not exist until the first add.
+  // Treat a read of nil as 0, because a counter may not exist until the first add.
   if (model.name === 'counter' && result === null) return 0;
   if (model.name === 'append-kv' && result !== null && typeof result !== 'string')
     throw new UnsupportedCallError(

@@ -30,7 +30,8 @@ const RETRY_MS_MAX = 5_000;
 /**
  * Checks the calls of a history for linearizability.
  *
- * @throws Unfit for a call that the requested model does not support, Malformed, or NoBeginning.
+ * @throws UnsupportedCallError for a call that the requested model does not support, MalformedCallError for
+ *   an invalid call, or InitialValueError.
  */
 export async function checkHistoryCalls(
   calls: readonly HistoryCall[],
@@ -57,7 +58,8 @@ export async function checkHistoryCalls(
   const operations = telling?.operations ?? [];
   const stuck = operations.find(({ id }) => id === explanation.stuckAt);
   const failed = stuck && findObservedFailedWrite(stuck, operations, calls, asked);
-  // A failed compare-and-set is routine, so a missing initial value is the more likely cause then.
+  // Look for a missing initial value unless a failed write explains the violation. A failed compare-and-set
+  // is too common to count as such an explanation.
   const mayLackInitial = failed === undefined || failed.call === 'cas';
   const initial = mayLackInitial ? await missingInitial(history, operations, judging.limits) : undefined;
   if (initial !== undefined) return { ...judged, explanation: withInitial(explanation, initial) };
@@ -115,8 +117,9 @@ async function checkAgainstModel(
 }
 
 /**
- * Returns the reason for an unknown verdict if an inferred queue is linearizable only as an unordered queue.
- * A history does not record whether FIFO order was promised.
+ * If the model was inferred to be a FIFO queue but the history is linearizable only as an unordered queue,
+ * returns the reason to give for an unknown verdict. A history does not record whether the system promised
+ * FIFO order.
  */
 async function unorderedQueueReason(
   { model, isFitted, operations }: InterpretedHistory,
@@ -171,7 +174,8 @@ function withInitial(explanation: Explanation, initial: Value): Explanation {
 }
 
 /**
- * Quotes an argument for the shell, which would otherwise strip its quotes and turn a string into a number.
+ * Quotes an argument for the shell. Otherwise the shell would strip the quotes from an EDN string such as
+ * `"1"`, which would then be read as a number.
  */
 function quoteForShell(text: string): string {
   return /^[\w.:+-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;

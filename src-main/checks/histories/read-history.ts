@@ -105,7 +105,11 @@ class CallCollector {
     this.#processes = new InvocationMatcher(file);
   }
 
-  /** @param place If undefined, the position is derived from the line number. */
+  /**
+   * Adds an invocation or completion to the history.
+   *
+   * @param place The position of the call. If undefined, it is derived from the line number.
+   */
   take(op: HistoryOp, line: number, place?: CallPosition): void {
     const at = place?.at ?? Math.max(line, this.#now + 1 / ON_LINE_MAX);
     this.#now = at;
@@ -144,7 +148,9 @@ class CallCollector {
     };
   }
 
-  /** Several operations may begin on one line. */
+  /**
+   * Returns a unique id for an operation that begins on this line. Several operations may begin on one line.
+   */
   #idOn(line: number): string {
     this.#onLine = this.#lastLine === line ? this.#onLine + 1 : 1;
     this.#lastLine = line;

@@ -35,7 +35,7 @@ export function transactionSteps({ asked, gave, outcome }: HistoryCall): readonl
 /**
  * Converts a call to the steps of a transaction.
  *
- * @throws Unfit if the call is not a transaction or contains an unsupported step.
+ * @throws UnsupportedCallError if the call is not a transaction or contains an unsupported step.
  */
 export function parseTransaction(call: HistoryCall, usesLists: boolean): readonly TransactionStep[] {
   const { asked, key: of, f } = call;

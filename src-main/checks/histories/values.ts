@@ -3,7 +3,10 @@ import { canonicalEdn, EdnSet, EdnKeyword, EdnNumeral, readEdn } from '../../tra
 import type { Edn } from '../../trace/exchange/edn.ts';
 import type { Value } from '../model/linearizability/operation.ts';
 
-/** Matches a string that starts like the EDN text of another type of value. */
+/**
+ * Matches a string that could be mistaken for the EDN text of a keyword, number, collection or other
+ * non-string value.
+ */
 const LOOKS_LIKE_EDN = /^(?:[:"#[{(\\]|[+-]?\d|(?:nil|true|false)$)/;
 
 /**
@@ -30,7 +33,7 @@ export function parseValue(text: string): Value {
     const { value, end } = readEdn(text);
     if (text.slice(end).trim() === '') return toModelValue(value);
   } catch {
-    // An unquoted string may start like EDN without being valid EDN.
+    // The text is not valid EDN, so treat it as a plain string.
   }
   return toModelValue(text);
 }

@@ -13,7 +13,7 @@ import type { SearchDone, SearchTask } from './search-messages.ts';
 export interface SearchLimits {
   /** The total time limit. Objects that are still undecided when it expires are reported as unknown. */
   readonly msMax: number;
-  /** The size of each thread's cache of tried configurations. */
+  /** The memory limit for each thread's cache of visited search states. */
   readonly cacheBytesMax: number;
   readonly threads: number;
 }
@@ -44,7 +44,7 @@ export interface LinearizabilityResult {
   readonly ms: number;
   /** The object that decides the verdict: the first non-linearizable one, or else the first unknown one. */
   readonly telling: CheckedObject | undefined;
-  /** A description of why the verdict is unknown. */
+  /** The reason why the verdict is unknown. */
   readonly reason: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** The messages between the lab and the process that checks a live run. */
+/** The messages between the supervisor and the process that checks a live run. */
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { NewFinding } from '../../trace/model/rows.ts';
 import type { ProtocolFacts } from '../model/rule.ts';
@@ -8,8 +8,8 @@ export interface LiveCheckRequest {
   kind: 'follow';
   /**
    * The run's spool folder. It is read from the beginning, so a restarted checker recovers its full state. If
-   * the run keeps only time windows, the checker reads what remains, and the findings of its predecessor are
-   * the only record of the rest.
+   * a retention policy has deleted older spools, the checker reads what remains, and only the previous
+   * checker's findings cover the deleted part.
    */
   spoolFolder: string;
   facts: ProtocolFacts;

@@ -23,7 +23,11 @@ export class LiveChecker {
   #isEnding = false;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @throws If the spool folder cannot be read. */
+  /**
+   * Creates a checker for one run.
+   *
+   * @throws If the spool folder cannot be read.
+   */
   constructor({ spoolFolder, facts }: LiveCheckRequest, send: (message: FromLiveChecker) => void) {
     this.#checks = new RunChecks(facts);
     this.#events = new SpooledEvents(spoolFolder, this.#checks);

@@ -45,19 +45,23 @@ export type Verdict = 'holds' | 'violated' | 'unknown';
 export interface RuleReport {
   readonly rule: RuleId;
   readonly verdict: Verdict;
-  /** The number of comparisons made. A rule that made none holds, and is shown as not exercised. */
+  /** The number of comparisons made. If it is 0, the rule holds trivially and is shown as not exercised. */
   readonly checked: number;
   /** The number of violations. If there are many, only the first few are kept as findings. */
   readonly violations: number;
   /** The number of distinct writes that were lost. Set only if `acknowledged-never-lost` is violated. */
   readonly lostWrites?: number;
-  /** Why the verdict is unknown. */
+  /** The reason why the verdict is unknown. */
   readonly reason?: string;
 }
 
 type Handler = (event: EventPayload, at: EventHead) => void;
 
-/** @throws RangeError if a requested rule does not apply to the given facts. */
+/**
+ * Creates the invariant checker for a run.
+ *
+ * @throws RangeError if a requested rule does not apply to the run's protocol and options.
+ */
 export function createChecks(options: ChecksOptions): Checks {
   return new Checks(options);
 }
@@ -65,13 +69,13 @@ export function createChecks(options: ChecksOptions): Checks {
 export class Checks {
   readonly #watch: CheckContext;
   readonly #rules: readonly Rule[];
-  /** The rules for which the trace has evidence. The others see no event. */
+  /** The rules for which the trace records enough evidence. Other rules receive no events. */
   readonly #judged: readonly Rule[];
   readonly #staleReads: StaleReads;
   readonly #liveness: Liveness;
   readonly #livenessWanted: boolean;
   readonly #handlers: ReadonlyMap<EventKind, readonly Handler[]>;
-  /** The event kinds that at least one rule inspects. Other kinds need not be fed. */
+  /** The event kinds that at least one rule inspects. Callers can skip all other events. */
   readonly kinds: ReadonlySet<EventKind>;
   /** The message types that at least one rule inspects. */
   readonly evidence: readonly string[];
@@ -137,7 +141,10 @@ export class Checks {
     if (event.kind === 'gap') this.#handleGap(event.of, event.fromSeq, event.toSeq);
   }
 
-  /** Declares a stable phase. Call this before feeding the first event of the phase. */
+  /**
+   * Declares a stable phase: a period in which a majority is healthy, so the cluster must make progress. Call
+   * this before passing the first event of the phase.
+   */
   stablePhase(phase: StablePhase): void {
     this.#liveness.begin(phase);
   }
@@ -175,7 +182,10 @@ export class Checks {
     return { rule: id, verdict: 'holds', checked, violations };
   }
 
-  /** Handles a gap: the missing events could have violated any rule that depends on their source. */
+  /**
+   * Handles missing events. They could have violated any rule that depends on their source, so those rules
+   * become unknown.
+   */
   #handleGap(source: string, fromSeq: number, toSeq: number): void {
     if (source === 'lab' || source === 'recorder') return;
     const clients = source === 'load';

@@ -21,13 +21,13 @@ export interface CommitConflict {
   readonly other: EventRef;
 }
 
-/** A commit event that extended the sequence from the end of the previous extension up to `to`. */
+/** A commit event that extended the committed sequence up to index `to`. */
 interface Extension {
   readonly to: LogIndex;
   readonly by: EventRef;
 }
 
-/** The minimum number of recent extensions to keep. */
+/** The minimum number of recent commit events to keep. */
 const EXTENSIONS_MAX = 32_768;
 
 export class CommittedSequence {

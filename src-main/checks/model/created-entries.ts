@@ -24,8 +24,7 @@ const ENTRIES_MAX = 32_768;
 
 /**
  * Stores entries by index and term. That pair identifies an entry permanently, because only the leader of a
- * term or ballot creates entries in it (Raft §5.3). The data comes from the events. In a long run only the
- * newest entries are kept.
+ * term or ballot creates entries in it (Raft §5.3). In a long run only the newest entries are kept.
  */
 export class CreatedEntries {
   readonly #byTerm = new Map<Term, EntryBatch[]>();

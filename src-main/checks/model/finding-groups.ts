@@ -21,9 +21,9 @@ const REPEAT_GAP_NS = 1e9;
 /**
  * Groups the findings that probably share a cause, in time order.
  *
- * The cause of a finding lies between its earliest evidence and its detection. A finding joins the previous
- * group if that interval reaches back into the group, if both cite the same event, or if it repeats one of the
- * group's rules shortly afterwards.
+ * The cause of a finding lies in the interval between its earliest evidence and its detection. A finding
+ * joins the previous group if that interval overlaps the group, if both cite the same event, or if it
+ * violates one of the group's rules again shortly afterwards.
  */
 export function groupFindings<F extends GroupableFinding>(findings: readonly F[]): RuleFindings<F>[][] {
   const groups: F[][] = [];
@@ -46,7 +46,7 @@ export function splitByRule<F extends { readonly rule: string }>(findings: reado
   return [...byRule.values()];
 }
 
-/** Describes the findings that a list leaves out, such as `3 more findings of this rule`. */
+/** Describes the findings that are omitted from a list, such as `3 more findings of this rule`. */
 export function describeRepeats(count: number): string {
   return `${count} more ${count === 1 ? 'finding' : 'findings'} of this rule`;
 }

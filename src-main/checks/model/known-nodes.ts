@@ -18,8 +18,8 @@ export interface NodeFacts {
   roleSince: EventRef | undefined;
   commit: LogIndex;
   /**
-   * The active configuration (the latest in the log, Raft §6). The next fields hold the previous one and the
-   * events that introduced each.
+   * The active configuration (the latest in the log, Raft §6). The fields below hold the previous
+   * configuration and the events that introduced both.
    */
   configuration: Configuration | undefined;
   configurationSince: EventRef | undefined;
@@ -73,7 +73,8 @@ export class KnownNodes {
     'persist-completed': (event, at) => {
       const node = this.node(at.source);
       node.syncedBy = toEventRef(at);
-      // A reply may prove only that a vote was persisted, and reveal nothing about the log.
+      // In an external trace, a sync that is inferred from a reply may cover only a vote, which reveals
+      // nothing about the log on disk.
       node.isDiskKnown ||= event.untold === undefined || event.lastIndex > node.disk.lastIndex;
       this.#written(node, event.lastIndex);
     },
@@ -155,7 +156,11 @@ export class KnownNodes {
     node.writingVersion = node.log.version;
   }
 
-  /** @param lastIndex The last log index that the disk reports. It may exclude compacted entries. */
+  /**
+   * Completes a disk write.
+   *
+   * @param lastIndex The last log index that the disk reports. It may exclude compacted entries.
+   */
   #written(node: NodeFacts, lastIndex: LogIndex): void {
     const { log, disk, writing, writingVersion } = node;
     const began = writingVersion !== -1;

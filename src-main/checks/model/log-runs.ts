@@ -1,6 +1,6 @@
 /**
- * A log stored as runs of entries with the same term, which is enough to determine whether it contains an
- * entry.
+ * A log stored as ranges of consecutive entries with the same term, which is enough to determine whether it
+ * contains an entry.
  */
 import type { ChainHash, LogIndex, Term } from '../../consensus/replica.ts';
 import type { TermRun } from '../../consensus/status.ts';
@@ -13,8 +13,8 @@ export const UNKNOWN_HASH: ChainHash = 0;
 export const NO_ENTRY: Term = -1;
 
 /**
- * Entries up to `startIndex` are compacted and count as present. The runs are stored in flat arrays because
- * the log is copied for every disk write.
+ * The terms of a log's entries. Entries up to `startIndex` are compacted and count as present. The ranges are
+ * stored in flat arrays because the log is copied for every disk write.
  */
 export class LogRuns {
   startIndex: LogIndex = 0;
@@ -37,7 +37,7 @@ export class LogRuns {
     return found === term || found === UNKNOWN_TERM || (term === UNKNOWN_TERM && found !== NO_ENTRY);
   }
 
-  /** Returns the last index of the run that contains `index`. */
+  /** Returns the last index of the same-term range that contains `index`. */
   runEndAt(index: LogIndex): LogIndex {
     if (index <= this.startIndex) return index === this.startIndex ? index : this.startIndex - 1;
     const next = this.#firsts[this.#find(index) + 1];
@@ -144,8 +144,8 @@ export class LogRuns {
   }
 
   /**
-   * Returns the position of the run that contains `index`, which must be greater than `startIndex`. This is
-   * usually the last run.
+   * Returns the array position of the range that contains `index`, which must be greater than `startIndex`.
+   * This is usually the last range.
    */
   #find(index: LogIndex): number {
     let high = this.#firsts.length - 1;
@@ -181,7 +181,7 @@ export function findFirstTermMismatch(
   return undefined;
 }
 
-/** Loads a log from the term runs of a `node-started` event. */
+/** Loads a log from the term ranges of a `node-started` event. */
 export function loadRuns(
   log: LogRuns,
   runs: readonly TermRun[],

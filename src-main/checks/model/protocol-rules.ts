@@ -27,7 +27,7 @@ export interface ProtocolRules {
    * not included.
    */
   safety(watch: RuleContext, values: ReplayedValues): readonly Rule[];
-  /** The message types that the rules use as evidence. Other messages need not be fed. */
+  /** The message types that the rules use as evidence. Callers can skip all other messages. */
   readonly evidence: readonly string[];
 }
 

@@ -14,7 +14,11 @@ export class RecentMap<K, V> {
   readonly #min: number;
   readonly #forget: ((value: V) => void) | undefined;
 
-  /** @param forget Called with each evicted value. */
+  /**
+   * Creates an empty map.
+   *
+   * @param forget Called with each evicted value.
+   */
   constructor(forget?: (value: V) => void, min = REMEMBERED_MIN) {
     this.#forget = forget;
     this.#min = min;

@@ -72,7 +72,8 @@ export class ReplayedValues {
       return;
     }
     const { id } = entry;
-    // The node that applied this entry may have crashed before recording that it skipped it.
+    // Skip duplicates even if no node recorded skipping them, because the node may have crashed before it
+    // could.
     if (id === undefined || this.isRepeated(id, index)) return;
     this.#operations.set(id, index);
     const command = decodeCommand(entry.data);

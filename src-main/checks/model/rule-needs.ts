@@ -27,16 +27,19 @@ export const REQUIRED_EVIDENCE: Readonly<Record<CheckId, readonly CoverageAspect
   linearizability: ['clients'],
 };
 
-/** Returns why the rule cannot be checked on a trace with this coverage, or undefined if it can. */
+/**
+ * Returns the reason why the trace lacks the evidence to check the rule, or undefined if the rule can be
+ * checked.
+ */
 export function describeMissingEvidence(rule: CheckId, coverage: Coverage): string | undefined {
   const missing = REQUIRED_EVIDENCE[rule].filter((aspect) => coverage[aspect] === 'none');
   return missing.length === 0 ? undefined : `the trace does not record ${formatAspectList(missing, 'or')}`;
 }
 
 /**
- * Returns the reason why the coverage makes the verdict unknown for a rule with no violations, or undefined
- * if it does not. A rule that found nothing to compare in partial evidence is unknown, because the missing
- * part may have exercised it.
+ * For a rule with no violations, returns the reason why its verdict is still unknown, or undefined if the
+ * trace records enough. If the evidence is partial and the rule found nothing to compare, the verdict is
+ * unknown, because the unrecorded events may have been relevant.
  *
  * @param checked The number of comparisons that the rule made.
  */

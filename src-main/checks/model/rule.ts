@@ -22,8 +22,8 @@ export type EventOf<K extends EventKind> = Extract<TraceEvent, { readonly kind: 
 export type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly kind: K }> & Provenance;
 
 /**
- * Event handlers by kind. Kinds without a handler cost nothing. The payload and the header are separate
- * arguments because merging them would cost a simulation more time than most rules take.
+ * Event handlers by event kind. The payload and the header are separate arguments because, in a simulation,
+ * merging them would take longer than most rules do.
  */
 export type RuleHandlers = { readonly [K in EventKind]?: (event: PayloadOf<K>, at: EventHead) => void };
 
@@ -54,9 +54,9 @@ export interface Rule {
   /** The number of lost writes. Set only by `acknowledged-never-lost`. */
   readonly lostWrites?: number;
   /**
-   * Called after `settleLater`, once all events with the current timestamp have been fed. Events with equal
-   * timestamps are ordered by source name rather than causally, so a rule that compares nodes must wait for
-   * all of them.
+   * Called after `settleLater`, once all events with the current timestamp have been processed. Events with
+   * equal timestamps are ordered by source name rather than causally, so a rule that compares nodes must wait
+   * for all of them.
    */
   settle?(): void;
   /** Called after the last event. `endNs` is the time until which the run was observed. */
@@ -76,7 +76,7 @@ export interface RuleContext {
   readonly sequence: CommittedSequence;
   readonly created: CreatedEntries;
   readonly findings: Findings;
-  /** The most recently fed event. */
+  /** The most recently processed event. */
   readonly lastEvent: EventHead | undefined;
   /** True if any node's events are missing. */
   readonly hasGaps: boolean;

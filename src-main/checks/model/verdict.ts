@@ -18,7 +18,7 @@ export interface Evidence {
 }
 
 export interface FindingWithEvidence extends Finding {
-  /** Descriptions of those `events` that are present in the trace. */
+  /** Descriptions of the finding's `events`, omitting any that are not in the trace. */
   readonly evidence: readonly Evidence[];
 }
 
@@ -30,7 +30,7 @@ export interface RuleVerdict {
   /** The number of violations. If there are many, only the first few are kept as findings. */
   readonly violations: number;
   readonly findings: readonly FindingWithEvidence[];
-  /** Why the verdict is unknown. */
+  /** The reason why the verdict is unknown. */
   readonly reason: string | null;
 }
 
@@ -45,7 +45,8 @@ export interface LinearizabilityVerdict {
   readonly operations: number;
   readonly ms: number;
   /**
-   * Why the verdict is unknown. For a run that cannot be rechecked, this also describes any violation found.
+   * The reason why the verdict is unknown. For a run that cannot be rechecked, this also describes any
+   * violation found.
    */
   readonly reason: string | null;
   /** The result of checking the history against the order in which the nodes applied it. */
@@ -66,7 +67,7 @@ export interface TraceCheck {
   /** Staleness statistics for stale reads. Null if there were none or the statistics were not saved. */
   readonly staleness: Staleness | null;
   /**
-   * True if only time windows of the run were kept. The result then comes from the live checker and cannot be
+   * True if the run's events were partly discarded. The result then comes from the live checker and cannot be
    * recomputed.
    */
   readonly isToldLive: boolean;

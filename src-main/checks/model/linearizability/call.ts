@@ -10,7 +10,10 @@ export interface ClientCall {
   readonly called: EventRef;
   /** Undefined if the call did not return, or returned with an unknown outcome. */
   readonly returned: EventRef | undefined;
-  /** The call's position in the applied order (see `PlacedOperation`), or undefined if it was not recorded. */
+  /**
+   * The call's position in the order in which the state machine applied it (see `PlacedOperation`), or
+   * undefined if that was not recorded.
+   */
   readonly at: number | undefined;
 }
 

@@ -1,16 +1,17 @@
 /**
- * Shrinks a non-linearizable history to a small set of contradicting operations. Removing operations must not
- * create a new contradiction: a read of 7 without the write of 7 is non-linearizable but explains nothing. A
- * set therefore counts only if it includes every effect that its results may depend on. If the whole history
- * were linearizable, such a set would be too.
+ * Shrinks a non-linearizable history to a small set of contradicting operations.
+ *
+ * Removing operations must not create a new contradiction. For example, a read of 7 without the write of 7 is
+ * non-linearizable but explains nothing. A set is therefore valid only if it includes every write that its
+ * results may depend on. If the whole history were linearizable, such a set would be too.
  */
 import type { SubsetModel, Model } from './model.ts';
 import { historyAsOf, type Operation } from './operation.ts';
 import { findLinearization, STEPS_PER_BUDGET_CHECK, type SearchResult } from './search.ts';
 
 /**
- * The approximate step budgets for all searches together (a few seconds) and for finding the first
- * contradicting set.
+ * The approximate limits on search steps: for all searches together (a few seconds of work), and for finding
+ * the first contradicting set.
  */
 const STEPS_MAX = 5_000_000;
 const STEPS_TO_FIND_MAX = 1_000_000;
@@ -22,7 +23,9 @@ const STEPS_TO_THIN_MIN = 20_000;
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 /** The number of operations that can be scanned in the time of one search step. */
 const OPERATIONS_PER_STEP = 16;
-/** String states up to this length cost no more than numeric states. */
+/**
+ * In the cost estimate for a search step, string states up to this length count the same as numeric states.
+ */
 const CHARACTERS_FREE = 64;
 /**
  * A contradiction of this size is treated as minimal. For larger ones, up to `TURNS_MAX` other removal orders
@@ -30,7 +33,10 @@ const CHARACTERS_FREE = 64;
  */
 const MINIMAL_SIZE = 2;
 const TURNS_MAX = 12;
-/** The number of operations before the failing one to try first. The number doubles on each attempt. */
+/**
+ * How many of the operations before the failing one to include in the first attempt. The number doubles on
+ * each attempt.
+ */
 const NEAR_MIN = 4;
 
 /**
@@ -75,7 +81,10 @@ function historyUntil(failing: Operation, operations: readonly Operation[], mode
   );
 }
 
-/** Operations by id, each either complete or reduced to its effect. */
+/**
+ * The operations that remain in a shrunk history, by id. Each is either unchanged or reduced to its write,
+ * without its result.
+ */
 type Kept = ReadonlyMap<string, Operation>;
 
 class HistoryShrinker {
@@ -99,7 +108,7 @@ class HistoryShrinker {
     this.#stepsMax = STEPS_TO_FIND_MAX / estimateStepCost(this.#among(all));
   }
 
-  /** Returns the operations with the results that they would have if no others existed. */
+  /** Adjusts the results of the given operations as if the rest of the history had never happened. */
   among(few: readonly Operation[]): readonly Operation[] {
     return this.#among(few);
   }
@@ -111,8 +120,8 @@ class HistoryShrinker {
   nearest(id: string | undefined): readonly Operation[] {
     const failing = this.#all.filter((operation) => operation.id === id);
     const others = this.#all.filter((operation) => operation.id !== id);
-    // An operation that failed because of the current value could depend on almost any writer, so try pairs
-    // first.
+    // An operation that was rejected because of the current value could depend on almost any write, so look
+    // for a contradicting pair first.
     const pair = this.#isFree ? this.#pairWith(failing) : undefined;
     if (pair !== undefined) return pair;
     const telling = others.filter((one) => this.#model.reads(one) || this.#model.effectOf(one) !== undefined);
@@ -152,8 +161,8 @@ class HistoryShrinker {
   }
 
   /**
-   * Removes operations, front to back, or reduces them to their effect, as long as the rest stays
-   * non-linearizable.
+   * Shrinks the set while it stays non-linearizable. Going from front to back, each operation is removed or,
+   * failing that, reduced to its write without its result.
    */
   thinned(from: readonly Operation[]): readonly Operation[] {
     let left = from;
@@ -193,7 +202,7 @@ class HistoryShrinker {
     return verdict === 'not-linearizable';
   }
 
-  /** Returns the set plus the effects that its results may depend on. */
+  /** Returns the set plus the writes that its results may depend on. */
   #withSources(set: readonly Operation[]): readonly Operation[] {
     const kept = new Map(set.map((operation) => [operation.id, operation]));
     for (const operation of kept.values()) {
@@ -237,8 +246,7 @@ export function estimateStepCost(operations: readonly Operation[]): number {
 }
 
 /**
- * True if the set includes every effect that its results may depend on. `history` must be in invocation
- * order.
+ * True if the set includes every write that its results may depend on. `history` must be in invocation order.
  */
 export function isSelfContained(
   model: Model,
@@ -250,7 +258,7 @@ export function isSelfContained(
 }
 
 /**
- * Yields the operations outside `kept` that the operation's result may depend on. Effects that a kept
+ * Yields the operations outside `kept` that the operation's result may depend on. Writes that a kept
  * operation had certainly overwritten are excluded.
  */
 function* sourcesOutside(

@@ -1,4 +1,4 @@
-/** Describes a linearizability violation in sentences for a student. */
+/** Describes a linearizability violation in plain language, for students. */
 import type { LastValidOrder } from './last-order.ts';
 import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
@@ -74,7 +74,8 @@ function orderText({ last: { steps }, model, object }: Contradiction): string {
 }
 
 /**
- * Explains where real time forces the failing operation to be, and what state it must have observed there.
+ * Explains where the failing operation must be placed to respect real-time order, and what state it would
+ * have observed there.
  */
 function reasonText(contradiction: Contradiction): string {
   const { model, object, few, last } = contradiction;
@@ -99,7 +100,8 @@ export function readsSingleWrite(model: Model, operation: Operation): boolean {
 }
 
 /**
- * Says only which value the object does not hold, because omitted operations may have written other values.
+ * Describes the state only by the value that the object does not hold. Its actual value is unknown, because
+ * omitted operations may have written other values.
  */
 function notHeld({ result }: Operation): string {
   return result === null ? 'is not empty' : `does not hold ${formatValue(result ?? null)}`;

@@ -12,7 +12,7 @@ export class Fingerprint {
   #c = 0;
   #d = 0;
 
-  /** Adds the member if it is absent, and removes it if it is present. */
+  /** Adds the integer to the set if it is absent, and removes it if it is present. */
   toggle(member: number): void {
     this.#a ^= hash32(member, SEEDS[0]);
     this.#b ^= hash32(member, SEEDS[1]);
@@ -20,7 +20,9 @@ export class Fingerprint {
     this.#d ^= hash32(member, SEEDS[3]);
   }
 
-  /** Returns the fingerprint of the set combined with two numbers. The last word is never 0. */
+  /**
+   * Returns the hash of the set combined with two numbers, as four 32-bit words. The last word is never 0.
+   */
   with(state: number, mark: number): readonly [number, number, number, number] {
     return [
       (this.#a ^ hash32(state, STATE_SEEDS[0]) ^ hash32(mark, MARK_SEEDS[0])) >>> 0,

@@ -1,7 +1,10 @@
 import type { EncodedValues } from './encoded-values.ts';
 import type { RemainingOperations } from './remaining-operations.ts';
 
-/** Evidence that the object held `value` at some time after position `calledAt`. */
+/**
+ * Evidence that the object held `value` at some time after the invocation at position `calledAt` in the
+ * history.
+ */
 interface Observation {
   readonly value: number;
   readonly calledAt: number;
@@ -10,10 +13,10 @@ interface Observation {
 const NEVER: Observation = { value: -1, calledAt: 0 };
 
 /**
- * Returns the position of the first return that rules out a linearization without any search. Either an
- * operation observed a value that could not have been written in time, or a value was consumed more often
- * than it was written. Most non-linearizable histories fail this way. Undefined is inconclusive. Takes O(n
- * log n) time for n operations.
+ * A quick test that needs no search. Returns the position of the first return that makes the history
+ * non-linearizable: either an operation observed a value that could not have been written in time, or a value
+ * was consumed more often than it was written. Most non-linearizable histories fail this way. A result of
+ * undefined proves nothing. Takes O(n log n) time for n operations.
  */
 export function findFirstImpossibleReturn(
   values: EncodedValues,
@@ -52,8 +55,8 @@ export function findFirstImpossibleReturn(
 }
 
 /**
- * Tracks, among completed operations, the latest-invoked observation and the latest-invoked observation of a
- * different value.
+ * Tracks two of the values that completed operations observed: the one whose operation was invoked last, and
+ * the latest one that differs from it.
  */
 class Observations {
   #last = NEVER;
@@ -112,8 +115,8 @@ class ValueWriters {
   }
 
   /**
-   * True if an operation invoked before `untilAt` can have written the value after a different value was
-   * present at `sinceAt`. A `sinceAt` of 0 means any time.
+   * True if an operation invoked before position `untilAt` could have written the value after position
+   * `sinceAt`, at which the object held a different value. A `sinceAt` of 0 means any time.
    */
   canBring(value: number, untilAt: number, sinceAt: number): boolean {
     if (sinceAt === 0 && value === this.#initial) return true;

@@ -1,6 +1,6 @@
 /**
- * Locates a contradiction: the return that rules out the last valid order, and the order that was valid until
- * then.
+ * Finds where a history stops being linearizable: the first return that no order can explain, and an order
+ * that was valid until then.
  */
 import { estimateStepCost } from './contradiction.ts';
 import type { Model } from './model.ts';
@@ -25,7 +25,11 @@ const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 const LOOKS_MAX = 200;
 const LINEAR_SCAN_MAX = 64;
 
-/** @param few A non-linearizable set of operations, already shrunk to those that contradict each other. */
+/**
+ * Finds the first return that no order can explain, and an order that is valid up to it.
+ *
+ * @param few A non-linearizable set of operations, already shrunk to those that contradict each other.
+ */
 export function findLastValidOrder(model: Model, few: readonly Operation[]): LastValidOrder {
   const returns = few.filter(({ completed }) => completed !== null).toSorted(byReturn);
   const at = findFirstFailing(

@@ -17,13 +17,13 @@ export interface ValueTransition {
  * those of the model.
  */
 export interface SubsetModel {
-  /** Like {@link Model.needs}, for operations adjusted by `among`. */
+  /** Like {@link Model.needs}, for operations whose results were adjusted by {@link SubsetModel.among}. */
   readonly needs: Model['needs'];
   readonly replaces?: Model['replaces'];
   readonly effectOf?: Model['effectOf'];
   /** Set if no operation depends on another, so every subset is self-contained. */
   readonly isFree?: true;
-  /** Returns the operations with the results that they would have if no others existed. */
+  /** Adjusts the results of the given operations as if the rest of the history had never happened. */
   readonly among: (set: readonly Operation[]) => readonly Operation[];
 }
 
@@ -81,13 +81,13 @@ export interface Model<State = unknown> {
   /** Set if every read depends on every update, so only reads can be removed from a history. */
   readonly isIndivisible?: true;
   /**
-   * Returns the operation's effect without its observation of the previous state, or undefined if it has no
-   * effect.
+   * Returns the operation reduced to its write, without the result that it observed. Returns undefined if it
+   * changes nothing.
    */
   readonly effectOf: (operation: Operation) => Operation | undefined;
   /**
-   * For objects whose reads reveal every update: describes how subsets of the history behave in isolation.
-   * Returns undefined if that cannot be determined.
+   * For objects whose reads reveal every update, such as lists: returns a model of how a subset of the
+   * history would behave without the rest. Returns undefined if that cannot be determined.
    */
   readonly apart?: (history: readonly Operation[]) => SubsetModel | undefined;
 }

@@ -2,7 +2,10 @@ import { hash32 } from './fingerprint.ts';
 import type { EncodedValues } from './encoded-values.ts';
 import type { RemainingOperations } from './remaining-operations.ts';
 
-/** The operation to linearize next, or `~operation` to decide that its written value was never observed. */
+/**
+ * A step of the linearization search: the index of the operation to place next, or its bitwise complement to
+ * treat it as a write that was overwritten unobserved.
+ */
 export type Move = number;
 
 export interface Moves {
@@ -20,7 +23,10 @@ export interface Moves {
 export class NextMoves {
   readonly #values: EncodedValues;
   readonly #remaining: RemainingOperations;
-  /** Incremented for each query. Array entries stamped with an older number are stale. */
+  /**
+   * Incremented on each call to `from`. Array entries stamped with an older number are stale, so the arrays
+   * never need clearing.
+   */
   #queryStamp = 0;
   /** For each equivalence class of operations, the one that returns first. */
   readonly #first: Int32Array;
@@ -137,8 +143,8 @@ export class NextMoves {
   }
 
   /**
-   * Propagates demand. An operation that never returned is optional, but if the value it writes is needed, so
-   * is the value it requires.
+   * Propagates which values are needed. An operation that never returned is optional, but if the value that
+   * it writes is needed, then so is the value that it expects to find.
    */
   #propagateDemand(kinds: readonly number[]): void {
     const { finds, leaves } = this.#values;

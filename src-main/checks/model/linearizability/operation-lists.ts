@@ -3,12 +3,14 @@
  * constant time.
  */
 export class OperationLists {
-  /** The next links. The list heads are stored after the operations. */
+  /** For each operation, the next one in its list. The list heads are stored after the operations. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
   readonly #of: Int32Array;
 
   /**
+   * Builds the lists.
+   *
    * @param of The group of each operation, or -1 for none.
    * @param order The sort key of each operation, ascending.
    */

@@ -6,9 +6,7 @@
 import { historyAsOf, type Operation } from './operation.ts';
 import type { SearchResult } from './search-result.ts';
 
-/**
- * A vertex of the precedence graph: an operation, or an auxiliary marker that only connects other vertices.
- */
+/** A vertex of the precedence graph: an operation, or an auxiliary vertex that only connects others. */
 export type PrecedenceVertex = number;
 
 /** A partial order. Vertices 0 to `operations.length - 1` are the operations. */
@@ -16,7 +14,7 @@ export class PrecedenceGraph {
   readonly #after: PrecedenceVertex[][];
   /** The number of predecessors of each vertex. */
   readonly #waits: number[];
-  /** The markers that need only one of their predecessors. */
+  /** The auxiliary vertices that need only one of their predecessors. */
   readonly #anyOf = new Set<PrecedenceVertex>();
 
   constructor(operations: number) {
@@ -24,15 +22,15 @@ export class PrecedenceGraph {
     this.#waits = new Array<number>(operations).fill(0);
   }
 
-  /** Adds a marker that is reached once all its predecessors are. */
+  /** Adds an auxiliary vertex that becomes ready once all its predecessors are placed. */
   mark(): PrecedenceVertex {
     this.#after.push([]);
     return this.#waits.push(0) - 1;
   }
 
   /**
-   * Adds a marker that is reached as soon as any of the given vertices is. With no vertices it is never
-   * reached.
+   * Adds an auxiliary vertex that becomes ready as soon as any of the given vertices is placed. With no
+   * vertices it never becomes ready.
    */
   firstOf(places: readonly PrecedenceVertex[]): PrecedenceVertex {
     const mark = this.mark();

@@ -6,7 +6,10 @@ import type { Operation } from './operation.ts';
  * operations overlap.
  */
 export class RemainingOperations {
-  /** The next links. Positions start at 1, and 0 is the sentinel at both ends. */
+  /**
+   * For each position, the next position in the list. Positions start at 1, and 0 is the sentinel at both
+   * ends.
+   */
   readonly next: Int32Array;
   readonly #previous: Int32Array;
   /** The operation at each position: `operation` for an invocation, `~operation` for a return. */

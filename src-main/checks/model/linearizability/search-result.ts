@@ -2,7 +2,7 @@
 export interface SearchBudget {
   /** Polled periodically. If it returns true, the search ends with an unknown verdict. */
   readonly isOver: () => boolean;
-  /** The approximate memory limit for the cache of visited configurations. */
+  /** The approximate memory limit for the cache of visited search states. */
   readonly cacheBytesMax: number;
 }
 
@@ -14,10 +14,10 @@ export interface SearchResult {
   readonly order: readonly number[];
   /**
    * For a non-linearizable history, the operation whose return rules out every order, regardless of later
-   * events. For an unknown verdict, the operation that no attempted order got past.
+   * events. For an unknown verdict, the first operation that the search never managed to place.
    */
   readonly stuckAt: number | undefined;
-  /** Why the verdict is unknown. */
+  /** The reason why the verdict is unknown. */
   readonly reason: 'deadline' | 'memory' | undefined;
   readonly steps: number;
 }

@@ -47,8 +47,8 @@ function searchSorted<State>(
 }
 
 /**
- * Runs the value search with restarts, because one bad early choice can take very long while another choice
- * finishes at once.
+ * Runs {@link ValueSearch} with restarts, because one bad early choice can make the search take very long
+ * while another choice finishes at once.
  */
 function searchWithRestarts(
   values: EncodedValues,
