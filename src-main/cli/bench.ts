@@ -32,7 +32,7 @@ interface BenchFlags {
 
 const CLIENTS_MAX = 1_024;
 const SECONDS_MAX = 3_600;
-/** Long enough for the JIT compiler to optimise all processes for a busy cluster. */
+/** The warm-up time, which is long enough for the JIT compiler to optimise the hot code in every process. */
 const WARM_UP_SECONDS = 6;
 const SPLIT_TRIALS_MAX = 10_000_000;
 const EVENTS_MIN = 10_000;

@@ -67,7 +67,8 @@ async function saveFindings(file: string, found: TraceCheck, reaper: Reaper): Pr
   const reader = await ReaderProcess.open(file, reaper, { foreign: true });
   try {
     const [{ runId }, known] = await Promise.all([reader.query('info', {}), reader.query('findings', {})]);
-    // Keep only one linearizability finding, because a second search may cite different operations.
+    // Do not add a second linearizability finding. Each search may cite different operations, so it would not
+    // be recognised as a duplicate.
     const isRecorded = known.findings.some(({ rule }) => rule === LINEARIZABILITY);
     const findings = toRunVerdict(found).findings.filter(
       ({ rule }) => !isRecorded || rule !== LINEARIZABILITY,

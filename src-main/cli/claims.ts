@@ -1,6 +1,6 @@
 /**
- * `quorum-lab experiment claims`: tests the claims from the introductory article on Paxos and Raft, and
- * prints the verdicts.
+ * `quorum-lab experiment claims`: runs experiments that test the statements made in an introductory article
+ * on Paxos and Raft, and prints the verdicts.
  */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
@@ -27,7 +27,10 @@ export interface ClaimsFlags {
   json?: boolean;
 }
 
-/** Returns the exit code: 0 if every claim could be evaluated, whatever its verdict. */
+/**
+ * Returns the exit code: 0 if every statement from the article could be evaluated, whether or not it was
+ * confirmed.
+ */
 export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
   const engine = readEngineFlag(flags);
   const chosen = selectClaims(flags);

@@ -1,6 +1,6 @@
 /**
- * The checks of `quorum-lab doctor` that apply only to a source checkout. An installed lab includes its
- * window or uses a browser.
+ * The checks of `quorum-lab doctor` that apply only to a source checkout. An installed copy either bundles
+ * Electron or uses a browser.
  */
 import path from 'node:path';
 import {

@@ -58,7 +58,7 @@ async function examine(): Promise<DiagnosticResult[]> {
     await ports(),
     pause(),
     window(),
-    // The installed command shows its window in a browser, so it does not need Electron.
+    // The installed command shows its UI in a browser, so it does not need Electron.
     ...(isCheckout() ? [await diagnoseElectron()] : []),
   ];
 }

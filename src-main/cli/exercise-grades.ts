@@ -78,8 +78,8 @@ export async function gradeFiles(
 }
 
 /**
- * Merges graded traces into the submitted results. A trace overrides the submitted grade. Traces that match
- * no submission are grouped under a seat with no code.
+ * Merges graded traces into the results that students submitted. The grade from a trace overrides the
+ * submitted one. Traces that match no submission are grouped under one anonymous student.
  */
 function withTraces(submitted: readonly Student[], traces: readonly Found[]): Student[] {
   const regraded = new Map(traces.map(({ file: _, ...graded }) => [graded.runId, graded]));
@@ -112,7 +112,10 @@ function filesIn(given: string): string[] {
   return files.sort().map((file) => path.join(given, file));
 }
 
-/** Reads a trace or a results file. If it is not an attempt, returns a sentence that says why. */
+/**
+ * Reads a trace or a results file. If it is not an attempt at an exercise, returns a sentence that explains
+ * why.
+ */
 async function readOne(file: string, known: readonly Exercise[]): Promise<Found | Student | string> {
   if (!/\.json$/i.test(file)) return gradeFile(file, known);
   const text = readText(file);

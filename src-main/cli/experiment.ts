@@ -156,7 +156,7 @@ function withFlags(read: Experiment, { engine: name, trials, quantiles, only }: 
 }
 
 /**
- * Restricts the experiment to the grid points that match all the given filters.
+ * Restricts the experiment to the parameter combinations that match all the given filters.
  *
  * @param flag The flag that supplied the filters, for error messages.
  */
@@ -196,8 +196,8 @@ function openResults(file: string, experiment: Experiment, text: string): Result
 }
 
 /**
- * Builds the `--json` output. The statistics of the first measure are in the row itself, and the others are
- * under `measures`.
+ * Builds the `--json` output. The statistics of the first metric are in the row itself, and those of the
+ * other metrics are under `measures`.
  */
 function inJson(
   name: string,

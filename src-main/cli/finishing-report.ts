@@ -1,4 +1,4 @@
-/** Reports on standard error what an interrupted simulation is still doing. */
+/** Prints progress to standard error while an interrupted simulation finishes writing its trace. */
 import type { FinishingProgress } from '../scenarios/run-simulated.ts';
 import { printProgress } from './output.ts';
 

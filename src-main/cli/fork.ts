@@ -65,7 +65,7 @@ interface Report {
   readonly notRestored: readonly string[];
   /** A sentence that describes what was verified to match the original run. */
   readonly same: string;
-  /** Why a simulated run was restored on real processes instead of replayed. */
+  /** The reason why a simulated run could not be replayed and was restored on real processes instead. */
   readonly replayMismatch?: string;
   readonly [field: string]: unknown;
 }
@@ -125,7 +125,11 @@ interface Asked {
   readonly reaper: Reaper;
 }
 
-/** @param to The path of the new trace. */
+/**
+ * Opens the original trace and reads the run at the time of the fork.
+ *
+ * @param to The path of the new trace.
+ */
 async function momentOf(
   traceFile: string,
   atNs: number,
@@ -148,7 +152,10 @@ async function momentOf(
   }
 }
 
-/** Returns what to replay in the simulation, or undefined if the fork runs on real processes. */
+/**
+ * Chooses how to run the fork. Returns the run to replay in the simulation, or undefined if the fork runs on
+ * real processes.
+ */
 function engineOf(engine: string | undefined, { info, traceFile }: ForkPoint): ReplaySource | undefined {
   if (engine === 'process') return undefined;
   if (engine !== undefined && engine !== 'simulation')
@@ -256,7 +263,11 @@ function actionsOf(file: string): ScheduleAction[] {
   }
 }
 
-/** @param actions The contents of `--scenario`, if that file is a list of actions. */
+/**
+ * Runs the fork on real processes.
+ *
+ * @param actions The contents of `--scenario`, if that file is a list of actions.
+ */
 async function onProcesses(
   moment: ForkPoint,
   asked: Asked,

@@ -10,7 +10,7 @@ import { formatTextTable } from './output.ts';
 
 export interface ExperimentOutcome {
   readonly points: readonly PointSummary[];
-  /** The index of the grid point that the others are compared with. */
+  /** The index of the parameter combination that the others are compared with. */
   readonly reference: number;
 }
 
@@ -20,7 +20,7 @@ export function describeOutcome(experiment: Experiment, { points, reference }: E
   const { title, engine, measures } = experiment;
   const [first = ''] = measures;
   const names = Object.keys(points[0]?.labels ?? {});
-  /** Builds a table with one row per grid point, starting with its parameter values. */
+  /** Builds a table with one row per parameter combination, starting with its parameter values. */
   const byPoint = (heading: readonly string[], cells: (point: PointSummary) => readonly Cell[]): string =>
     formatTextTable([
       [...names, ...heading],
@@ -101,7 +101,7 @@ function comparisons({ measures, points }: Experiment, reference: number, byPoin
   ].join('\n');
 }
 
-/** Returns the caveats for the results of a grid point. */
+/** Returns the caveats for the results of one parameter combination. */
 function notes(point: PointSummary): string[] {
   const { labels, censored, censoredAt, failed, failure, noise, medianNotWithin, trials } = point;
   const where = Object.values(labels).join(', ') || 'all';

@@ -70,7 +70,10 @@ function leaderlessLines({ protocol, leaderless }: ScenarioResult): string[] {
     });
 }
 
-/** Names the planted bug, because a run in which it causes no violation looks like a correct run. */
+/**
+ * Names the deliberately injected bug, if any. Otherwise a run in which the bug causes no violation would
+ * look like a correct run.
+ */
 function bugLines({ bug }: Scenario, { findings }: ScenarioResult): string[] {
   if (bug === undefined) return [];
   const outcome =

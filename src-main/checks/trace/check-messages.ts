@@ -1,4 +1,4 @@
-/** The messages between the lab and the process that checks a trace. */
+/** The messages between the supervisor and the process that checks a trace. */
 import type { ModelOptions } from '../histories/interpret.ts';
 import type { SearchLimits } from '../judge/judge.ts';
 import type { CheckProgress, TraceCheck } from '../model/verdict.ts';

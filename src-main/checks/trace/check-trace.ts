@@ -85,8 +85,8 @@ export async function checkTrace(
 }
 
 /**
- * Reads everything in one transaction. The slow search that follows does not need the file, so the recorder
- * can close it.
+ * Reads everything in one transaction and releases the file, so that the slow linearizability search does not
+ * keep the recorder from closing the trace.
  */
 function readTrace(file: string, foreign: boolean, tell: (progress: CheckProgress) => void): TraceContents {
   const trace = new TraceConnection(file, { foreign });
@@ -155,7 +155,8 @@ function invariantsOf(
     reportedMs = performance.now();
     tell({ phase: 'rules', share: Math.min(1, event.atNs / Math.max(untilNs, 1)) });
   }
-  // The last event of the run may be of a kind that no rule inspects.
+  // Read the end time from the trace, because the checker may not have seen the run's last event if no rule
+  // inspects its kind.
   checks.finish(database.prepare('SELECT max(at_ns) FROM event').pluck().get() as number);
   const rules = checks.reports.map(({ rule, verdict, checked, violations, reason }) => ({
     id: rule,

@@ -33,8 +33,8 @@ export class ChosenLog {
   constructor(trace: SqliteDatabase) {
     this.#body = trace.prepare('SELECT body FROM event WHERE rowid = ?').pluck();
     const columns = ['first', 'last', 'term'].map((name) => `CAST(body ->> '$.${name}' AS INTEGER)`);
-    // The accepting ballot of an inherited value is not recorded. It is at least the proposal's ballot and
-    // lower than every ballot of this run.
+    // An inherited value has no recorded accepting ballot, so use the ballot of its proposal. The true ballot
+    // is at least that, and lower than every ballot of this run.
     columns.push(`CAST(coalesce(body ->> '$.ballot', body ->> '$.term') AS INTEGER)`);
     const runs = trace.prepare(
       `SELECT ${columns.join(', ')} FROM event

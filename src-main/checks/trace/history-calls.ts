@@ -33,7 +33,7 @@ export class MissingCallsError extends Error {}
  * Returns the calls of an imported history. Returns undefined for the lab's own runs, and for register
  * histories imported by an earlier version.
  *
- * @throws CallsNotKept if an earlier version imported the trace and discarded the calls.
+ * @throws MissingCallsError if an earlier version imported the trace and discarded the calls.
  * @throws Error with a message for the user if there is nothing to check.
  */
 export function readHistoryCalls(database: SqliteDatabase): readonly HistoryCall[] | undefined {

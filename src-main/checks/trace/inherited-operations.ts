@@ -28,7 +28,7 @@ export function inheritedOperations(database: SqliteDatabase): Operation[] {
 /**
  * Converts inherited entries to operations.
  *
- * @throws CallsNotKept if the inherited state is unknown.
+ * @throws MissingCallsError if the inherited state is unknown.
  */
 export function toInitialOperations(
   entries: InheritedEntries,

@@ -22,7 +22,7 @@ function check({ traceFile, ...options }: CheckRequest): void {
   );
 }
 
-/** Sends a message to the lab, and exits if it is the final one. */
+/** Sends a message to the supervisor, and exits if it is the final one. */
 function report(message: FromLiveChecker): void {
   if (message.kind === 'standing') lab.say(message);
   else lab.leave(message, message.kind === 'finished' ? 0 : 1);

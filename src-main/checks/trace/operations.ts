@@ -24,7 +24,7 @@ interface Row {
 export interface TraceOperations {
   /** The operations that must be linearizable. */
   readonly operations: readonly Operation[];
-  /** The subset that has a position in the applied order. */
+  /** The operations whose position in the state machine's apply order is known. */
   readonly placed: readonly PlacedOperation[];
 }
 
@@ -74,8 +74,8 @@ function operationOf(row: Row): Operation | undefined {
 }
 
 /**
- * True if a failed cas reached the state machine, which its log index shows. An imported history has no
- * indexes and uses the error text instead.
+ * True if a failed compare-and-set was a mismatch. It was if it has a log index, because it then reached the
+ * state machine. An imported history has no indexes, so the error text is used instead.
  */
 function comparedUnequal({ log_index, error }: Row): boolean {
   return log_index !== null || error === COMPARED_UNEQUAL;

@@ -19,7 +19,11 @@ export interface RecordedVerdicts {
   readonly linearizability: LinearizabilityVerdict;
 }
 
-/** @param evidenceOf Describes those of the given events that are still in the trace. */
+/**
+ * Reads the verdicts of the live checker from the trace.
+ *
+ * @param evidenceOf Describes the given events, omitting any that have been discarded.
+ */
 export function readRecordedVerdicts(
   trace: TraceConnection,
   evidenceOf: (events: readonly EventId[]) => Evidence[],

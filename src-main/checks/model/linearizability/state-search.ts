@@ -17,12 +17,13 @@ export class StateSearch<State> {
   readonly #remaining: RemainingOperations;
   readonly #isUnseen: (state: number) => boolean;
   /**
-   * Marks read-only operations. They can be placed as soon as they fit, because they never affect other
-   * operations.
+   * For each operation, whether it is read-only. Such operations can be linearized as soon as their results
+   * match the state, because they never affect other operations.
    */
   readonly #isReadOnly: readonly boolean[];
   /**
-   * Completed reads, sorted by return. `#replacers` holds the overwriting operations, sorted by invocation.
+   * The completed reads, sorted by return time. `#replacers` holds the operations that overwrite the state,
+   * sorted by invocation time.
    */
   readonly #readers: OperationLists;
   readonly #replacers: OperationLists;
@@ -32,7 +33,7 @@ export class StateSearch<State> {
   readonly #order: { readonly operation: number; readonly state: number }[] = [];
   /** The number of completed operations not yet linearized. Operations that never returned are optional. */
   #left: number;
-  /** The position of the return that no order got past. */
+  /** The position of the furthest return at which the search got stuck. */
   #stuckAt = 0;
   #steps = 0;
 
@@ -85,7 +86,7 @@ export class StateSearch<State> {
     return this.#result('linearizable', undefined);
   }
 
-  /** Linearizes all invoked read-only operations that fit the current state. */
+  /** Linearizes all read-only operations that have been invoked and whose results match the current state. */
   #placeReads(state: number): void {
     const { next } = this.#remaining;
     for (let place = next[0] ?? 0; place !== 0 && this.#remaining.isCall(place); place = next[place] ?? 0) {

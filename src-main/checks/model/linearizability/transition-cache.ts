@@ -2,7 +2,9 @@ import type { Model } from './model.ts';
 import type { Operation } from './operation.ts';
 
 const IMPOSSIBLE = -1;
-/** The estimated memory use of a state, of one character of its identity, and of one cached transition. */
+/**
+ * The estimated bytes used by a state, by one character of its identity string, and by one cached transition.
+ */
 const STATE_BYTES = 200;
 const CHARACTER_BYTES = 2;
 const STEP_BYTES = 40;

@@ -7,8 +7,9 @@ import type { RemainingOperations } from './remaining-operations.ts';
  */
 export class ValueLifetimes {
   /**
-   * For each position, the earliest return among the operations invoked at or after it. `#value` is the value
-   * that this operation saw, and `#other` is the earliest return of an operation that saw a different value.
+   * For each position in the history, the earliest return among the operations invoked at or after it.
+   * `#value` is the value that the operation with that return saw. `#other` is the earliest return of an
+   * operation that saw a different value.
    */
   readonly #first: Int32Array;
   readonly #value: Int32Array;
@@ -44,7 +45,10 @@ export class ValueLifetimes {
   }
 }
 
-/** Returns the only value compatible with an operation: -2 if there is none, undefined if any value is. */
+/**
+ * Returns the only value that the object can hold throughout an operation: -2 if the operation changes the
+ * value, and undefined if any value is possible.
+ */
 function seenBy(finds = -1, leaves = -1): number | undefined {
   if (finds === -1 && leaves === -1) return undefined;
   if (finds !== -1 && leaves !== -1) return -2;

@@ -4,10 +4,10 @@
  *
  * - A read-only operation is placed as soon as it has been invoked and its value is current, because it
  *   cannot affect other operations.
- * - An unconditional write can take effect unobserved just before another one, if it was invoked by then.
- *   After that point it does not need a position of its own.
- * - An operation is placed before a return forces it only if it writes a value that another invoked operation
- *   needs.
+ * - An unconditional write that has been invoked can be hidden just before another one, where no read
+ *   observes it. It then needs no position of its own.
+ * - An operation is placed earlier than its return requires only if it writes a value that another invoked
+ *   operation needs.
  * - A value must not be overwritten if an operation still needs it and no operation can write it again in
  *   time.
  * - Of two equivalent operations, the one that returned first is placed first.
@@ -35,7 +35,7 @@ const PATIENCE_STEPS = 100_000;
 const LEAP_PLACES = 150;
 const LEAP_GROWTH = 1.5;
 
-/** A choice point of the search. */
+/** A point at which the search had several possible moves, and to which it can backtrack. */
 interface ChoicePoint {
   readonly value: number;
   readonly freeUntil: number;
@@ -64,7 +64,7 @@ export class ValueSearch {
   readonly #made: AppliedMove[] = [];
   #steps = 0;
   #looksAt = STEPS_PER_BUDGET_CHECK;
-  /** The position of the return that no order got past. */
+  /** The position of the furthest return at which the search got stuck. */
   #stuckAt = 0;
   readonly #stepsMax: number;
   /**
@@ -82,8 +82,11 @@ export class ValueSearch {
   #patientUntil = PATIENCE_STEPS;
 
   /**
-   * @param attempt The attempt number, from 0. Each attempt has a larger budget. Even attempts jump back when
-   *   stuck. That finds most linearizations, but after a jump it cannot prove that none exists.
+   * Prepares one search attempt.
+   *
+   * @param attempt The attempt number, from 0. Each attempt has a larger budget. Even-numbered attempts jump
+   *   back several choices when they are stuck. That finds most linearizations quickly, but cannot prove that
+   *   none exists.
    */
   constructor(
     values: EncodedValues,
@@ -123,8 +126,8 @@ export class ValueSearch {
   }
 
   /**
-   * Jumps back several choice points. The wrong choice is usually a little earlier, and trying everything
-   * after it would take too long.
+   * Backtracks over several choices at once. The wrong choice is usually a little earlier, and exhausting
+   * every alternative after it would take too long.
    */
   #leap(turns: ChoicePoint[]): void {
     while (turns.length > 1 && (turns.at(-1)?.deadline ?? 0) > this.#reached - this.#leapPlaces) turns.pop();

@@ -26,7 +26,7 @@ export class ValueSupply {
     this.#values = values;
     this.#remaining = remaining;
     this.#lasting = new ValueLifetimes(values, remaining);
-    // An operation that never returned is optional, so it needs no value.
+    // An operation that never returned may never have taken effect, so it does not require any value.
     const finds = values.finds.map((value, at) => (returnedAt[at] === 0 ? -1 : value));
     this.#finders = new OperationLists(finds, returnedAt, values.count);
     this.#sources = new OperationLists(values.leaves, calledAt, values.count);

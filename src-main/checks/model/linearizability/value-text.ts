@@ -37,7 +37,7 @@ export function formatOperation(operation: Operation): string {
     case 'free':
       return 'release';
     default:
-      // A cas that was reduced to its effect shows only the value that it wrote.
+      // A compare-and-set whose result was dropped during shrinking shows only the value that it wrote.
       return `${call}${value === undefined ? '' : ` ${formatValue(value)}`}${expected === undefined ? '' : ' by cas'}`;
   }
 }
@@ -53,7 +53,7 @@ function stepText(
   return `read ${given} from ${key}`;
 }
 
-/** Formats the result of a read without the elements that omitted operations wrote. */
+/** Formats a read result that was shrunk to the elements written by the operations shown. */
 function partText(values: readonly Value[]): string {
   return values.length === 0 ? 'none of these' : `… ${formatValueList(values)} …`;
 }

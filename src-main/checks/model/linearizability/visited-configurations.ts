@@ -17,7 +17,11 @@ export class VisitedConfigurations {
   #count = 0;
   #isFull = false;
 
-  /** @param bytesMax The memory limit, including the peak while the table is resized. */
+  /**
+   * Creates an empty set.
+   *
+   * @param bytesMax The memory limit, including the peak while the table is resized.
+   */
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
   }

@@ -1,5 +1,5 @@
 /**
- * Checks one window of a key's history: the operations between two points at which the key's value is
+ * Checks one segment of a key's history: the operations between two points at which the key's value is
  * certain.
  */
 import { valueWrittenBy, type ClientCall } from './call.ts';
@@ -14,29 +14,29 @@ import { replayWitness, type PlacedOperation } from './witness.ts';
 export interface HistoryWindow {
   readonly key: string;
   /**
-   * The write that produced the window's initial value, treated as having returned before all other calls.
+   * The write that produced the segment's initial value, treated as having returned before all other calls.
    * Undefined if the key did not exist.
    */
   readonly before: ClientCall | undefined;
   /** Earlier writes to the key, kept for explanations. */
   readonly former: readonly ClientCall[];
   readonly calls: readonly ClientCall[];
-  /** Writes with an unknown outcome, from this window and all earlier ones. */
+  /** Writes with an unknown outcome, from this segment and all earlier ones. */
   readonly open: readonly ClientCall[];
 }
 
 export interface WindowSearchResult {
   readonly verdict: SearchVerdict;
-  /** Set if the window is not linearizable: a description, and the contradicting operations. */
+  /** Set if the segment is not linearizable: a description, and the contradicting operations. */
   readonly flaw?: { readonly text: string; readonly calls: readonly ClientCall[] };
 }
 
 /**
- * Checks whether the applied order explains the clients' results, which proves linearizability without a
- * search.
+ * Checks whether the order in which the state machine applied the calls explains the clients' results. If so,
+ * that proves linearizability without a search.
  *
- * @returns The open writes whose effect was observed, or undefined if the applied order is invalid, which is
- *   inconclusive.
+ * @returns The writes with an unknown outcome whose effect was observed. Undefined if that order does not
+ *   explain the results, although another order still might.
  */
 export function verifyAppliedOrder(window: HistoryWindow): readonly ClientCall[] | undefined {
   const placed = placeAll(window);
@@ -44,7 +44,7 @@ export function verifyAppliedOrder(window: HistoryWindow): readonly ClientCall[]
   return replayWitness(keyValueModel, placed.order).verdict === 'linearizable' ? placed.seen : undefined;
 }
 
-/** Searches for any linearization of the window. */
+/** Searches for any linearization of the segment. */
 export function searchWindow(window: HistoryWindow, budget: SearchBudget): WindowSearchResult {
   const { key, before, former, calls, open } = window;
   const all = [...(before === undefined ? [] : [before]), ...open, ...calls];
@@ -68,8 +68,8 @@ export function searchWindow(window: HistoryWindow, budget: SearchBudget): Windo
 }
 
 /**
- * Positions the calls in the applied order. An open write goes just before the first operation that observed
- * it. Returns undefined if any call has no position.
+ * Sorts the calls into the order in which they were applied. A write with an unknown outcome goes just before
+ * the first operation that observed it. Returns undefined if the position of any call is unknown.
  */
 function placeAll({
   before,

@@ -1,8 +1,10 @@
 /**
  * Checks the history of a key-value store for linearizability (Herlihy and Wing 1990) while the clients are
- * running. It works in windows, so memory use does not grow with the length of the run. Keys are checked
- * independently (locality, §3.3). A key's window ends with an operation that overlapped no other on that key:
- * all earlier operations have returned, and all later ones see its result.
+ * running. Keys are checked independently (locality, §3.3).
+ *
+ * Each key's history is checked in segments, so memory use does not grow with the length of the run. A
+ * segment ends with an operation that overlapped no other on that key: all earlier operations have returned,
+ * and all later ones see its result.
  */
 import type { OperationId } from '../../../consensus/replica.ts';
 import type { EventRef } from '../finding.ts';
@@ -36,14 +38,17 @@ interface KeyState {
   calls: ClientCall[];
   open: ClientCall[];
   readonly inFlight: Set<InFlightCall>;
-  /** The number of calls at which the window is cut using the applied order. */
+  /** The number of calls at which the segment is ended early, using the order in which they were applied. */
   cutAt: number;
   /**
-   * True if the window's initial value was taken from the applied order. Another valid order might give a
-   * different value.
+   * True if the segment's initial value was taken from the order in which the calls were applied. Another
+   * valid order might give a different value.
    */
   isAssumed: boolean;
-  /** True if open writes were dropped because of `openMax`. A dropped write may still take effect. */
+  /**
+   * True if writes with an unknown outcome were dropped because of `openMax`. A dropped write may still take
+   * effect.
+   */
   hasForgotten: boolean;
   /** True if the current value is unknown. Checking resumes after an operation that overlaps no other. */
   isLost: boolean;
@@ -51,14 +56,15 @@ interface KeyState {
 
 export interface HistoryLimits {
   /**
-   * After this many consecutive overlapping operations on a key, the window is cut using the applied order.
+   * After this many consecutive overlapping operations on a key, the segment is ended early, using the order
+   * in which they were applied.
    */
   readonly callsAtOnce: number;
   /** The maximum number of calls to keep per key. */
   readonly callsMax: number;
   /** The maximum number of writes with an unknown outcome to keep per key. */
   readonly openMax: number;
-  /** Creates the budget for the search in one window. */
+  /** Creates the search budget for one segment of the history. */
   readonly budget: () => SearchBudget;
 }
 
@@ -70,7 +76,7 @@ export class WindowedHistory {
   /** The number of operations checked. */
   checked = 0;
   violations = 0;
-  /** Why some operations could not be checked. Only the first reason is kept. */
+  /** The reason why some operations could not be checked. Only the first reason is kept. */
   doubt: string | undefined;
   readonly #limits: HistoryLimits;
   readonly #found: (finding: HistoryFinding) => void;
@@ -123,8 +129,8 @@ export class WindowedHistory {
       this.#leaveOpen(inFlight);
       return;
     }
-    // A failed operation without a log index never reached the state machine. A compare-and-set that has one
-    // failed its comparison.
+    // Ignore failed operations, which had no effect. The exception is a compare-and-set with a log index: it
+    // was applied and found a mismatch, which reveals something about the value.
     if (event.outcome === 'fail' && (event.index === undefined || inFlight.event.call !== 'cas')) return;
     const call = createCompletedCall(inFlight.event, event);
     key.calls.push(call);
@@ -140,7 +146,7 @@ export class WindowedHistory {
     this.#keys.clear();
   }
 
-  /** Checks the remaining windows after the last call. */
+  /** Checks the remaining segments after the last call. */
   finish(): void {
     this.#abandon(this.#incarnation);
     for (const key of this.#keys.values()) this.#judge(key, key.calls);
@@ -165,7 +171,7 @@ export class WindowedHistory {
     this.#lose(key, `more than ${this.#limits.openMax} writes have an unknown outcome`);
   }
 
-  /** Ends the window with `last`, an operation that overlapped no other. */
+  /** Ends the key's current segment with the given operation (`last`), which overlapped no other. */
   #close(key: KeyState, last: ClientCall): void {
     const { before } = key;
     const left = writerOf(last, key);
@@ -180,8 +186,8 @@ export class WindowedHistory {
   }
 
   /**
-   * Cuts a window in which operations kept overlapping. Checks the calls that precede all in-flight and
-   * future operations in the applied order.
+   * Ends a segment early because its operations kept overlapping. Checks the calls that were applied before
+   * all in-flight and future operations.
    */
   #cut(key: KeyState): void {
     const end = firstFreePlace(key);
@@ -210,8 +216,8 @@ export class WindowedHistory {
   }
 
   /**
-   * Checks a window. Returns `in order` if the applied order explains the results, and `flawed` if no order
-   * does.
+   * Checks a segment. Returns `in order` if the order in which the calls were applied explains the results,
+   * and `flawed` if no order does.
    */
   #judge(key: KeyState, calls: readonly ClientCall[]): 'in order' | 'flawed' | 'unclear' {
     const { name, before, former, open } = key;
@@ -272,7 +278,7 @@ function firstFreePlace({ calls, inFlight }: KeyState): number {
   return end;
 }
 
-/** Returns the write that produced the value that the window's last operation read or wrote. */
+/** Returns the write that produced the value that the segment's last operation read or wrote. */
 function writerOf(last: ClientCall, { before, calls, open }: KeyState): ClientCall | undefined {
   const left = valueAfter(last.operation);
   const wrote = [last, ...calls, ...open, ...(before === undefined ? [] : [before])].find(
@@ -285,7 +291,7 @@ function writerOf(last: ClientCall, { before, calls, open }: KeyState): ClientCa
 }
 
 /**
- * Returns the last write in the applied order. It is timed at the latest invocation among the calls, so that
+ * Returns the write that was applied last. Its time is set to the latest invocation among the calls, so that
  * no later operation can be ordered before it.
  */
 function lastWriterOf(calls: readonly ClientCall[], before: ClientCall | undefined): ClientCall | undefined {

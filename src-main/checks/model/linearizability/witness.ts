@@ -19,7 +19,7 @@ export interface WitnessReport {
   readonly verdict: 'linearizable' | 'not-shown';
   /** The number of operations that have a position in the applied order. */
   readonly operations: number;
-  /** Why the applied order is invalid, and the operations that show it. */
+  /** The reason why the applied order is not a valid linearization, and the operations that show it. */
   readonly flaw: { readonly text: string; readonly operations: readonly string[] } | undefined;
 }
 

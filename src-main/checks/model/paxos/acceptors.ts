@@ -1,6 +1,7 @@
 /**
- * Tracks acceptances, promises and chosen values from what nodes did rather than from what they claim. An
- * acceptance counts once its write completes, and a promise once the candidate receives it.
+ * Tracks Paxos acceptances, promises and chosen values from the nodes' disk writes and messages, without
+ * trusting their own reports. An acceptance counts once its write completes, and a promise once the proposer
+ * receives it.
  */
 import { resolveQuorumSizes, type Quorums } from '../../../consensus/paxos/options.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
@@ -62,7 +63,10 @@ export class Acceptors {
   readonly #watch: RuleContext;
   readonly #acceptors = new Map<NodeId, Acceptor>();
   readonly #slots: RecentMap<LogIndex, SlotVotes>;
-  /** The ballot of each complete promise in flight, by message id. */
+  /**
+   * The ballot of each Promise message in flight that completes a promise, by message id. A large promise is
+   * split into several messages.
+   */
   readonly #promises = new RecentMap<MessageId, Term>();
   /** For each ballot, the nodes whose promises have arrived. */
   readonly #promised = new RecentMap<Term, Set<NodeId>>();
@@ -125,8 +129,8 @@ export class Acceptors {
   }
 
   /**
-   * Records values that were chosen in the run that this one was forked from. The disks may no longer show
-   * the quorum, because a later ballot may have started on them.
+   * Records values that were chosen in the run that this one was forked from. They cannot always be derived
+   * from the disks, because a later ballot may have overwritten some of the acceptances.
    */
   #inherit({ first, last, term, hash }: PayloadOf<'inherited'>, head: EventHead): void {
     if (hash === undefined) return;
@@ -143,7 +147,8 @@ export class Acceptors {
     this.#acceptors.set(at.source, { incarnation: at.incarnation, asked: [], writing: [] });
     for (const { first, last, term, ballot } of log)
       if (ballot !== undefined) this.#count([{ first, last, term, ballot }], at);
-    // The disk does not record when these values were accepted.
+    // Do not report these values as new acceptances, because the disk does not record when they were
+    // accepted.
     this.fresh = NONE;
   }
 
@@ -156,7 +161,10 @@ export class Acceptors {
     return acceptor;
   }
 
-  /** Fixes the ballot's quorum at the point where its proposer starts proposing. */
+  /**
+   * Records which promises the proposer had when it started proposing. Later promises are not part of the
+   * ballot's quorum.
+   */
   #closeQuorum(ballot: Term, proposer: NodeId): void {
     this.quorums.set(ballot, new Set([...this.#promisedIn(ballot), proposer]));
   }

@@ -44,7 +44,8 @@ export class LearnedWasChosen implements Rule {
     const by = toEventRef(at);
     for (let slot = first; slot <= last; slot++) {
       const learned = { slot, term: node.log.termAt(slot), at: by };
-      // The deciding acceptance may have the same timestamp and not have been fed yet.
+      // Defer the check if the slot is not chosen yet, because the deciding acceptance may have the same
+      // timestamp and be processed later.
       if (this.follows[0].choiceOf(slot) === undefined) this.#learned.push(learned);
       else this.#judge(learned);
     }

@@ -4,7 +4,7 @@ import { RecentMap } from '../recent-map.ts';
 import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
 import type { Acceptors } from './acceptors.ts';
 
-/** The message types that commit their sender to rejecting lower ballots. */
+/** The message types whose sender has promised to reject lower ballots. */
 const BINDING: ReadonlySet<string> = new Set(['Prepare', 'Promise', 'Accepted', 'HeartbeatReply']);
 
 interface Promised {

@@ -24,7 +24,7 @@ type Half = 'outgoing' | 'voters';
  * Checks that when a leader's commit index increases, a quorum of its active configuration has synced the
  * entry or a snapshot that includes it. A joint configuration needs a majority of each half (etcd-io/raft,
  * `etcdraft.tla`, CommittedIsDurableInv). A disk counts even if its node is down, and a wiped disk counts
- * with what it had synced.
+ * with its contents before the wipe.
  */
 export class CommittedIsDurable implements Rule {
   readonly id = 'committed-is-durable';

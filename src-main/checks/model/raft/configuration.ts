@@ -59,7 +59,10 @@ export class ConfigurationRule implements Rule {
     this.#watch.findings.report(this.id, sentence, at, [roleSince]);
   }
 
-  /** Configuration entries are tracked from their creation, whether or not they have been adopted. */
+  /**
+   * Checks that no earlier configuration entry is uncommitted. Entries count from their creation, whether or
+   * not the leader has adopted them.
+   */
   #requireNothingPending(at: EventHead, leader: NodeFacts, index: LogIndex): void {
     const { configurations } = this.#watch.created;
     for (let last = configurations.length - 1; last >= 0; last--) {

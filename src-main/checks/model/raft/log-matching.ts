@@ -46,7 +46,7 @@ export class LogMatching implements Rule {
     },
   };
 
-  /** Compares the hash in an event that has no term, taking the term from the node's log. */
+  /** Checks a log hash from an event that has no term, looking the term up in the node's log. */
   #ofOwnLog(at: EventHead, index: LogIndex, hash: ChainHash): void {
     const node = this.#watch.cluster.node(at.source);
     const term = node.known ? node.log.termAt(index) : 0;

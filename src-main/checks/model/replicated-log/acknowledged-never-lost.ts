@@ -47,7 +47,10 @@ export class AcknowledgedNeverLost implements Rule {
     },
   };
 
-  /** Each lost write counts once, although it may cause several violations. Complete only after `finish`. */
+  /**
+   * The number of distinct writes that were lost. One lost write may cause several violations. The count is
+   * final only after `finish`.
+   */
   get lostWrites(): number {
     return this.#lost.size;
   }
@@ -93,7 +96,10 @@ export class AcknowledgedNeverLost implements Rule {
     if (isBroken || acknowledged.rivals !== undefined) this.#noteLost(acknowledged, isBroken);
   }
 
-  /** Of the writes that were acknowledged at one index, all are lost except the one that the logs hold there now. */
+  /**
+   * Records the lost writes. If several writes were acknowledged at one index, all are lost except the one
+   * that the logs now hold there.
+   */
   #noteLost({ operation, index, rivals = [] }: Acknowledgement, isBroken: boolean): void {
     const { cluster, created } = this.#watch;
     const terms = [...cluster.nodes].filter(({ known }) => known).map(({ log }) => log.termAt(index));
@@ -102,7 +108,8 @@ export class AcknowledgedNeverLost implements Rule {
     const [term] = held.toSorted((a, b) => holders(b) - holders(a) || b - a);
     let kept: OperationId | undefined;
     if (term !== undefined) kept = created.entryAt(index, term)?.id;
-    // A snapshot does not show which write it contains. It is the last one, unless the first one was never replaced.
+    // The entry was compacted, so its contents are unknown. Assume that the last write survived, unless the
+    // first one was never overwritten.
     else if (terms.includes(UNKNOWN_TERM)) kept = isBroken ? rivals.at(-1) : operation;
     for (const one of [operation, ...rivals]) if (one !== kept) this.#lost.add(one);
   }

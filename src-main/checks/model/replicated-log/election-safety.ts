@@ -39,7 +39,10 @@ export class ElectionSafety implements Rule {
     },
   };
 
-  /** An assumed term proves nothing. If it gives a term two leaders, the verdict is unknown. */
+  /**
+   * True if the event's term can be used as evidence. A term that the importer guessed cannot, and if it
+   * would give a term two leaders, the verdict becomes unknown.
+   */
   #isEvidence(leader: NodeId, { term, termAssumed }: PayloadOf<'role' | 'leader'>): boolean {
     if (this.#watch.coverage.terms === 'full') return true;
     const first = this.#presumed.get(term) ?? leader;

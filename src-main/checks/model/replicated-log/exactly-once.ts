@@ -20,9 +20,8 @@ interface AppliedOperation {
 const NONE: readonly LogIndex[] = [];
 
 /**
- * Checks that at most one committed entry of each operation is applied and the others are skipped. It also
- * checks that no node skips an entry that another node applied, which would mean that it had applied the
- * entry before and forgotten (dissertation §6.3).
+ * Checks that at most one committed entry of each operation is applied and the others are skipped as
+ * duplicates. It also checks that all nodes skip the same entries (dissertation §6.3).
  */
 export class ExactlyOnce implements Rule {
   readonly id = 'exactly-once';
@@ -69,7 +68,10 @@ export class ExactlyOnce implements Rule {
     else this.#applied(id, index, at);
   }
 
-  /** Checks a range that another node already applied. Only entries skipped then or now matter. */
+  /**
+   * Checks a range of entries that another node has already applied. Only the entries that either node
+   * skipped need to be compared.
+   */
   #again({ from, to, skipped = NONE, at }: AppliedRange): void {
     for (const index of skipped) if (index <= this.#lookedAt) this.#skippedAlone(index, at);
     for (let place = this.#skipped.length - 1; place >= 0; place--) {
@@ -114,7 +116,10 @@ export class ExactlyOnce implements Rule {
     return created.entryAt(index, term)?.id;
   }
 
-  /** Handles a restored snapshot whose entries no observed node applied. */
+  /**
+   * Handles a node that restores a snapshot. If it covers entries that are unknown to the checker, the
+   * verdict becomes unknown.
+   */
   #jump({ index }: PayloadOf<'restore'>): void {
     if (index > this.#lookedAt && this.#watch.sequence.lastIndex < index)
       this.#watch.markUnknown(

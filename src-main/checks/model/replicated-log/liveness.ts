@@ -7,7 +7,7 @@ import type { RuleHandlers, Rule, RuleContext } from '../rule.ts';
 
 /**
  * A period in which a connected majority stays healthy and clients keep writing. The other nodes may be
- * crashed, partitioned or bridged.
+ * crashed, or fully or partly partitioned.
  */
 export interface StablePhase {
   readonly fromNs: Nanoseconds;
@@ -26,9 +26,9 @@ export interface StablePhase {
 type RecordedStablePhase = Extract<ParsedCommand, { readonly kind: 'stable-phase' }>;
 
 /**
- * Checks that in a stable phase a healthy node commits within the time limit, and that no healthy node
- * becomes leader after it. A commit counts only if it exceeds every commit index from before the phase,
- * because catching up proves no progress.
+ * Checks liveness during a stable phase (a period with a healthy majority): a healthy node must commit within
+ * the time limit, and no healthy node may become leader after that limit. A commit counts only if it exceeds
+ * every commit index from before the phase, because catching up is not progress.
  */
 export class Liveness implements Rule {
   readonly id = 'liveness';
@@ -67,7 +67,8 @@ export class Liveness implements Rule {
       if (command?.kind === 'fork') this.#phase = undefined;
       if (command?.kind === 'stable-phase' && refused === undefined) this.begin(phaseOf(command, atNs));
     },
-    // Subscribed only so that this event extends the observed time of the run.
+    // This handler does nothing. It is registered so that the checker receives the event and learns how long
+    // the run lasted.
     'run-stopped': () => undefined,
     commit: (event, at) => {
       const phase = this.#phase;

@@ -64,7 +64,11 @@ export class StateMachineSafety implements Rule {
     return false;
   }
 
-  /** @param same False if a violation was already reported for this event. */
+  /**
+   * Reports commits of entries with different terms at the same index.
+   *
+   * @param same False if a violation was already reported for this event.
+   */
   #compareTerms(at: EventHead, same: boolean): void {
     const { conflicts } = this.#watch.sequence;
     if (conflicts.length === this.#conflictsSeen) return;

@@ -33,7 +33,7 @@ export const appendKeyValue: Model<string> = {
 };
 
 /**
- * Describes subsets of a history: without some of the appends, a read returns the string without their parts.
+ * Returns a model for subsets of a history, in which a read omits the parts written by the removed appends.
  * Returns undefined if the parts cannot be distinguished, in which case a read depends on every write.
  */
 function apart(history: readonly Operation[]): SubsetModel | undefined {

@@ -33,7 +33,7 @@ function startingWith(initial: Value): Model<number> {
 
 /**
  * Finds the first read that is outside the bounds set by the additions so far. This avoids a search, which
- * would be far too slow with many clients. Undefined is inconclusive.
+ * would be far too slow with many clients. A result of undefined proves nothing.
  */
 function outOfBounds(initial: number, operations: readonly Operation[]): SearchResult | undefined {
   const moments = operations

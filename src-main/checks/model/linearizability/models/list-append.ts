@@ -81,8 +81,8 @@ function hasDuplicateAppends(operations: readonly Operation[]): boolean {
 }
 
 /**
- * Describes subsets of a history. Without the omitted appends, a read returns the remaining elements plus any
- * that were never appended.
+ * Returns a model for subsets of a history, in which a read omits the elements of the removed appends.
+ * Elements that were never appended are kept.
  */
 function apart(history: readonly Operation[]): SubsetModel {
   const appended = new Elements(history);

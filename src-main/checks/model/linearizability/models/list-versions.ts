@@ -13,7 +13,11 @@ interface ListAccess {
   readonly appended: Value[];
 }
 
-/** @param operations The transactions. No two may append the same element to the same list. */
+/**
+ * Builds the precedence graph of transactions on lists.
+ *
+ * @param operations The transactions. No two may append the same element to the same list.
+ */
 export function buildListPrecedence(operations: readonly Operation[]): PrecedenceGraph {
   const precedence = new PrecedenceGraph(operations.length);
   const lists = new Map<string, ListAccess[]>();
@@ -99,8 +103,8 @@ function orderList(precedence: PrecedenceGraph, touches: readonly ListAccess[]):
 }
 
 /**
- * Orders the appends that no read observed after all reads. Only one transaction can have read the final
- * state and then appended.
+ * Places the appends that no read observed after all reads. At most one transaction can have read the final
+ * list and then appended to it.
  */
 function appendRest(
   precedence: PrecedenceGraph,
@@ -143,7 +147,7 @@ function longestOf(touches: readonly ListAccess[]): readonly Value[] {
 }
 
 /**
- * True if `list` is a prefix of `of`.
+ * True if the first list is a prefix of the second.
  *
  * @param isWhole Requires the two lists to be equal.
  */

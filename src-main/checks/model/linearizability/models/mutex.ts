@@ -43,8 +43,8 @@ export const mutex: Model<boolean> = {
 };
 
 /**
- * Describes subsets of a history. If each process releases only its own lock, an acquire and its release can
- * be removed as a pair without affecting anything else. Returns undefined otherwise.
+ * Returns a model for subsets of a history. If each process releases only its own lock, an acquire and its
+ * release can be removed as a pair without affecting anything else. Returns undefined otherwise.
  */
 function apart(history: readonly Operation[]): SubsetModel | undefined {
   const held = new Map<string, Operation>();

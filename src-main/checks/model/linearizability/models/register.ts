@@ -34,8 +34,8 @@ function exchange({
       return { leaves: null };
     default:
       if (result === false) return { findsNot: expected };
-      // A cas that returned with an unknown result differs from one that never returned, and needs the
-      // general search.
+      // A compare-and-set that returned with an unknown result must have run, unlike one that never returned.
+      // That cannot be expressed as a value transition, so it needs the general search.
       return result === true || completed === null ? { finds: expected, leaves: value } : undefined;
   }
 }

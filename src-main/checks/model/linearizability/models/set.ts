@@ -93,8 +93,8 @@ function bySize(reads: readonly Read[]): readonly (readonly Read[])[] {
 }
 
 /**
- * Describes subsets of a history. Without the omitted adds, a read returns the remaining elements plus any
- * that were never added.
+ * Returns a model for subsets of a history, in which a read omits the elements of the removed adds. Elements
+ * that were never added are kept.
  */
 function apart(history: readonly Operation[]): SubsetModel {
   const addedIn = (operations: readonly Operation[]): Set<Value> =>
