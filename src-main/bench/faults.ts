@@ -166,8 +166,8 @@ export async function measureRate(folder: string, messages = 400): Promise<Fault
     // the leader being measured.
     options: { electionTimeoutMs: { min: 1_000, max: 2_000 }, preVote: true, checkQuorum: true },
     clients: 8,
-    // Offer over twice the link's capacity, as single entries. At full speed, one batch would take longer to
-    // transfer than the whole measurement.
+    // Send single entries at over twice the link's capacity. Without this rate limit, entries would be
+    // batched, and one batch would take longer to transfer than the whole measurement.
     perSecond: 40,
     valueBytes: 1_024,
     fault: (from, to) => ({ type: 'rate', links: [`${from}>${to}`], bytesPerSecond }),

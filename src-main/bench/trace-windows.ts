@@ -1,4 +1,6 @@
-/** Generates time windows at each zoom level, and runs the queries that the Timeline makes for a window. */
+/**
+ * Generates time ranges at each zoom level, and runs the queries that the Timeline view makes for a range.
+ */
 import type { ReaderProcess } from '../cluster/reader-process.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 
@@ -32,8 +34,8 @@ const OPERATIONS_NS_MAX = 1_000_000_000;
 const OPERATIONS_MAX = 500;
 
 /**
- * Returns windows at random positions for eight geometrically spaced zoom levels, from the whole run down to
- * microseconds.
+ * Returns time ranges at random positions for eight geometrically spaced zoom levels, from the whole run down
+ * to microseconds.
  */
 export function generateWindows(
   durationNs: Nanoseconds,
@@ -51,8 +53,9 @@ export function generateWindows(
 }
 
 /**
- * Runs the queries that the app makes for one window, which is three viewports wide. As in the app, the
- * responses stay as text. Queries about the whole run are excluded, because the app makes them only once.
+ * Runs the queries that the Timeline view makes for one time range. As in the app, it fetches three
+ * viewports' worth of data and leaves the responses as text. Queries about the whole run are excluded,
+ * because the app makes them only once.
  */
 export async function queryWindow(
   trace: ReaderProcess,

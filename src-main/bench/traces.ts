@@ -28,9 +28,15 @@ export interface TraceBenchResult {
   events: number;
   fileBytes: number;
   bytesPerEvent: number;
-  /** The rate from spools to the closed file, including indexes, keyframes, densities and fsync. */
+  /**
+   * The events per second recorded from the spools to the closed trace, including the time for indexes,
+   * derived tables and fsync.
+   */
   recordEventsPerSecond: number;
-  /** The same rate per second of CPU time, which is a lower bound for an otherwise idle machine. */
+  /**
+   * The events recorded per second of CPU time. This is a lower bound for the rate on an otherwise idle
+   * machine.
+   */
   recordEventsPerProcessorSecond: number;
   /**
    * The time from starting a reader process to its first response (`info`). The best of {@link READERS}
@@ -38,14 +44,15 @@ export interface TraceBenchResult {
    */
   openMs: number;
   /**
-   * The 95th percentile time to query the state at random times, with keyframes that have not been read
-   * before.
+   * The 95th percentile latency of querying the cluster state at random times, each from a keyframe that has
+   * not been read before.
    */
   stateAtMsP95: number;
-  /** The highest 95th percentile among the zoom levels. */
+  /** The 95th percentile latency of the Timeline queries, at the slowest zoom level. */
   windowQueryMsP95: number;
   /**
-   * The time for all Timeline queries of one window, at zoom levels from the whole run down to microseconds.
+   * The time for all Timeline queries of one time range, at zoom levels from the whole run down to
+   * microseconds.
    */
   zooms: ZoomLevelResult[];
   /**
@@ -135,7 +142,11 @@ async function measureOpening(file: string, reaper: Reaper): Promise<number> {
   return round(best);
 }
 
-/** @throws If the trace that was just recorded is damaged. */
+/**
+ * Measures how fast the trace is verified.
+ *
+ * @throws If the trace that was just recorded is damaged.
+ */
 async function measureVerification(file: string, bytes: number, reaper: Reaper): Promise<number> {
   const startedMs = performance.now();
   const problems = await new TraceVerifier(file, reaper, () => undefined).ended;
@@ -177,7 +188,7 @@ async function measureAnswers({ seed, file }: TraceBenchPlan, reaper: Reaper): P
   }
 }
 
-/** Returns the nearest-rank quantile, for `of` between 0 and 1. */
+/** Returns the nearest-rank quantile. The quantile (`of`) is between 0 and 1. */
 function quantile(values: readonly number[], of: number): number {
   const ascending = [...values].sort((a, b) => a - b);
   return round(ascending[Math.ceil(of * ascending.length) - 1] ?? 0);

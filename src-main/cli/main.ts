@@ -6,7 +6,7 @@
 const NODE_MIN = [22, 14] as const;
 
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-// The desktop app bundles a runtime that matches its SQLite build.
+// Skip the version check in the desktop app, which bundles a runtime that matches its SQLite build.
 const isOwnRuntime = process.versions['electron'] !== undefined;
 if (!isOwnRuntime && (major < NODE_MIN[0] || (major === NODE_MIN[0] && minor < NODE_MIN[1]))) {
   process.stderr.write(

@@ -36,7 +36,7 @@ export function readOptionFlags(flags: readonly string[] = []): OptionOverrides 
     if (!checked.success) {
       const issue = checked.error.issues[0];
       if (issue?.code === 'unrecognized_keys') throw unknownOption(flag, name);
-      // Some schema messages start with "expected", which "must be" replaces here.
+      // Strip a leading "expected" from the schema's message, because the error already says "must be".
       const expected = issue?.message.replace(/^expected /, '') ?? 'a valid value';
       throw new UsageError(`--option ${flag}: ${name} must be ${expected}.`);
     }
@@ -62,9 +62,9 @@ export function applyOptionFlags(
 }
 
 /**
- * Parses the `--option` flags for random schedules, in which the other options are generated to be
- * compatible. Throws {@link UsageError} if the options are invalid or unsafe for any of the given cluster
- * sizes.
+ * Parses the `--option` flags for randomly generated fault schedules. Options that are not given are
+ * generated to be compatible with them. Throws {@link UsageError} if the options are invalid or unsafe for
+ * any of the given cluster sizes.
  */
 export function readRandomScheduleOptions(
   protocol: string,

@@ -7,7 +7,7 @@
 export class UsageError extends Error {}
 
 export function printJson(value: object): void {
-  // The `\uXXXX` escapes are valid JSON, so parsers read the original text.
+  // Escaping control characters does not change the data, because `\uXXXX` escapes are valid JSON.
   process.stdout.write(`${escapeControlCharacters(JSON.stringify(value, undefined, 2))}\n`);
 }
 

@@ -29,8 +29,8 @@ export interface RunOutputLocation {
   /** Call this once the run has started. It deletes an older trace with the same name. */
   started(): void;
   /**
-   * Cleans up after the run. If `failure` gives a reason why it ended without a result, unrecorded events are
-   * kept and recovered when the trace is next opened.
+   * Cleans up after the run. Pass `failure` with the reason if the run ended without a result. Events that
+   * are not in the trace yet are then kept, and recovered when the trace is next opened.
    */
   cleanUp(failure?: string): void;
 }
@@ -57,8 +57,8 @@ export function chooseRunLocation(
 }
 
 /**
- * A simulated run writes either a complete trace or none. It replaces an older trace in one step and needs no
- * crash recovery.
+ * Chooses the location for a simulated run. Its trace is written completely or not at all, so it replaces an
+ * older trace atomically and needs no crash recovery.
  */
 function simulatedLocation(runId: string, traceFile: string | undefined): RunOutputLocation {
   if (traceFile !== undefined) {
@@ -76,8 +76,8 @@ function simulatedLocation(runId: string, traceFile: string | undefined): RunOut
 }
 
 /**
- * Registers the recording, so that if this process is killed, the next lab finds the spools and the older
- * trace.
+ * Chooses the location for a run on real processes. The recording is registered so that, if this process is
+ * killed, the next start of the lab can find its spools and the older trace.
  *
  * @param kept What the user wants to keep after the run.
  */
@@ -158,8 +158,8 @@ function requireEmpty(folder: string): void {
 }
 
 /**
- * Tests by creating a folder. Permissions are not reliable: root has all of them, and a file system may be
- * read-only or full.
+ * Checks that a folder is writable by creating a subfolder in it. Permission bits are not reliable, because
+ * root ignores them and the file system may be read-only or full.
  */
 function requireWritable(folder: string, flag: string): void {
   if (!existsSync(folder))
@@ -203,7 +203,7 @@ function isTaken(file: string): boolean {
   }
 }
 
-/** SQLite stores the application id at byte 68 of the file. */
+/** True if the file has the application id of a trace, which SQLite stores at byte 68. */
 function isTrace(file: string): boolean {
   const header = Buffer.alloc(72);
   const descriptor = openSync(file, 'r');

@@ -161,7 +161,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
     let result: ScenarioResult;
     if (engine === 'simulation') {
       printProgress(`${scenario.title}: ${header.nodes.length} simulated nodes, run ${header.runId}`);
-      // Loaded on demand: the simulation is a third of the code to load, which would delay runs on real
+      // Load the simulation on demand. It is a third of all the code, so loading it would delay runs on real
       // processes.
       const { runSimulated } = await import('../scenarios/run-simulated.ts');
       result = await runSimulated({ ...plan, onProgress: (next) => finishing.update(next) });

@@ -1,4 +1,4 @@
-/** `quorum-lab serve`: serves the window to a browser on this machine. */
+/** `quorum-lab serve`: serves the UI to a browser on this machine. */
 import type { Command } from 'commander';
 import { startBrowserHost } from '../browser/server.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
@@ -28,8 +28,8 @@ async function serve(open: string[], flags: { port: string; json?: boolean }): P
   else print(`Quorum Lab is at ${host.address}`);
   printProgress('This link works once, for one browser. Press Ctrl+C to stop the lab and all its clusters.');
   await new Promise<void>((resolve) => {
-    // Use `on`, not `once`: one Ctrl+C arrives from the terminal, npm and the launcher, and must not
-    // interrupt the closing of a run.
+    // Use `on`, not `once`. A single Ctrl+C can arrive three times (from the terminal, npm and the launcher),
+    // and the repeats must not kill the process while it closes a run.
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => resolve());
     // The parent process that started this one with an IPC channel has exited.
     process.once('disconnect', () => resolve());

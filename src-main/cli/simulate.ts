@@ -1,4 +1,4 @@
-/** `quorum-lab simulate`: runs random schedules in virtual time to find rule violations. */
+/** `quorum-lab simulate`: runs randomly generated fault schedules in virtual time to find rule violations. */
 import { isProtocol, parseProtocolId, PROTOCOLS } from '../consensus/protocols.ts';
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -43,7 +43,7 @@ interface Violation {
   readonly seed: number;
   readonly rule: string;
   readonly shrunkEvents: number;
-  /** The trace of the shrunk schedule. The schedule file is saved next to it. */
+  /** The path of the trace of the minimized fault schedule. The schedule file is saved next to it. */
   readonly trace: string;
   readonly text: string;
 }
@@ -132,7 +132,11 @@ async function replay(file: string, place: TraceLocation): Promise<SimulationRep
   };
 }
 
-/** @throws UsageError if the flags are invalid or unsafe. */
+/**
+ * Converts the flags to the settings for generating fault schedules.
+ *
+ * @throws UsageError if the flags are invalid or unsafe.
+ */
 function requestOf({ protocol, bug, nodes, option }: SimulateFlags): ScheduleRequest {
   const id = parseProtocolId(protocol);
   const bugs = simulatedBugsOf(id);
@@ -155,7 +159,7 @@ function isOneOf(bugs: readonly SimulatedBug[], name: string): name is Simulated
   return (bugs as readonly string[]).includes(name);
 }
 
-/** Shrinks the schedule and records it. */
+/** Minimizes the fault schedule that caused a violation, and records a trace of it. */
 async function shrinkAndRecord(
   schedule: Schedule,
   finding: RunFinding,

@@ -161,7 +161,10 @@ function writeOut(file: string, text: string): void {
   }
 }
 
-/** Adds to the trace any events that a killed lab left in its spools. */
+/**
+ * Recovers the events that are still in the run's spool files because the lab was killed, and adds them to
+ * the trace.
+ */
 async function finishRecording(file: string, reaper: Reaper): Promise<void> {
   let root: DataRoot;
   try {
@@ -288,7 +291,7 @@ async function events(
   json: boolean,
 ): Promise<void> {
   const found = await reader.query('events', { ...span, limit, filter });
-  // A text search returns its results in several parts.
+  // A text search stops at a time limit, so repeat the query until the whole range is covered.
   let fromNs = found.goOnNs;
   while (fromNs !== undefined) {
     printProgress(`searched up to ${formatTimestamp(fromNs)}`);
