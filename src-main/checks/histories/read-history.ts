@@ -60,7 +60,7 @@ interface CallPosition {
  * and its return, timestamps are nanoseconds.
  *
  * @param format If undefined, the format is detected from the contents.
- * @throws ExchangeRefused with the file, the line and a suggested fix.
+ * @throws ExchangeError with the file, the line and a suggested fix.
  */
 export function openHistory(named: string, format?: HistoryFormat): History {
   const { files, taken } = resolveHistoryFiles(named);

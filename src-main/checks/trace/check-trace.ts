@@ -61,7 +61,7 @@ const PROGRESS_MS = 200;
 /**
  * Checks a trace. A trace that is still being recorded is checked up to its current end.
  *
- * @throws TraceRefused if the file is not a trace.
+ * @throws TraceOpenError if the file is not a trace.
  */
 export async function checkTrace(
   file: string,

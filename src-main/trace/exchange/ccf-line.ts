@@ -69,7 +69,7 @@ export interface CcfLine extends Omit<Written, 'idx' | 'nodes' | 'new_configurat
 /**
  * Parses a line, either bare or wrapped in a logger's `msg` field. Returns undefined for unrelated lines.
  *
- * @throws ExchangeRefused with the name of the invalid field.
+ * @throws ExchangeError with the name of the invalid field.
  */
 export function readCcfLine(file: string, number: number, fields: JsonFields): CcfLine | undefined {
   const { msg } = fields;

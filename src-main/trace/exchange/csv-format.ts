@@ -23,7 +23,7 @@ export function tableNames(): string[] {
 /**
  * Returns the writer for a table.
  *
- * @throws ExchangeRefused with the list of tables if the name is unknown.
+ * @throws ExchangeError with the list of tables if the name is unknown.
  */
 export function createCsvWriter(table = 'event'): ExportWriter {
   const names = tableNames();

@@ -67,7 +67,7 @@ function chooseFormat<Format extends ImportFormat>(
 /**
  * Returns the format to import the file as, based on its contents and on the format that the user specified.
  *
- * @throws ExchangeRefused with the list of supported formats.
+ * @throws ExchangeError with the list of supported formats.
  */
 export function detectImportFormat(file: string, named: ImportFormat | undefined): ImportFormat {
   const format = chooseFormat(detectFromContents(file), named);
@@ -99,7 +99,7 @@ export function detectHistoryFormat(file: string, named: HistoryFormat | undefin
 /**
  * Returns the detected format, or undefined if none is recognised.
  *
- * @throws ExchangeRefused if the file is not text.
+ * @throws ExchangeError if the file is not text.
  */
 function detectFromContents(file: string): ImportFormat | undefined {
   const signs = SIGNATURES.map(({ format, marks }) => ({ format, missing: new Set(marks) }));

@@ -40,7 +40,7 @@ const lineSchema = z.object({
 /**
  * Parses a line, either bare or wrapped in a logger's `event` field.
  *
- * @throws ExchangeRefused with the name of the invalid field.
+ * @throws ExchangeError with the name of the invalid field.
  */
 export function readEtcdLine(file: string, number: number, fields: JsonFields): EtcdLine {
   const inner = 'event' in fields ? fields['event'] : fields;

@@ -44,7 +44,7 @@ interface RequestEffect {
 /**
  * Yields invocations and returns in time order. At equal times, invocations come first.
  *
- * @throws ExchangeRefused with the file, line and field at fault.
+ * @throws ExchangeError with the file, line and field at fault.
  */
 export function* readEtcdOperations(
   files: readonly string[],

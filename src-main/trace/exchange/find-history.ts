@@ -25,7 +25,7 @@ export function isFolder(file: string): boolean {
 /**
  * Finds the history of the newest run in a folder.
  *
- * @throws ExchangeRefused with the file names that were searched for.
+ * @throws ExchangeError with the file names that were searched for.
  */
 export function findHistory(folder: string): FoundHistory {
   // Resolve symlinks, so that a run reached through `latest` is named after its real folder.

@@ -30,7 +30,7 @@ class InvalidEdnError extends ExchangeError {
 /**
  * Yields the operations of an EDN file, each with the line on which it starts. A map may span several lines.
  *
- * @throws ExchangeRefused with the line and column at fault.
+ * @throws ExchangeError with the line and column at fault.
  */
 export function* readEdnOps(
   file: string,

@@ -34,7 +34,7 @@ export function isLogLine(text: string): boolean {
 /**
  * Yields the operations in a Jepsen log or `history.txt`.
  *
- * @throws ExchangeRefused with the line and column at fault.
+ * @throws ExchangeError with the line and column at fault.
  */
 export function* readLogOps(
   file: string,

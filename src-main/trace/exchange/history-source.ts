@@ -43,7 +43,7 @@ export function resolveHistoryFiles(named: string): HistoryFiles {
 /**
  * Returns the operations in order, each with the line on which it starts.
  *
- * @throws ExchangeRefused with the file, the line and a suggested fix.
+ * @throws ExchangeError with the file, the line and a suggested fix.
  */
 export function readHistoryOps(
   [file, ...others]: HistoryFiles['files'],

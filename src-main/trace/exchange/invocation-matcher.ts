@@ -37,7 +37,7 @@ export class InvocationMatcher<Note> {
   /**
    * Records an invocation.
    *
-   * @throws ExchangeRefused if the process already has a call in flight.
+   * @throws ExchangeError if the process already has a call in flight.
    */
   begin(op: HistoryOp, line: number, note: Note): void {
     this.#requireMonotonicTime(op, line);

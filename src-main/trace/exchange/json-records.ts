@@ -19,7 +19,7 @@ const RECORD_LENGTH_MAX = 16 * 1024 * 1024;
 /**
  * Yields the text of each object with the line on which it starts. The caller validates the JSON.
  *
- * @throws ExchangeRefused for other text between the objects, or for an unterminated object.
+ * @throws ExchangeError for other text between the objects, or for an unterminated object.
  */
 export function* splitJsonRecords(
   file: string,

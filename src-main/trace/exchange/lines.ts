@@ -25,7 +25,7 @@ const ESCAPE = '\u001b';
 /**
  * Yields the non-empty lines.
  *
- * @throws ExchangeRefused if the file cannot be read, is not text, or has a line that is too long.
+ * @throws ExchangeError if the file cannot be read, is not text, or has a line that is too long.
  */
 export function* readLines(
   file: string,

@@ -23,7 +23,7 @@ const CACHE_KIB = 16 * 1024;
 /**
  * Checks the size limits and the `run` row of an external trace.
  *
- * @throws TraceRefused if a check fails.
+ * @throws TraceOpenError if a check fails.
  */
 export function checkExternalTrace(database: SqliteDatabase, file: string): void {
   database.pragma(`cache_size = -${CACHE_KIB}`);

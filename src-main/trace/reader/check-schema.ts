@@ -19,7 +19,7 @@ const STATISTICS: ReadonlyMap<string, string> = new Map([
 /**
  * Checks a trace's version, schema and run id.
  *
- * @throws TraceRefused if the file is not a trace of a supported version.
+ * @throws TraceOpenError if the file is not a trace of a supported version.
  */
 export function checkTraceSchema(database: SqliteDatabase, file: string): void {
   if (database.pragma('application_id', { simple: true }) !== APPLICATION_ID) {

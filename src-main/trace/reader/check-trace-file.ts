@@ -18,7 +18,7 @@ export const CHOOSE_TRACE_HINT = 'Choose a .qlab file recorded by Quorum Lab';
 /**
  * Checks a file's header and size without using SQLite.
  *
- * @throws TraceRefused if the file cannot be a trace.
+ * @throws TraceOpenError if the file cannot be a trace.
  */
 export function checkTraceHeader(file: string): void {
   const size = sizeOf(file);

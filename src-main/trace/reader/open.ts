@@ -24,7 +24,7 @@ export interface OpenTrace {
 /**
  * Opens a trace file, whether it is complete, still being recorded, or truncated.
  *
- * @throws TraceRefused with a message that names the file and says what to do.
+ * @throws TraceOpenError with a message that names the file and says what to do.
  */
 export function openTrace(file: string, options: { foreign?: boolean } = {}): OpenTrace {
   return new TraceReader(file, options.foreign ?? false);

@@ -5,7 +5,7 @@ import { toTraceOpenError } from '../reader/check-trace-file.ts';
 /**
  * Migrates an external trace in place, after checking its schema and value sizes.
  *
- * @throws TraceRefused if the file is invalid or cannot be migrated.
+ * @throws TraceOpenError if the file is invalid or cannot be migrated.
  */
 export function migrateExternalTrace(file: string): void {
   new TraceConnection(file, { foreign: true, anyVersion: true }).close();
