@@ -99,8 +99,8 @@ function perCommandCosts(
 }
 
 /**
- * Finds the election that replaced a leader which failed because of a fault. If there are several, it uses
- * the last. If there is none, it uses the first loss of a leader.
+ * Finds the failover election: the one that ended the first leaderless period after the last fault that was
+ * followed by a loss of the leader. Without such a fault, it uses the run's first leaderless period.
  */
 function findFailover(
   trace: TraceConnection,
