@@ -108,8 +108,9 @@ export class ClusterOperator {
       const { configuration } = inForce;
       const changed = changeConfiguration(configuration, changes, transition);
       if (isChangeRejected(changed)) {
-        // Check whether the change is already in progress. A restarted leader may not report it as committed
-        // yet, in which case this waits instead of sending it again.
+        // The change does not apply to the current configuration. Wait instead of failing if that is because
+        // a change is still in progress, or because this one is already made but not yet reported as
+        // committed.
         const isThere = asked && includesChanges(configuration, changes, transition);
         const settling =
           isThere || inForce.committed === false || (isJoint(configuration) && configuration.autoLeave);
