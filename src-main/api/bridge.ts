@@ -21,13 +21,13 @@ export interface WindowFile {
 export interface WindowReport {
   /** The file name without an extension, such as `leader-crash-report`. */
   name: string;
-  /** `pdf` prints the same page, and is available only if the host's capabilities include it. */
+  /** `pdf` prints the HTML page to a PDF file. It is available only if `Capabilities.pdf` says so. */
   format: 'html' | 'pdf';
   /** A self-contained HTML page. */
   html: string;
 }
 
-/** The UI's connection to the lab, over the desktop's preload script or a WebSocket. */
+/** The UI's connection to the backend, over the desktop's preload script or a WebSocket. */
 export interface LabBridge {
   readonly host: 'desktop' | 'browser';
   /** Calls an API method. Rejects with an Error that has a user-facing message. */
@@ -50,8 +50,8 @@ export interface LabBridge {
    */
   saveReport(report: WindowReport): Promise<{ saved: boolean }>;
   /**
-   * Registers a listener for `quorum-lab://…` links and for runs that the host opens, such as a
-   * double-clicked file.
+   * Registers a listener for `quorum-lab://…` links, and for runs that are opened from outside the UI, for
+   * example by double-clicking a file.
    */
   onOpenLink(listener: (link: string) => void): () => void;
 }

@@ -1,6 +1,6 @@
 /**
- * The API between the UI and the lab, used over both Electron IPC and WebSocket. Every call names its run,
- * because the lab has no "current" trace. The UI never sends SQL or file paths.
+ * The API between the UI and the backend, used over both Electron IPC and WebSocket. Every call names its
+ * run, because the backend has no "current" trace. The UI never sends SQL or file paths.
  */
 import type { CheckProgress, TraceCheck } from '../checks/model/verdict.ts';
 import type { ListedClaim } from '../experiments/model/claim.ts';
@@ -24,10 +24,12 @@ import type { BookmarkRow } from '../trace/model/rows.ts';
 import type { Command, CommandResult } from '../trace/model/commands.ts';
 import type { CourseSummary, ExerciseAttempt, ExerciseNote } from './exercise-types.ts';
 
-/** UUIDv7. */
+/** The id of a run, a UUIDv7. */
 export type RunId = string;
 
-/** Whether the host supports a feature, with the reason if it does not. */
+/**
+ * Whether a feature is available in this environment (desktop app or browser), with the reason if it is not.
+ */
 export interface Capability {
   available: boolean;
   reason?: string;
@@ -82,11 +84,13 @@ export interface ScenarioVerdict {
   text: string;
   /** The first expectation that failed, and when. */
   firstUnmet?: { text: string; atNs: number };
-  /** A description of the bug that was planted in the nodes. */
+  /** A description of the bug that was deliberately injected into the nodes. */
   planted?: string;
 }
 
-/** The status of verifying an external trace, which a separate process reads once in full. */
+/**
+ * The status of an external trace's integrity check, for which a separate process reads the whole file once.
+ */
 export type Verification =
   | { state: 'waiting' }
   | { state: 'verifying'; share: number; bytes: number; ofBytes: number }
@@ -165,7 +169,9 @@ export interface ForkResponse {
   same: string;
   /** One sentence for each part of the original state that could not be restored. */
   notRestored: string[];
-  /** Why a simulated run was restored on real processes instead of replayed. */
+  /**
+   * The reason why a simulated run could not be replayed, so that it was forked onto real processes instead.
+   */
   replayMismatch?: string;
 }
 
@@ -201,7 +207,8 @@ export interface RerunResponse {
 export interface StartedRun {
   runId: RunId;
   /**
-   * A sentence that lists the profile options that were ignored because the protocol does not support them.
+   * A sentence that lists the options in the chosen profile that were ignored because the protocol does not
+   * support them.
    */
   leftOut?: string;
 }
@@ -260,8 +267,8 @@ export interface LabMethods {
   listScenarios: { params: object; answer: { scenarios: ScenarioSummary[] } };
   startRun: { params: NewRun; answer: StartedRun };
   /**
-   * Starts a bundled scenario as a live run. With `stopAtFinding`, the cluster is frozen at the first
-   * finding.
+   * Starts a bundled scenario as a live run. With `stopAtFinding`, the cluster is frozen at the first rule
+   * violation.
    */
   startScenario: {
     params: { name: string; stopAtFinding?: boolean } & RecordingRequest;
@@ -275,14 +282,14 @@ export interface LabMethods {
     params: { file: string; text: string; stopAtFinding?: boolean } & RecordingRequest;
     answer: StartedRun;
   };
-  /** Lists the exercises in course order. */
+  /** Lists the exercises in the order in which they are meant to be done. */
   listExercises: { params: object; answer: CourseSummary };
   /**
-   * Replaces the built-in course with an exercise pack or a single exercise. If it is invalid, the error
-   * gives the line and column.
+   * Replaces the built-in exercises with an exercise pack or a single exercise. If the file is invalid, the
+   * error gives the line and column.
    */
   openCourse: { params: { file: string; text: string }; answer: CourseSummary };
-  /** Returns to the built-in course. */
+  /** Switches back to the built-in exercises. */
   closeCourse: { params: object; answer: CourseSummary };
   /** Returns the results file for the student to submit. `name` may be empty. */
   handInResults: { params: { name: string }; answer: { file: string; text: string } };
@@ -292,7 +299,7 @@ export interface LabMethods {
    * Resets the machine for the next student by moving the results and recorded attempts to the trash folder.
    */
   nextGroup: { params: object; answer: CourseSummary };
-  /** Sets up an exercise's cluster for the student. With `shown`, the lab demonstrates the solution. */
+  /** Sets up an exercise's cluster for the student. If `shown` is true, the app demonstrates the solution. */
   startExercise: { params: { name: string; shown?: boolean } & RecordingRequest; answer: StartedRun };
   /**
    * Returns the progress of a live or saved attempt, or null if the run is not an exercise. For a live run,
@@ -360,7 +367,7 @@ export interface LabMethods {
   compareTimeouts: { params: { ranges: TimeoutRange[] }; answer: { experiment: ExperimentSummary } };
   /** Removes a user's experiment but keeps its results. */
   removeExperiment: { params: { name: string }; answer: object };
-  /** Lists the published curves that can be overlaid on results. */
+  /** Lists the measurement curves from published papers that can be overlaid on experiment results. */
   listPublished: { params: object; answer: { published: PublishedCurves[] } };
   /**
    * Runs an experiment in a separate process, with `trials` trials per configuration. Only one can run at a
@@ -387,14 +394,17 @@ export interface LabMethods {
     params: { resultsId: ResultsId; measures: string[] };
     answer: { points: PointTrials[] };
   };
-  /** Lists the article's claims with their latest verdicts. */
+  /**
+   * Lists the claims (statements from an introductory article on Paxos and Raft that the app can test) with
+   * their latest verdicts.
+   */
   listClaims: { params: object; answer: { claims: ListedClaim[] } };
   /**
-   * Tests the claims with the given ids, or all claims if the list is empty. It runs like an experiment, in
-   * the simulation where possible, and resumes an identical interrupted run.
+   * Runs the experiments that test the article's claims with the given ids, or all claims if the list is
+   * empty. They are simulated where possible. An identical run that was interrupted is resumed.
    */
   measureClaims: { params: { claims: string[] }; answer: object };
-  /** Opens one of the traces saved from a claim's trials, by index. */
+  /** Opens one of the traces that were saved while testing a claim from the article. `trace` is its index. */
   openClaimTrace: { params: { claim: string; trace: number }; answer: { runId: RunId } };
   /** Opens a trial's trace. A simulated trial without a saved trace is rerun, with the same result. */
   openTrial: { params: { resultsId: ResultsId; point: number; trial: number }; answer: { runId: RunId } };
@@ -420,7 +430,8 @@ export interface LabStreams {
   /** The exports and imports in progress. */
   transfers: { params: object; snapshot: { transfers: FileTransfer[] } };
   /**
-   * Experiment results, newest first, and the running experiment. `error` is why the last one ended early.
+   * Experiment results, newest first, and the running experiment. `error` is the reason why the last
+   * experiment ended early.
    */
   experiments: {
     params: object;

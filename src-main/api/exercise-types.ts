@@ -7,7 +7,7 @@ export interface ExerciseSummary {
   title: string;
   group: string;
   minutes: number;
-  /** The idea that the exercise teaches, in one sentence. It gives away the answers. */
+  /** The idea that the exercise teaches, in one sentence. It is a spoiler for the exercise's questions. */
   goal: string;
   /** True if a student has solved the exercise on this machine. */
   solved: boolean;
@@ -21,7 +21,7 @@ export interface CourseSummary {
   minutes: number | null;
   /** How long after an exercise starts the student may ask for a demonstration. */
   showAfterMs: number;
-  /** Why the previously opened pack can no longer be read. */
+  /** The reason why the previously opened exercise pack can no longer be read, or null. */
   problem: string | null;
   exercises: ExerciseSummary[];
   /** A code that identifies the student without a name. */
@@ -37,11 +37,11 @@ export type ExerciseNote =
 
 /** An exercise and the progress of an attempt, as shown in the exercise panel. */
 export interface ExerciseAttempt extends ExerciseSummary {
-  /** The question to show while `graded` is waiting for an answer. */
+  /** The question that the student must answer next, or null if none is pending. */
   question: { id: string; ask: string; choices: string[] } | null;
   /** True if the exercise is about the nodes' logs, so they should be shown. */
   logs: boolean;
-  /** True if the student must submit an event. */
+  /** True if the student must select a trace event as the answer. */
   asksForEvent: boolean;
   /** Buttons for commands that would otherwise have to be typed. Some are only for the bonus task. */
   offers: {

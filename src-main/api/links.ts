@@ -13,7 +13,10 @@ export type RunView = (typeof VIEWS)[number];
  */
 const LINK_VERSION = 1;
 
-/** A location in a run: the time, the selection, the visible range and the followed item. */
+/**
+ * A position in a run's views: the time, the selection, the visible time range, and the item that the views
+ * are following.
+ */
 export interface RunLocation {
   atNs?: number;
   /** The selection, such as `message:n3/1/204`. */
@@ -23,13 +26,13 @@ export interface RunLocation {
   toNs?: number;
   /** The Timeline's filter, as typed. */
   filter?: string;
-  /** The followed item, such as `entry:1353@5`. */
+  /** The item that the views are following, such as the log entry `entry:1353@5`. */
   follow?: string;
   /** `causal` lays out the Timeline by causality. By default, it is laid out by time. */
   layout?: 'causal';
   /**
-   * For the Compare view, the id of the other run. `alignA` and `alignB` override the default alignment
-   * points.
+   * For the Compare view, the id of the other run. `alignA` and `alignB` override the times at which the two
+   * runs are aligned by default.
    */
   with?: string;
   alignA?: string;
@@ -39,7 +42,7 @@ export interface RunLocation {
 export interface RunLink extends RunLocation {
   runId: string;
   view: RunView;
-  /** Set if the link comes from a later version, so it may have fields that were ignored. */
+  /** Set if the link comes from a newer version of the app, so it may have fields that were ignored. */
   later?: true;
 }
 

@@ -14,7 +14,8 @@ import {
   WORKSHOP_CHARS_MAX,
 } from './limits.ts';
 
-// Zod's probe for `eval` would violate the UI's content security policy.
+// Turn off Zod's code generation, because even its test for `eval` support would violate the UI's content
+// security policy.
 z.config({ jitless: true });
 
 const runId = z.string().regex(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, 'the run id must be a UUID');
@@ -27,7 +28,7 @@ const exercise = z.string().regex(/^[a-z0-9-]{1,64}$/);
 const experiment = z.string().regex(/^[a-z0-9-]{1,64}$/);
 const claim = z.string().regex(/^[A-Za-z0-9-]{1,64}$/);
 const point = z.number().int().min(0).max(10_000);
-/** The maximum number of outline steps per digest. */
+/** The maximum number of steps that a query may request in the outline of a run. */
 const COURSE_STEPS_MAX = 65_536;
 const TIMEOUT_MS_MAX = 600_000;
 const timeoutMs = z

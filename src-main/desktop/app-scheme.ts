@@ -1,4 +1,4 @@
-/** Serves the built page at `app://lab/`, the origin of the window. Nothing else is served there. */
+/** Serves the built UI at `app://lab/`, the origin of the app window. Nothing else is served there. */
 import { protocol, type Session } from 'electron';
 import { readUiFile } from '../lab/ui-files.ts';
 
@@ -7,8 +7,8 @@ const HOST = 'lab';
 export const APP_PAGE_URL = `${SCHEME}://${HOST}/`;
 
 /**
- * The schemes that a page may load from. All others, including the network, are blocked because the window
- * works offline.
+ * The URL schemes that a page may load from. All others, including HTTP, are blocked because the UI needs no
+ * network access.
  */
 const LOADED_FROM = new Set([`${SCHEME}:`, 'devtools:', 'data:', 'blob:']);
 

@@ -1,28 +1,28 @@
 /** The IPC channels between a window's preload script and the main process, with their arguments. */
 
 export const channels = {
-  /** Request from the window: a method and its parameters as JSON text. Returns a {@link IpcReply}. */
+  /** Request from the UI: a method and its parameters as JSON text. Returns an {@link IpcReply}. */
   call: 'lab:call',
   /**
-   * Request from the window: a subscription number, a stream and its parameters as JSON text. Returns a
-   * {@link IpcReply}.
+   * Request from the UI: a subscription number, a stream and its parameters as JSON text. Returns an {@link
+   * IpcReply}.
    */
   subscribe: 'lab:subscribe',
-  /** From the window: the number of the subscription to end. */
+  /** From the UI: the number of the subscription to end. */
   unsubscribe: 'lab:unsubscribe',
-  /** To the window: a {@link SnapshotMessage}. */
+  /** To the UI: a {@link SnapshotMessage}. */
   snapshot: 'lab:snapshot',
-  /** From the window: the number of the subscription whose snapshot it has processed. */
+  /** From the UI: the number of the subscription whose snapshot it has processed. */
   acknowledge: 'lab:acknowledge',
-  /** To the window: the number of a subscription that ended, and the reason. */
+  /** To the UI: the number of a subscription that ended, and the reason. */
   end: 'lab:end',
-  /** Request from the window: the path of a file that the user dropped or chose. Returns a {@link IpcReply}. */
+  /** Request from the UI: the path of a file that the user dropped or chose. Returns an {@link IpcReply}. */
   openFile: 'lab:open-file',
-  /** Request from the window: a report as JSON text. Returns a {@link IpcReply}. */
+  /** Request from the UI: a report to save, as JSON text. Returns an {@link IpcReply}. */
   saveReport: 'lab:save-report',
-  /** From the window: it is ready to receive links. */
+  /** From the UI: it is ready to receive `quorum-lab:` links. */
   listening: 'lab:listening',
-  /** To the window: a `quorum-lab:` link. */
+  /** To the UI: a `quorum-lab:` link to open. */
   link: 'lab:link',
 } as const;
 

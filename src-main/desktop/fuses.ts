@@ -10,7 +10,8 @@ export const fuses: FuseV1Config = {
   // Node.js (`child_process.fork` sets ELECTRON_RUN_AS_NODE). Otherwise the desktop app would need its own
   // way to start them.
   [FuseV1Options.RunAsNode]: true,
-  // Disabled, because the lab stores no cookies and the keyring would prompt for a password at startup.
+  // Disabled, because the app stores no cookies, and enabling it would make the system keyring prompt for a
+  // password at startup.
   [FuseV1Options.EnableCookieEncryption]: false,
   [FuseV1Options.EnableNodeOptionsEnvironmentVariable]: false,
   [FuseV1Options.EnableNodeCliInspectArguments]: false,

@@ -1,6 +1,6 @@
 /**
- * Serves the API over Electron IPC. Only size-limited messages from the main frame of the lab's own page are
- * accepted, and the lab then validates them.
+ * Serves the API over Electron IPC. It accepts only size-limited messages from the main frame of the app's
+ * own page. The backend then validates their contents.
  */
 import type { IpcMainEvent, IpcMainInvokeEvent, WebContents } from 'electron';
 import { CALL_BYTES_MAX, REPORT_BYTES_MAX } from '../api/limits.ts';
@@ -8,12 +8,12 @@ import { getErrorMessage } from '../runtime/error-message.ts';
 import { channels, type IpcReply, type SnapshotMessage } from './channels.ts';
 import { isAppUrl } from './app-scheme.ts';
 
-/** A window shows one or two runs at a time, so more subscriptions than this indicate a bug in the page. */
+/** The UI shows one or two runs at a time, so more subscriptions than this indicate a bug in the page. */
 const SUBSCRIPTIONS_MAX = 64;
 
 /**
- * The services of the lab and the desktop that the IPC layer exposes. The lab validates every call against
- * its schema.
+ * The backend and desktop services that the IPC layer exposes to the UI. The backend validates every call
+ * against its schema.
  */
 export interface DesktopServices {
   /** Calls an API method and returns the result as JSON text. */
@@ -36,7 +36,7 @@ export interface DesktopServices {
 
 interface Subscription {
   stop(): void;
-  /** Called when the window acknowledges the snapshot in flight. */
+  /** Called when the UI acknowledges the snapshot in flight. */
   taken(): void;
 }
 
@@ -93,7 +93,8 @@ export function serveApiOverIpc(contents: WebContents, served: DesktopServices):
       if (subscriptions.delete(number) && !contents.isDestroyed())
         contents.send(channels.end, number, reason);
     };
-    // Register the subscription first, because the lab may push a snapshot or end it synchronously.
+    // Register the subscription first, because the backend may push a snapshot or end the subscription
+    // synchronously.
     subscriptions.set(number, { stop: () => undefined, taken: () => taken?.() });
     try {
       const stop = served.subscribe(stream, decoded, push, onEnd);
@@ -127,7 +128,8 @@ export function serveApiOverIpc(contents: WebContents, served: DesktopServices):
     }),
   );
 
-  // After a reload or crash, the page will never acknowledge its snapshots.
+  // End all subscriptions after a reload or crash, because the page will never acknowledge its pending
+  // snapshots.
   contents.on('did-start-navigation', (details) => {
     if (details.isMainFrame && !details.isSameDocument) stopAll();
   });

@@ -32,7 +32,7 @@ export class LastFolders {
     try {
       writeFileAtomically(this.#file, JSON.stringify(folders));
     } catch {
-      // The disk may be full, which is exactly when users save somewhere else.
+      // Ignore the error. A full disk must not stop the user from saving the file somewhere else.
     }
   }
 

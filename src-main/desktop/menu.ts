@@ -1,4 +1,4 @@
-/** The application menu. It leaves the page's own keyboard shortcuts to the page. */
+/** The application menu. It does not bind the keyboard shortcuts that the UI handles itself. */
 import { Menu, type MenuItemConstructorOptions } from 'electron';
 
 export interface MenuActions {

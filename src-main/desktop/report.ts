@@ -1,6 +1,6 @@
 /**
- * Saves reports that the window generated. The user chooses the file, and the page never sees its path. PDFs
- * are printed here from the same HTML.
+ * Saves reports that the UI generated. The user chooses the file, and the page never sees its path. PDFs are
+ * printed here from the same HTML.
  */
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';

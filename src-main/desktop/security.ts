@@ -7,7 +7,7 @@ import { CHROMIUM_LICENCES } from '../lab/electron-licences.ts';
 import { openPlainPage } from './plain-page.ts';
 import { isAppUrl, APP_PAGE_URL } from './app-scheme.ts';
 
-/** The only permission that the window needs: writing to the clipboard. */
+/** The only permission that the UI needs: writing to the clipboard. */
 const GRANTED = new Set(['clipboard-sanitized-write']);
 
 /** Applies the restrictions to every page of this process. Call this before any page is created. */

@@ -38,8 +38,8 @@ export function writeWindowState(file: string, state: Omit<WindowState, 'format'
 }
 
 /**
- * True if the user could still grab a window at these bounds. A display may have been disconnected since they
- * were saved.
+ * True if enough of a window with these bounds is on screen for the user to drag it. A display may have been
+ * disconnected since the bounds were saved.
  */
 export function isReachable(bounds: Rectangle, displays: readonly Rectangle[]): boolean {
   const GRIP_PX = 80;

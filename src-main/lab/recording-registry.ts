@@ -1,7 +1,7 @@
 /**
- * Tracks which runs are being recorded, by which process, and where their spools are. A lab restarts its
- * recorder, so a trace is abandoned only once the lab is gone too. A trace outside the data folder does not
- * record the location of its spools.
+ * Uses marker files to track which runs are being recorded, by which app process, and where their spools (raw
+ * event files) are. The app restarts a recorder that dies, so a trace counts as abandoned only once the app
+ * process is gone too. The marker is also the only way to find the spools of a trace outside the data folder.
  */
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -19,20 +19,26 @@ const noteSchema = z.object({
   version: z.literal(1),
   runId: z.string(),
   traceFile: z.string(),
-  /** The run's folder, with its spools and disks. */
+  /** The run's folder, with its raw event files (spools) and the nodes' disks. */
   folder: z.string(),
-  /** True if the folder should be removed once its spools have been recorded. */
+  /** True if the folder should be removed once the events in it have been added to the trace. */
   temporary: z.boolean(),
   pid: z.number(),
   token: z.string(),
-  /** With `owner`, identifies the process from another machine or container that shares the data folder. */
+  /**
+   * The host name. Together with `owner`, it identifies the recording process when several machines or
+   * containers share the data folder.
+   */
   host: z.string().optional(),
   owner: z.string().optional(),
   /** The path to which an existing trace with the same name was moved. */
   older: z.string().optional(),
-  /** True once the nodes are up, at which point the older trace counts as replaced. */
+  /**
+   * True once the nodes are up. From then on, the previous trace with the same name is not restored after a
+   * crash.
+   */
   started: z.boolean().optional(),
-  /** Why the lab could not close the trace. */
+  /** The reason why the trace could not be closed. */
   reason: z.string().optional(),
 });
 type RecordingMarker = z.infer<typeof noteSchema>;
@@ -74,34 +80,35 @@ export class RecordingRegistry {
     return () => rmSync(file, { force: true });
   }
 
-  /** Marks a run as started, so that its trace replaces the older one. */
+  /** Marks a run as started, so that its trace permanently replaces any previous trace with the same name. */
   started(runId: RunId): void {
     this.#change(runId, { started: true });
   }
 
   /**
    * Notes that this process could not close the run's trace. The next process to open it recovers it from the
-   * spools.
+   * spool files.
    */
   leave(runId: RunId, reason: string): void {
     this.#change(runId, { reason });
   }
 
-  /** True if a running lab, including this one, is recording the run. */
+  /** True if a running instance of the app, including this one, is recording the run. */
   isRecorded(runId: RunId): boolean {
     const note = this.#read(this.#fileOf(runId));
     return note !== undefined && isAlive(note);
   }
 
-  /** True if a running lab is recording to this file. */
+  /** True if a running instance of the app is recording to this file. */
   isTaken(traceFile: string): boolean {
     const absolute = path.resolve(traceFile);
     return this.#notes().some(({ note }) => note.traceFile === absolute && isAlive(note));
   }
 
   /**
-   * Recovers a trace from its spools if its lab is gone, then removes the spools. If the trace is still being
-   * recorded or recovery fails, it is left unchanged and can still be opened.
+   * Recovers a trace from its spool files if the process that recorded it is gone, and then removes those
+   * files. If the trace is still being recorded or recovery fails, it is left unchanged and can still be
+   * opened.
    */
   async finish(traceFile: string, reaper: Reaper, progress?: RecoveryProgress): Promise<void> {
     const absolute = path.resolve(traceFile);
@@ -110,19 +117,19 @@ export class RecordingRegistry {
   }
 
   /**
-   * Cleans up after labs that were killed. It restores an older trace if the new run never started, recovers
-   * spools in temporary folders, and removes folders without a trace. Runs in the data folder are recovered
-   * when they are opened.
+   * Cleans up after instances of the app that were killed. It restores a replaced trace if the new run never
+   * started, recovers spool files in temporary folders, and removes run folders that have no trace. Runs in
+   * the data folder are recovered later, when they are opened.
    *
-   * @param runs The folder that contains those runs.
+   * @param runs The folder that contains the data folder's runs.
    * @param notify Receives messages for the user.
    */
   async settle(runs: string, reaper: Reaper, notify: (text: string) => void): Promise<void> {
     this.#takeBack();
     for (const dead of this.#dead()) {
       if (mayLiveElsewhere(dead.note)) continue;
-      // Claim the marker by renaming it. Otherwise two labs that start together could both restore the older
-      // trace.
+      // Take ownership of the marker file by renaming it. Otherwise, two instances of the app that start
+      // together could both restore the replaced trace.
       const file = `${dead.file}.${uniqueProcessName()}`;
       if (!isRenamed(dead.file, file)) continue;
       try {
@@ -142,7 +149,7 @@ export class RecordingRegistry {
     const { file, note } = dead;
     if (note.older !== undefined) {
       await settleOlder(note, notify);
-      // Forget the path, because a different trace may be moved there later.
+      // Remove the backup path from the marker, because a different trace may be moved to that path later.
       const { older: _older, started: _started, ...settled } = note;
       writeNote(file, settled);
     }
@@ -153,14 +160,17 @@ export class RecordingRegistry {
       if (existsSync(note.folder))
         notify(`Recovery is not possible yet. The remaining events are kept in ${note.folder}.`);
     } else if (existsSync(path.dirname(note.traceFile))) {
-      // Spools are useless without their trace.
+      // The trace was never created, so its spool files cannot be recovered. Delete them.
       if (note.temporary || path.dirname(note.folder) === path.resolve(runs))
         rmSync(note.folder, { recursive: true, force: true });
       rmSync(file, { force: true });
     }
   }
 
-  /** Releases the markers claimed by a lab that was killed during cleanup. */
+  /**
+   * Renames marker files back if the process that took them for cleanup was killed, so that they are cleaned
+   * up again.
+   */
   #takeBack(): void {
     for (const name of existsSync(this.#folder) ? readdirSync(this.#folder) : []) {
       const [, note, owner] = /^(.+\.json)\.([\d.]+)$/.exec(name) ?? [];
@@ -214,8 +224,7 @@ export class RecordingRegistry {
 }
 
 /**
- * Renames a file. Returns false if it no longer exists, because another lab claimed it or it has been
- * removed.
+ * Renames a file. Returns false if it no longer exists, because another process has renamed or removed it.
  */
 function isRenamed(from: string, to: string): boolean {
   try {

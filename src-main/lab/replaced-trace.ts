@@ -1,6 +1,6 @@
 /**
- * Moves an existing trace aside while a new run takes its name, so that a run that fails to start replaces
- * nothing. Every step is crash-safe: the next lab can still determine which file is which.
+ * Moves an existing trace to a backup path while a new run takes its name, so that it can be restored if the
+ * run fails to start. Every step is crash-safe: after a crash, the app can still tell which file is which.
  */
 import { existsSync, renameSync } from 'node:fs';
 import { removeTrace, SIDE_SUFFIXES } from '../trace/side-files.ts';

@@ -1,4 +1,4 @@
-/** Starts reruns, either as a live run on real processes or simulated to the end. */
+/** Repeats a recorded run, either live on real processes or as a simulation that runs to completion. */
 import type { RerunResponse, RerunRequest, RunId } from '../api/contract.ts';
 import type { Reaper } from '../cluster/reaper.ts';
 import { simulateInChildProcess } from '../scenarios/fork.ts';
@@ -44,7 +44,8 @@ export class Reruns {
     const runs = this.#runs;
     const { run, notes } = await prepareRerun(runs.queryFunctionFor(first), asked, runs.title(first));
     if (signal.aborted) throw new Error('The rerun was cancelled before it started.');
-    // A simulation would affect a live cluster's timing just as a second cluster would.
+    // Stop the original run if it is still live, even for a simulated rerun, because the extra CPU load would
+    // distort its timing.
     if (runs.live.has(first)) await runs.live.stop(first, 'it was run again');
     if (run.kind === 'simulation') return { runId: await this.#simulate(run, signal), live: false, notes };
     const { runId } = await runs.start({ ...run.plan, ...toTraceLimits(asked) }, 0);

@@ -59,7 +59,10 @@ export function planScenario(name: string): RunPlan {
   return planOf(scenario, text);
 }
 
-/** Plans a scenario sent by the UI. `file` is used only in error messages, which give the line and column. */
+/**
+ * Plans a run of a user's scenario, given as text. `file` is used only in error messages, which give the line
+ * and column.
+ */
 export function planOwnScenario(file: string, given: string): RunPlan {
   const { scenario, text } = readScenarioText(file, given);
   if (!scenario.engines.includes('process'))
@@ -70,9 +73,10 @@ export function planOwnScenario(file: string, given: string): RunPlan {
   return planOf(scenario, text);
 }
 
-/** Plans an exercise. If `shown` is true, the lab also performs the solution. */
+/** Plans a run of an exercise. If `shown` is true, the app also demonstrates the solution. */
 export function planExercise(exercise: Exercise, shown: boolean): RunPlan {
-  // The solution includes the setup. An exercise whose solution cannot run here cannot be solved by hand either.
+  // Check that the solution, which includes the setup, can run on this machine. If it cannot, the student
+  // cannot solve the exercise either.
   const solved = buildAttemptScenario(exercise, SOLUTION_SCRIPT, exercise.solution);
   assertRunsHere(solved);
   if (!shown) return { ...planOf(buildSetupScenario(exercise)), exercise };

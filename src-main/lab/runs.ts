@@ -35,8 +35,8 @@ export class RunManager {
   }
 
   /**
-   * Calls `watcher` with the list of runs shortly, and after every change. Returns a function that
-   * unsubscribes.
+   * Calls `watcher` asynchronously with the current list of runs, and again after every change. Returns a
+   * function that unsubscribes.
    */
   watch(watcher: (list: RunList) => void): () => void {
     this.#watchers.add(watcher);
@@ -89,7 +89,10 @@ export class RunManager {
     return this.saved.queryText(runId, this.live.get(runId)?.traceFile, query, params);
   }
 
-  /** Runs a query like {@link queryFunctionFor}, but `info` has the title that the user gave the run. */
+  /**
+   * Runs a query on the run's trace. For the `info` query, the result has the title that the user gave the
+   * run.
+   */
   async query<Q extends QueryName>(runId: RunId, query: Q, params: QueryParams<Q>): Promise<QueryResult<Q>> {
     const answer = await this.queryFunctionFor(runId)(query, params);
     return query === 'info' ? (this.#titled(answer as TraceInfo) as QueryResult<Q>) : answer;

@@ -75,8 +75,8 @@ export class SavedRuns {
   }
 
   /**
-   * Returns a run's trace file for writing, making sure that it is not linked to an external original. Closes
-   * the run's reader. Rejects if the run does not exist or cannot be written.
+   * Returns a run's trace file for writing, and closes the run's reader. If the file is a hard link to an
+   * external trace, it is first replaced by a copy. Rejects if the run does not exist or cannot be written.
    */
   async writableTrace(runId: RunId): Promise<string> {
     const file = this.fileOf(runId);
@@ -92,7 +92,7 @@ export class SavedRuns {
    * cannot be opened.
    */
   async checkable(runId: RunId): Promise<CheckableTrace> {
-    // Any query first recovers an interrupted trace from its spools.
+    // Run a query first, because that recovers the trace if its recording was interrupted.
     await this.query(runId, 'info', {});
     return { file: this.fileOf(runId), name: this.#nameOf(runId), foreign: this.#isForeign(runId) };
   }
@@ -252,7 +252,8 @@ export class SavedRuns {
   async #openReader(runId: RunId, file: string, how: TraceOpenMode): Promise<ReaderProcess> {
     if (file === this.#foreign.fileOf(runId)) return this.#openForeign(runId, file);
     const spoolFolder = path.join(this.folderOf(runId), 'spool');
-    // Do not recover a trace whose lab is still running, because that lab restarts its own recorder.
+    // Do not recover a trace that a running instance of the app is recording, because that instance restarts
+    // its own recorder.
     if (how === 'fold' && existsSync(spoolFolder) && !this.recordings.isRecorded(runId)) {
       await recoverInterruptedTrace(file, spoolFolder, this.#reaper);
     }
@@ -273,7 +274,10 @@ export class SavedRuns {
     return reader;
   }
 
-  /** Migrates a private copy from an earlier version, unlinking it from its original first. */
+  /**
+   * Migrates the private copy of an external trace to the current format. If the copy is a hard link, it is
+   * first replaced by a real copy, so that the original does not change.
+   */
   async #migrateIfNeeded(file: string, name: string): Promise<void> {
     if (fileNeedsMigration(file)) await migrateTrace(await this.#foreign.unshared(file), name, this.#reaper);
   }

@@ -13,7 +13,10 @@ import { labVersion } from '../runtime/version.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { readText } from '../scenarios/text-file.ts';
 
-/** The characters for seat codes, chosen so that they are not confused when read aloud. */
+/**
+ * The characters used in the short code that identifies a student. They are chosen so that they are not
+ * confused when read aloud.
+ */
 const SEAT_LETTERS = 'ACDEFHJKMNPRTWXY34679';
 const SEAT_LENGTH = 4;
 
@@ -42,8 +45,8 @@ export class StudentResultsStore {
   }
 
   /**
-   * Returns the variant number for an exercise. It depends on the seat, and increases each time the exercise
-   * is solved.
+   * Returns the variant number for an exercise. It depends on the student's id code, and increases each time
+   * the exercise is solved.
    */
   variantFor(exercise: string): number {
     const { seat, attempts } = this.student;
@@ -92,7 +95,10 @@ export class StudentResultsStore {
   }
 }
 
-/** Returns the parts of a grade that are worth saving. The rest changes with every heartbeat. */
+/**
+ * Summarizes the parts of a grade whose changes are worth saving. Other parts are left out because they
+ * change constantly while the cluster runs.
+ */
 function gist({ solved, objectives, bonus, questions, help }: AttemptGrade): string {
   const verdicts = [...objectives, ...bonus].map(({ verdict }) => verdict);
   return JSON.stringify([solved, verdicts, questions, help.hints, help.isStuck]);

@@ -15,9 +15,9 @@ export interface StreamSources {
   readonly experiments: ExperimentService;
 }
 
-/** A window that has subscribed to a stream. */
+/** A UI client that has subscribed to a stream. */
 export interface Subscriber {
-  /** Sends a snapshot, and resolves once the window has received it. */
+  /** Sends a snapshot, and resolves once the UI has received it. */
   readonly push: (snapshot: unknown) => Promise<void>;
   /** Called with the reason when the stream ends. */
   readonly ended: (reason: string) => void;

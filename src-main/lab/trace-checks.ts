@@ -26,7 +26,7 @@ export interface CheckWatcher {
 
 interface Checking {
   readonly runId: RunId;
-  /** The initial value of an imported history, if the user gave one. */
+  /** The initial register value for checking an imported operation history, if the user gave one. */
   readonly initial: string | undefined;
   readonly watchers: Set<CheckWatcher>;
   readonly aborted: AbortController;
@@ -45,7 +45,10 @@ export class TraceChecks {
   readonly #running = new Set<Checking>();
   /** Checker processes that have not exited yet, including aborted ones. Each promise settles when its process exits. */
   readonly #processes = new Map<Promise<TraceCheck>, RunId>();
-  /** Cached results with the fingerprint of the checked file, least recently used first. */
+  /**
+   * Cached results, least recently used first. Each has the size and modification time of the file that was
+   * checked.
+   */
   readonly #known = new Map<RunId, Known>();
 
   constructor(reaper: Reaper) {
@@ -56,7 +59,7 @@ export class TraceChecks {
    * Reports a check's progress and result to `watcher`. Returns a function that unsubscribes.
    *
    * @param find Returns the trace, or rejects with a user-facing message.
-   * @param initial The initial value of an imported history.
+   * @param initial The initial register value for checking an imported operation history.
    */
   watch(
     runId: RunId,
@@ -99,7 +102,7 @@ export class TraceChecks {
     this.#running.add(checking);
     this.#check(find, checking).then(
       (check) => {
-        // Later subscribers start a new check, because the trace may have grown.
+        // Forget the finished check, so that later subscribers start a new one if the trace has grown.
         this.#running.delete(checking);
         this.#publish(checking, { phase: 'orders', share: 1, check });
       },

@@ -5,7 +5,10 @@ import type { ReaderProcess } from '../cluster/reader-process.ts';
 const READER_IDLE_MS = 60_000;
 const READERS_MAX = 4;
 
-/** How to open a trace. `fold` first recovers an interrupted trace from its spools. */
+/**
+ * How to open a trace. With `fold`, a trace whose recording was interrupted is first recovered from its spool
+ * files.
+ */
 export type TraceOpenMode = 'fold' | 'as it is';
 
 interface OpenReader {
@@ -21,7 +24,8 @@ interface OpenReader {
   /** True if the reader accepts no new queries and will exit after the pending ones. */
   forgotten: boolean;
   /**
-   * True if the reader was killed for exceeding a limit. It counts once, however many queries were waiting.
+   * True if the reader was killed for exceeding a limit. The flag ensures that the kill is counted once, even
+   * if several queries fail because of it.
    */
   exceeded: boolean;
 }
@@ -30,7 +34,7 @@ export class TraceReaderPool {
   readonly #open: (runId: RunId, file: string, how: TraceOpenMode) => Promise<ReaderProcess>;
   /** The open readers, least recently used first. */
   readonly #readers = new Map<RunId, OpenReader>();
-  /** Every reader whose process has not exited yet, including forgotten ones. */
+  /** All readers whose process has not exited yet, including those that no longer accept queries. */
   readonly #alive = new Set<OpenReader>();
   /** Runs whose file is being moved or replaced. New queries wait for the promise, which never rejects. */
   readonly #locks = new Map<RunId, Promise<unknown>>();
@@ -77,7 +81,7 @@ export class TraceReaderPool {
     return this.#excesses.get(runId) ?? 0;
   }
 
-  /** Resets that count when the user opens the run again. */
+  /** Resets the count of resource limit violations for a run. Called when the user opens the run again. */
   resetLimitViolations(runId: RunId): void {
     this.#excesses.delete(runId);
   }

@@ -15,7 +15,7 @@ import type { DataRoot } from './data-root.ts';
 import type { LabHost } from './host.ts';
 import type { CheckableTrace } from './trace-checks.ts';
 
-/** More concurrent transfers would only slow each other down. */
+/** The maximum number of exports and imports at a time. More would only slow each other down. */
 const TRANSFERS_MAX = 4;
 const SQLITE_MAGIC = 'SQLite format 3\0';
 
@@ -31,8 +31,9 @@ interface Download {
 }
 
 /**
- * True if a path must be imported instead of opened: it is a folder from a test tool, or neither its name nor
- * its header marks it as a trace. Returns false for an unreadable file, so that opening it reports the error.
+ * True if a path must be imported instead of opened as a trace. That is the case for a folder, such as a test
+ * tool's output, and for a file whose name and header are not those of a trace. Returns false for an
+ * unreadable file, so that opening it reports the error.
  */
 export function needsImport(file: string, name = file): boolean {
   const head = Buffer.alloc(SQLITE_MAGIC.length);
@@ -137,7 +138,8 @@ export class TransferManager {
   /**
    * Imports a file as a trace.
    *
-   * @param more The logs of other servers in the same cluster. Rejects with `UnrelatedFilesError` if they are not.
+   * @param more Log files of other servers in the same cluster. The promise rejects with
+   *   `UnrelatedFilesError` if the files do not belong to one cluster.
    */
   import({ file, name }: NamedFile, out: string, more: readonly NamedFile[] = []): Promise<ImportOutcome> {
     const now = new Date().toISOString();

@@ -35,9 +35,10 @@ async function* whole(
 }
 
 /**
- * Streams an upload to a new file that only this user can read. `what` names it in the error message.
+ * Streams an upload to a new file that only this user can read. The `what` argument is the noun to use in
+ * error messages.
  *
- * @throws TooLarge if it exceeds `bytesMax`.
+ * @throws UploadTooLargeError if the upload exceeds `bytesMax`.
  */
 export async function saveUpload(
   file: string,
@@ -70,7 +71,7 @@ export interface UploadedFile {
 /**
  * Splits concatenated uploads into files of the declared sizes.
  *
- * @throws TooLarge if their total size exceeds `bytesMax`.
+ * @throws UploadTooLargeError if their total size exceeds `bytesMax`.
  */
 export async function saveUploads(
   files: readonly { readonly file: string; readonly bytes: number }[],

@@ -1,11 +1,11 @@
 /** The arguments that may follow `npm start --`. */
 
 export interface StartArguments {
-  /** Serve the window to a browser without trying Electron. */
+  /** Serve the UI to a browser without trying Electron. */
   readonly browser: boolean;
   /** Start Electron without Chromium's sandbox. This is never enabled automatically. */
   readonly noSandbox: boolean;
-  /** Traces and `quorum-lab:` links to open in the window. */
+  /** Traces and `quorum-lab:` links to open in the app. */
   readonly open: readonly string[];
   /** Other switches, which are passed to Electron unchanged. */
   readonly switches: readonly string[];

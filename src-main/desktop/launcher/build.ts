@@ -16,7 +16,10 @@ const INPUTS = [
   'package.json',
   'package-lock.json',
 ];
-/** The files that a valid build must contain, regardless of the stamp. */
+/**
+ * The files that a complete build must contain. If one is missing, the app is rebuilt even if no source has
+ * changed.
+ */
 const PRODUCTS = ['out/main/main.js', 'out/preload/preload.cjs', 'out/renderer/index.html'];
 
 async function filesOf(root: string, name: string): Promise<string[]> {

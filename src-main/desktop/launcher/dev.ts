@@ -1,5 +1,5 @@
 /**
- * `npm run dev`: serves the window to a browser with hot reloading of `src-renderer`, backed by
+ * `npm run dev`: serves the UI to a browser with hot reloading of `src-renderer`, backed by
  * `quorum-lab serve`.
  */
 import { spawn } from 'node:child_process';
@@ -12,13 +12,13 @@ import { ensureBuilt } from './build.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const PORT = 5173;
-/** Starts the lab and returns the address that it prints. */
+/** Starts the backend (`quorum-lab serve`) and returns the address that it prints. */
 async function startLab(): Promise<URL> {
   const command = [path.join(root, 'src-main/cli/main.ts'), 'serve'];
   const lab = spawn(process.execPath, command, { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] });
   lab.once('exit', (code) => process.exit(code ?? 1));
-  // The terminal sends Ctrl+C to both processes. The lab stops its clusters and exits, and this process then
-  // exits too.
+  // Ignore Ctrl+C here. The terminal also sends it to the backend, which stops its clusters and exits, and
+  // this process then exits too.
   process.on('SIGINT', () => undefined);
   process.on('SIGTERM', () => lab.kill());
   if (lab.stdout === null) throw new Error('Cannot read the output of the lab.');
@@ -30,7 +30,7 @@ async function startLab(): Promise<URL> {
 }
 
 async function main(): Promise<void> {
-  // The lab refuses to start without a built window.
+  // Build first, because the backend refuses to start without a built UI.
   await ensureBuilt(root, (line) => console.error(line));
   const lab = await startLab();
   const toLab = { target: lab.origin, changeOrigin: true, headers: { origin: lab.origin } };

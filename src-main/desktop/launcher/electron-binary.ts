@@ -12,7 +12,10 @@ import { createScratchFolder } from '../../runtime/scratch.ts';
 
 export type ElectronBinary =
   | { readonly found: true; readonly executable: string }
-  /** Why the binary is unavailable and how to fix it, as one clause each. */
+  /**
+   * The reason why the binary is unavailable, and how to fix it. Both are sentence fragments for an error
+   * message.
+   */
   | { readonly found: false; readonly reason: string; readonly remedy: string };
 
 export interface DownloadLimits {

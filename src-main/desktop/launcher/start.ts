@@ -1,6 +1,6 @@
 /**
- * `npm start`: opens the desktop window. If Electron cannot start, it prints the reason and a fix, and serves
- * the window to a browser instead.
+ * `npm start`: opens the desktop app. If Electron cannot start, it prints the reason and a fix, and serves
+ * the UI to a browser instead.
  *
  * The Electron checks run in parallel with the build.
  */
@@ -69,7 +69,7 @@ async function openDesktop(executable: string, given: StartArguments): Promise<n
 
 function serveToBrowser(given: StartArguments): Promise<number> {
   const command = [path.join(root, 'src-main/cli/main.ts'), 'serve', ...given.open];
-  // The child exits when its IPC channel closes, which happens however this process ends.
+  // Give the child an IPC channel so that it never outlives this process: it exits when the channel closes.
   return follow(spawn(process.execPath, command, { stdio: ['inherit', 'inherit', 'inherit', 'ipc'] }));
 }
 
