@@ -1,6 +1,6 @@
 /**
- * Authenticates requests to the browser host. A request must address the host's own name and port, come from
- * its own pages, and carry the cookie that was issued for the one-time token.
+ * Authenticates requests to the local web server. A request must use the server's own host name and port,
+ * come from one of its pages, and carry the cookie that was issued for the one-time token.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
@@ -13,11 +13,11 @@ export class BrowserAuth {
 
   constructor(port: number) {
     this.#hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`]);
-    // Cookies are not scoped by port, so two hosts on one machine need different cookie names.
+    // Cookies are not scoped by port, so two servers on one machine need different cookie names.
     this.#cookieName = `quorum-lab-${port}`;
   }
 
-  /** The one-time token for the printed address. */
+  /** The one-time login token, which is part of the URL that the server prints at startup. */
   get token(): string {
     if (this.#token === undefined) throw new Error('The token has already been used.');
     return this.#token;

@@ -1,4 +1,4 @@
-/** Serves the window and the API to browsers on this machine. It listens only on 127.0.0.1. */
+/** Serves the UI and the API to browsers on this machine. It listens only on 127.0.0.1. */
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -26,13 +26,13 @@ export interface BrowserHost {
 export interface BrowserHostOptions {
   /** The TCP port. 0 lets the system choose one. */
   port: number;
-  /** Trace files or links to open in the first window. */
+  /** Trace files or links to open in the first browser tab that connects. */
   open: readonly string[];
   log(level: 'info' | 'warn' | 'error', text: string): void;
 }
 
 /**
- * Starts the server. Rejects with a message for the user if the port is in use, the window is not built, or a
+ * Starts the server. Rejects with a message for the user if the port is in use, the UI is not built, or a
  * file to open is not a trace.
  */
 export async function startBrowserHost(options: BrowserHostOptions): Promise<BrowserHost> {
@@ -83,8 +83,8 @@ async function listen(lab: Lab, links: string[], port: number): Promise<BrowserH
     answer(request, response, auth, lab).catch((error: Error) => sendError(response, 500, error.message));
   });
   server.on('upgrade', (request, socket, head) => {
-    // The socket has no error listener until the WebSocket takes over, so a connection reset would crash the
-    // lab.
+    // The socket has no error listener until the WebSocket takes over, so a connection reset would otherwise
+    // crash the process.
     socket.on('error', () => socket.destroy());
     if (request.url !== '/api' || !auth.isSameOrigin(request, true) || !auth.isAuthenticated(request)) {
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n');
@@ -92,7 +92,7 @@ async function listen(lab: Lab, links: string[], port: number): Promise<BrowserH
     }
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
       serveApiOverWebSocket(webSocket, lab);
-      // Traces and links from the command line open only in the first window.
+      // Traces and links from the command line open only in the first browser tab that connects.
       for (const link of links.splice(0)) webSocket.send(JSON.stringify({ t: 'link', link }));
     });
   });

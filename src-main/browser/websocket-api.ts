@@ -19,8 +19,8 @@ interface Subscription {
 }
 
 /**
- * Serves one window until its socket closes. Each snapshot is sent only after the window has acknowledged the
- * previous one.
+ * Serves one browser tab until its socket closes. Each snapshot is sent only after the UI has acknowledged
+ * the previous one.
  */
 export function serveApiOverWebSocket(socket: WebSocket, lab: Lab): void {
   const subscriptions = new Map<number, Subscription>();

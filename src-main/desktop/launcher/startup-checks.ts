@@ -6,13 +6,15 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 
-/** Why Electron cannot start and how to fix it, as one clause each. */
+/**
+ * The reason why Electron cannot start, and how to fix it. Both are sentence fragments for an error message.
+ */
 export interface StartupProblem {
   readonly reason: string;
   readonly remedy: string;
 }
 
-/** The machine facts that the checks use. Tests substitute their own. */
+/** The system information that the startup checks use. Tests substitute their own. */
 export interface Machine {
   readonly platform: NodeJS.Platform;
   readonly environment: Readonly<Record<string, string | undefined>>;

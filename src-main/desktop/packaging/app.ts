@@ -21,7 +21,10 @@ import { LOCAL_ELECTRON_SYNTAX, type LocalElectronArchive } from './local-electr
 export interface PlatformPackaging {
   readonly platform: 'linux' | 'win32' | 'darwin';
   readonly arch: 'x64' | 'arm64';
-  /** The path of the binary whose fuses are set, or of the bundle that contains it. */
+  /**
+   * The path of the Electron binary, or of the bundle that contains it. The Electron fuses are set in this
+   * binary.
+   */
   readonly executable: string;
   /** The folder in which Electron looks for the app on this platform. */
   readonly resources: string;
@@ -58,11 +61,11 @@ export async function packApp(
     // The operating system cannot load a native library from inside an archive.
     asar: { unpack: '**/*.node' },
     ...form.options,
-    // The packager runs the hook below only if there is an extra resource.
+    // Add an extra resource, because the packager calls `afterCopyExtraResources` only if there is one.
     extraResource: path.join(root, 'LICENSE'),
     afterCopyExtraResources: [
       async ({ buildPath }) => {
-        // The packager's temporary folders are accessible only to their owner.
+        // Make the folder readable by all users, because the packager creates it as private to its owner.
         chmodSync(buildPath, 0o755);
         dropLocales(path.join(buildPath, 'locales'));
         keepLicences(buildPath, path.join(buildPath, form.resources));
@@ -118,8 +121,8 @@ function dropLocales(folder: string): void {
 }
 
 /**
- * Moves the Electron and Chromium licences to where Help reads them on every platform
- * (`electron-licences.ts`).
+ * Moves the Electron and Chromium licences to the folder from which the Help view reads them on every
+ * platform (see `electron-licences.ts`).
  */
 function keepLicences(folder: string, resources: string): void {
   renameSync(path.join(folder, 'LICENSE'), path.join(resources, 'LICENSE.electron.txt'));

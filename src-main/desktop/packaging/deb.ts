@@ -1,6 +1,6 @@
 /**
- * Builds the Debian and Ubuntu package, which includes the app, the command, a menu entry, and handlers for
- * traces and links.
+ * Builds the Debian and Ubuntu package, which includes the app, the `quorum-lab` command, a menu entry, and
+ * handlers for traces and links.
  */
 import { cpSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
@@ -8,7 +8,7 @@ import { Installer } from 'electron-installer-debian';
 
 const SIZES = [16, 32, 48, 128, 256, 512];
 const TRACE_TYPE = 'application/vnd.quorum-lab.trace';
-/** Electron links against this library, but the installer lists it only as recommended. */
+/** Electron requires the ALSA library, but electron-installer-debian lists it only as recommended. */
 const SOUND = 'libasound2t64 | libasound2';
 /** The prebuilt binary of better-sqlite3 needs this glibc version. */
 const GLIBC = 'libc6 (>= 2.34)';
@@ -52,8 +52,8 @@ export async function packDeb(
   installer.traceType = path.join(packaging, 'mime.xml');
   await installer.generateDefaults();
   installer.generateOptions();
-  // Drop the dependency for the desktop trash. The lab does not use it, and on a minimal Debian it pulls in
-  // much of KDE.
+  // Drop the dependency on `trash-cli` and its alternatives. The app does not use the desktop trash, and on a
+  // minimal Debian the dependency pulls in much of KDE.
   const needed = installer.options.depends.filter((one) => !one.includes('trash-cli'));
   installer.options.depends = [...needed, SOUND, GLIBC];
   await installer.createStagingDir();

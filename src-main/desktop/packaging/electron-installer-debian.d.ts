@@ -1,4 +1,4 @@
-/** Declarations for the parts of this package that the lab uses. The package has no types of its own. */
+/** Declarations for the parts of this package that the app uses. The package has no types of its own. */
 declare module 'electron-installer-debian' {
   export class Installer {
     constructor(given: object);

@@ -12,8 +12,8 @@ export interface LocalElectronArchive {
 export const LOCAL_ELECTRON_SYNTAX = 'QUORUM_LAB_ELECTRON=VERSION:FOLDER[:SQLITE]';
 
 /**
- * Parses the variable. Returns undefined if it is unset or empty. On Windows, the colon after a drive letter
- * is part of the path.
+ * Parses the value of `QUORUM_LAB_ELECTRON`. Returns undefined if it is unset or empty. On Windows, the colon
+ * after a drive letter is part of the path.
  *
  * @throws If the value is malformed.
  */

@@ -98,7 +98,7 @@ FOLDER contains electron-vVERSION-PLATFORM-ARCH.zip. SQLITE is an optional build
 
 resources/packaging/README.md describes the formats and code signing.`;
 
-/** Returns why this machine cannot build the format, or undefined if it can. */
+/** Returns the reason why this machine cannot build the package format, or undefined if it can. */
 function obstacle(name: string): string | undefined {
   const format = FORMATS[name];
   if (format === undefined) return `Unknown package format "${name}". Usage: ${USAGE}`;

@@ -1,7 +1,7 @@
 /**
- * The `prepare` script, which builds the command when npm installs the lab from a git URL. A checkout skips
- * it (see `.npmrc`) and builds on first use. It does nothing if the development dependencies are not
- * installed.
+ * The npm `prepare` script, which builds the CLI when npm installs Quorum Lab from a git URL. A source
+ * checkout skips it (see `.npmrc`) and builds on first use. It does nothing if the development dependencies
+ * are not installed.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-/** Collects the files to ship in one folder. The command and the desktop app use the same build. */
+/** Collects the files to ship in one folder. The CLI and the desktop app use the same build. */
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
@@ -18,7 +18,7 @@ interface Manifest {
 /** This dependency is not bundled, because it is compiled for each platform. */
 const NATIVE = 'better-sqlite3';
 /**
- * The files not to ship. The build stamp is specific to this machine, and the packaging resources are only
+ * The files not to ship. `.built-from` is specific to this machine, and the packaging resources are only
  * needed to build packages.
  */
 const LEFT_OUT = new Set(['out/.built-from', 'resources/packaging']);

@@ -1,11 +1,13 @@
 /**
- * The bridge between the page and the lab. It runs sandboxed and isolated, and gives the page a small API
- * with no access to Electron.
+ * The bridge between the UI page and the backend. It runs sandboxed and isolated, and gives the page a small
+ * API with no access to Electron.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
 import { channels, type IpcReply, type SnapshotMessage } from '../channels.ts';
 
-/** The acknowledgement delay of a hidden window, which limits how often it receives snapshots. */
+/**
+ * How long a hidden app window waits before acknowledging a snapshot. This limits how often it receives them.
+ */
 const HIDDEN_ACKNOWLEDGE_MS = 1_000;
 
 interface Subscription {
