@@ -32,7 +32,7 @@ watch(
   (open) => {
     if (!open) return;
     query.value = '';
-    // If these fail to load, everything else can still be found.
+    // Ignore errors. If Help or the scenarios fail to load, the palette can still search everything else.
     void help.prepare().catch(() => undefined);
     if (runs.scenarios.length === 0) void runs.loadChoices().catch(() => undefined);
   },

@@ -4,8 +4,8 @@ import { ref } from 'vue';
 import { useLibraryStore } from '../features/runs/library-store.ts';
 
 /**
- * Opens files that are dropped anywhere on the window: traces, files to import, server logs (together as one
- * run), scenarios, experiments, exercise packs and students' results.
+ * Opens files that are dropped anywhere on the app window: traces, files to import, scenarios, experiments,
+ * exercise packs and students' results. Server logs that are dropped together are imported as one run.
  */
 const library = useLibraryStore();
 const over = ref(false);

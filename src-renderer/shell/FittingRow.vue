@@ -2,7 +2,10 @@
 import { useResizeObserver } from '@vueuse/core';
 import { useTemplateRef } from 'vue';
 
-/** Shows as many of its buttons as fit, in order. No button is clipped, and hidden ones cannot be focused. */
+/**
+ * A row that shows as many of its buttons as fit, in order. No button is clipped, and hidden ones cannot be
+ * focused.
+ */
 const row = useTemplateRef<HTMLElement>('row');
 useResizeObserver(row, () => {
   const [start, ...buttons] = row.value?.children ?? [];

@@ -29,7 +29,10 @@ const view = useViewStore();
 
 const appearance = useAppearanceStore();
 const { width } = useElementSize(useTemplateRef('bar'), undefined, { box: 'border-box' });
-/** Measure the bar instead of the window, because the navigation rail is wider in a wide window. */
+/**
+ * Measure the bar itself instead of the app window, because the navigation sidebar next to it varies in
+ * width.
+ */
 const widthRem = computed(() => width.value / appearance.tokens.rem);
 /**
  * A live run needs more room for its extra controls. Room for `PastBanner` is always reserved, so that the
@@ -37,7 +40,10 @@ const widthRem = computed(() => width.value / appearance.tokens.rem);
  */
 const isCompact = computed(() => width.value > 0 && widthRem.value < (wasLive.value ? 74 : 59.5));
 
-/** Keep the live buttons in place after the run stops, so that no other button moves under the pointer. */
+/**
+ * True if this run has been live. The buttons for a live run then stay in place after it stops, so that no
+ * other button moves under the pointer.
+ */
 const wasLive = ref(false);
 watch(
   () => [run.runId, run.live] as const,

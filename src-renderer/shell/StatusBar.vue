@@ -100,7 +100,7 @@ const shortId = computed(() => (run.runId ? `${run.runId.slice(0, 4)}…${run.ru
       >{{ announcer.text }}</span
     >
     <template v-if="run.runId && ofRun">
-      <!-- Hide these while an announcement needs the space. -->
+      <!-- Hide the run's verdict and the reason it ended while a status message needs the space. -->
       <template v-if="!announcer.text">
         <VerdictNote v-if="ended.verdict" :verdict="ended.verdict" class="max-w-96" />
         <span class="max-w-96 truncate" :title="ending">{{ ending }}</span>

@@ -4,8 +4,8 @@ import { useRunStore } from '../stores/run.ts';
 import { describeVerification } from '../wording/verification.ts';
 
 /**
- * Shows the verification status of an external trace, including any damage. Hidden once the trace is verified
- * as sound.
+ * Shows the result of the integrity check of an imported trace file, including any damage. Hidden once the
+ * file is known to be intact.
  */
 const run = useRunStore();
 const words = computed(() => {

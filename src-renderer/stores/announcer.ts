@@ -3,8 +3,8 @@ import { ref } from 'vue';
 import { windowScoped } from './scope.ts';
 
 /**
- * The latest announcement, such as a stepped-to event, an election or a rejection. Screen readers read it,
- * and the status bar shows it.
+ * The latest status message, such as an election result or a rejected command. Screen readers read it, and
+ * the status bar shows it.
  */
 export const useAnnouncer = windowScoped(
   defineStore('announcer', () => {

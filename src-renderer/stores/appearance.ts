@@ -35,7 +35,9 @@ export const useAppearanceStore = windowScoped(
       { immediate: true, flush: 'sync' },
     );
 
-    /** Switches to print colours, runs `act`, and switches back. No frame is painted in between. */
+    /**
+     * Switches to print colours, calls the `act` callback, and switches back. No frame is painted in between.
+     */
     async function onPaper<T>(act: () => T): Promise<T> {
       isOnPaper.value = true;
       try {

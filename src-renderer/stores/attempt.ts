@@ -3,13 +3,16 @@ import { getErrorMessage } from '../wording/format.ts';
 import { useAnnouncer } from './announcer.ts';
 
 export interface AttemptState {
-  /** The error message of the last attempt. It is announced, and remains until the next attempt. */
+  /**
+   * The error message of the last action that was run. It is also shown as a status message, and remains
+   * until the next action.
+   */
   readonly error: Ref<string | null>;
   /** Runs `work` and returns true if it succeeded. */
   attempt(work: () => Promise<unknown>): Promise<boolean>;
 }
 
-/** Runs user actions that the lab may reject, and keeps the last error. */
+/** Runs user actions that the backend may reject, and keeps the last error. */
 export function useAttempt(): AttemptState {
   const announcer = useAnnouncer();
   const error = ref<string | null>(null);

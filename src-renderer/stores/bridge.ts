@@ -6,18 +6,18 @@ import { windowScoped } from './scope.ts';
 
 let bridge: WindowBridge | undefined;
 
-/** Sets the bridge. Call it once before mounting the app, or before each test. */
+/** Sets the connection to the backend. Call it once before mounting the app, or before each test. */
 export function provideBridge(given: WindowBridge): void {
   bridge = given;
 }
 
-/** Returns the bridge to the lab, in the desktop app or in a browser. */
+/** Returns the connection to the backend, in the desktop app or in a browser. */
 export function useBridge(): WindowBridge {
   if (!bridge) throw new Error('Call provideBridge before using the bridge.');
   return bridge;
 }
 
-/** The state of the connection to the lab, and the lab's capabilities. */
+/** The state of the connection to the backend, and the backend's capabilities. */
 export const useConnectionStore = windowScoped(
   defineStore('connection', () => {
     const lab = useBridge();

@@ -38,14 +38,14 @@ export const useControlStore = defineStore('control', () => {
     return true;
   });
 
-  /** Returns why the run's protocol does not support a command, or null if it does. */
+  /** Returns the reason why the run's protocol does not support a command, or null if it does. */
   function lacks(command: Command['kind']): string | null {
     return whyUnsupported(run.protocol, command) ?? null;
   }
 
   /**
-   * Sends a command. If it fails, rejects and also sets `error`, unless `shownBy` says that the caller shows
-   * the error itself.
+   * Sends a command, and rejects if it fails. The failure is also stored in `error` for display, unless
+   * `shownBy` is `asker`, which means that the caller shows it.
    */
   async function execute(command: Command, shownBy: 'all' | 'asker' = 'all'): Promise<CommandResult> {
     const runId = run.runId;

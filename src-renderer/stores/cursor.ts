@@ -22,8 +22,8 @@ export interface Replay {
 }
 
 /**
- * The point in time that all views show. It either follows a live run, is paused, or plays at `rate` in
- * `direction`. Animation frames are requested only during playback.
+ * The playback cursor: the time in the run that all views show. It either follows a live run, is paused, or
+ * plays at `rate` in `direction`. Animation frames are requested only during playback.
  */
 export const useCursorStore = defineStore('cursor', () => {
   const run = useRunStore();
@@ -40,8 +40,8 @@ export const useCursorStore = defineStore('cursor', () => {
   const behindNs = computed(() => (run.live && !atEdge.value ? run.endNs - atNs.value : 0));
 
   /**
-   * True if the user has not moved the cursor since the run was opened, or since it ended while being
-   * followed.
+   * True if the user has not moved the cursor since the run was opened or, for a run that was watched live,
+   * since it ended.
    */
   let isUntouched = true;
   let frame = 0;
@@ -143,8 +143,8 @@ export const useCursorStore = defineStore('cursor', () => {
       return;
     }
     chosenNs.value = moved.atNs;
-    // Slow playback that reaches the live position waits there for more data instead of switching to follow
-    // mode.
+    // When slow playback catches up with a live run, it waits for more data instead of switching to real-time
+    // speed.
     if (moved.met === 'end' && run.live && rate.value < 1) return;
     if (moved.met === 'end' && run.live) toEdge();
     else if (moved.met) {

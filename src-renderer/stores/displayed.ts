@@ -11,8 +11,8 @@ const MOVING_MS = 100;
 
 /**
  * A throttled copy of the cluster state and the cursor, for display as text. Everything updates together a
- * few times per second. Faster numbers would be unreadable, and each update costs a layout and a paint, which
- * could disturb the measurements. Significant changes, such as a new role, term or fault, appear immediately.
+ * few times per second. Faster updates would be unreadable, and would use CPU time that could distort the
+ * timings of a live cluster. Significant changes, such as a new role, term or fault, appear immediately.
  */
 export const useDisplayedStateStore = defineStore('displayed', () => {
   const cluster = useClusterState();

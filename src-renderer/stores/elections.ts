@@ -32,7 +32,10 @@ export function describeElection(election: ElectionRow, coverage: Coverage = FUL
     : `${leader} elected to replace ${previousLeader}`;
 }
 
-/** Returns the election banner at time `atNs`, which in a replay can be before the new leader is elected. */
+/**
+ * Returns the banner text for an election as seen at time `atNs`. During a replay, that can be before the new
+ * leader is elected.
+ */
 export function electionBanner(
   election: ElectionRow,
   atNs: Nanoseconds,
@@ -78,7 +81,8 @@ export function announceElections(): () => void {
       const newest = snapshot.elections.at(-1);
       const number = newest?.number ?? 0;
       if (announcedRunId === snapshot.runId && newest && number > announcedNumber) {
-        // The leaderless time ends with the first commit, which may not have happened yet.
+        // The time without a leader is known only after the first commit, so until then announce only the
+        // winner.
         const text =
           newest.firstCommitNs === null ? `${newest.leader} elected` : describeElection(newest, run.coverage);
         announcer.announce(`${text}; it is ${run.words.roleIn('leader', newest.term)}.`);

@@ -149,7 +149,7 @@ function typesOf(known: FilterContext): readonly string[] {
   ];
 }
 
-/** Resolves a filter key. `term` works for every protocol, and so does the protocol's own word for it. */
+/** Resolves a filter key. `term` works for every protocol, and Paxos also accepts `ballot`. */
 function keyNamed(text: string, { protocol }: FilterContext): Key | undefined {
   return text === getVocabulary(protocol).term ? 'term' : KEYS.find((key) => key === text);
 }

@@ -5,8 +5,8 @@ import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
 /**
- * A replay starts this long before the first candidacy. From then on, that election counts as the current
- * one.
+ * How long before the first candidate appears an election's replay starts. The UI treats the election as the
+ * current one from that time on.
  */
 export const REPLAY_LEAD_NS = 3e6;
 
@@ -29,8 +29,8 @@ export const useRunHistoryStore = defineStore('history', () => {
     return [...askedLeaderless.value.filter(({ fromNs }) => fromNs < firstLiveNs), ...live];
   });
   /**
-   * The latest election that had started at the cursor. During a leaderless period, it is the election that
-   * ends the period (if known), because that is what a user looking at the loss wants to see.
+   * The latest election that started before the cursor. If there is no leader at the cursor, it is instead
+   * the election that will end that period (if known), because that is the one the user is interested in.
    */
   const latest = computed(() => {
     const { atNs } = cursor;
@@ -44,8 +44,8 @@ export const useRunHistoryStore = defineStore('history', () => {
     );
   });
   /**
-   * The latest leaderless period before the cursor if it has no election, whether or not it has ended. Null
-   * if an election came after it.
+   * The latest leaderless period before the cursor, provided that no election belongs to it or follows it. It
+   * may still be in progress. Null otherwise.
    */
   const interruption = computed(() => {
     const last = leaderless.value.findLast(({ fromNs }) => fromNs <= cursor.atNs);

@@ -5,8 +5,8 @@ import { useRunStore } from './run.ts';
 import { windowScoped } from './scope.ts';
 
 /**
- * The alignment keys of two compared runs, where `a` is the window's open run. Null selects the default
- * alignment.
+ * Identifies the event that each of two compared runs is aligned on. `a` is the open run. Null selects the
+ * default alignment.
  */
 export type AlignmentKeys = Record<'a' | 'b', string | null>;
 

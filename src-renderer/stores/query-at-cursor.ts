@@ -6,9 +6,9 @@ import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
 
 /**
- * Runs a query that depends on the cursor, which may move faster than the trace can respond. One query is in
- * flight at a time. A late result is still shown, and the latest position is then queried. Null parameters
- * skip the query.
+ * Runs a trace query that depends on the playback cursor, which may move faster than queries complete. Only
+ * one query is in flight at a time. Its result is shown even if the cursor has moved on, and the latest
+ * position is then queried. If `params` returns null, no query is made.
  * @param runningMs The minimum time between queries in a live run or during playback.
  */
 export function useQueryAtCursor<Q extends QueryName>(
@@ -40,7 +40,8 @@ export function useQueryAtCursor<Q extends QueryName>(
     try {
       const given = await run.query(query, wanted);
       if (ended || run.runId !== runId) return;
-      // Usually nothing has changed, so avoid re-rendering a thousand cells.
+      // Usually the result has not changed. Keep the old object in that case, to avoid re-rendering a large
+      // grid.
       if (JSON.stringify(given) !== JSON.stringify(answer.value)) answer.value = given;
       error.value = null;
     } catch (cause) {

@@ -6,7 +6,10 @@ import { REPLAY_LEAD_NS } from './history.ts';
 
 /** Slow enough to watch an election that takes a few milliseconds. */
 const RATE = 1 / 200;
-/** The time played after the end: one second on screen, enough to see that it is over. */
+/**
+ * How long a replay continues after its last event. At the replay speed this lasts one second, enough to see
+ * the outcome.
+ */
 const TAIL_NS = 5e6;
 
 /** Plays an election in slow motion, from shortly before its first candidacy until shortly after its end. */
@@ -29,7 +32,10 @@ export function replayBallot(
   cursor.replay({ sinceNs: fromNs, fromNs, untilNs: (endedNs ?? begunNs) + TAIL_NS, rate: RATE });
 }
 
-/** The target on-screen duration of a replay. A longer range is still played slower than real time. */
+/**
+ * The target duration of a replay in real time. A long time range may take longer, because it is always
+ * played at half speed or slower.
+ */
 const SHOWN_NS = 30e9;
 const TIMES_SLOWER = { min: 2, max: 200 } as const;
 

@@ -12,7 +12,7 @@ import { FULL_COVERAGE, queryTrace, getVocabulary } from '../../src-main/api/ind
 import { useBridge } from './bridge.ts';
 import { useRunsStore } from './runs.ts';
 
-/** The run that is open in this window. */
+/** The run that is currently open in the UI. */
 export const useRunStore = defineStore('run', () => {
   const bridge = useBridge();
   const runs = useRunsStore();
@@ -34,7 +34,7 @@ export const useRunStore = defineStore('run', () => {
   const hasClients = computed(() => coverage.value.clients !== 'none');
   /** True if the timestamps come from server clocks, in which case users look for events by time of day. */
   const hasServerClocks = computed(() => coverage.value.times === 'approximate');
-  /** True if this lab started the cluster and it is still running. */
+  /** True if this Quorum Lab instance started the cluster and it is still running. */
   const live = computed(() => summary.value?.status === 'live');
   /** The live position, or the duration of a saved trace, in nanoseconds. */
   const endNs = computed(() => snapshot.value?.atNs ?? info.value?.durationNs ?? 0);

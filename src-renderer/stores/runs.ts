@@ -4,7 +4,7 @@ import type { IncomingTrace, ProfileSummary, RunSummary, ScenarioSummary } from 
 import { useBridge } from './bridge.ts';
 import { windowScoped } from './scope.ts';
 
-/** All runs that the lab knows, newest first, and the profiles and scenarios available for new runs. */
+/** All known runs, newest first, and the profiles and scenarios available for new runs. */
 export const useRunsStore = windowScoped(
   defineStore('runs', () => {
     const bridge = useBridge();
@@ -32,7 +32,10 @@ export const useRunsStore = windowScoped(
       scenarios.value = scenarioAnswer.scenarios;
     }
 
-    /** Adds or replaces a summary that a call returned, without waiting for the stream to deliver it. */
+    /**
+     * Adds or replaces a run in the list right away, using the summary from an API response instead of
+     * waiting for the next pushed update.
+     */
     function put(summary: RunSummary): void {
       const others = runs.value.filter((run) => run.runId !== summary.runId);
       runs.value = [summary, ...others].sort((a, b) => b.startedAt.localeCompare(a.startedAt));

@@ -1,7 +1,7 @@
 /**
- * There are two kinds of stores: window stores (settings, the run list, the connection) and run stores
- * (cursor, selection, timeline). When two runs are shown together, the second gets its own Pinia instance, so
- * that its components use its run stores. Both share the window stores.
+ * There are two kinds of stores: app-wide stores (settings, the run list, the connection) and per-run stores
+ * (cursor, selection, timeline). When two runs are shown together, the second gets its own Pinia instance and
+ * therefore its own per-run stores. Both runs share the app-wide stores.
  */
 import type { Pinia, StoreDefinition } from 'pinia';
 import { createPinia, disposePinia, piniaSymbol, setActivePinia } from 'pinia';
@@ -9,13 +9,16 @@ import { onScopeDispose, provide } from 'vue';
 
 let windowPinia: Pinia | undefined;
 
-/** Registers the window's Pinia instance. Call it once before mounting the app. */
+/** Registers the Pinia instance that holds the app-wide stores. Call it once before mounting the app. */
 export function registerWindowPinia(pinia: Pinia): Pinia {
   windowPinia = pinia;
   return pinia;
 }
 
-/** Wraps a store so that it always uses the window's Pinia instance, even below `provideRunStores`. */
+/**
+ * Makes a store app-wide: it always uses the main Pinia instance, even in components below
+ * `provideRunStores`.
+ */
 export function windowScoped<Use extends StoreDefinition>(use: Use): Use {
   const shared = (pinia?: Pinia | null) => use(pinia ?? windowPinia);
   return Object.assign(shared, { $id: use.$id }) as unknown as Use;
@@ -30,7 +33,8 @@ export function provideRunStores(): void {
   provide(piniaSymbol, pinia);
   onScopeDispose(() => {
     disposePinia(pinia);
-    // Using a store makes its Pinia the active one for calls outside components, so restore the window's.
+    // Using a store makes its Pinia instance the default for calls outside components. This instance has been
+    // disposed, so make the main one the default again.
     if (windowPinia) setActivePinia(windowPinia);
   });
 }

@@ -79,8 +79,8 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 
 /**
  * The user's settings: appearance, shortcuts and maximum trace size. They are stored in the browser, so that
- * they load immediately and all tabs agree, and also in the lab, so that a window at another address gets
- * them too.
+ * they load immediately and all tabs agree. They are also stored in the backend, so that they survive a
+ * change of address or port.
  */
 export const useSettingsStore = windowScoped(
   defineStore('settings', () => {
@@ -99,7 +99,7 @@ export const useSettingsStore = windowScoped(
         else keep();
         watch(kept, keep, { deep: true });
       })
-      // If the lab cannot provide them, use only the browser's copy.
+      // If the backend cannot provide the settings, use only the browser's copy.
       .catch(() => undefined);
 
     /** The recording options to include in the request for a new run. */

@@ -7,8 +7,10 @@ import { useRunStore } from './run.ts';
 /**
  * Runs a trace query, and runs it again whenever its parameters change. Outdated results are dropped. One
  * query is in flight at a time, and only the latest pending parameters are queried next. The previous result
- * stays until the new one arrives, so that the layout does not jump. Null parameters skip the query, and a
- * change of `again` repeats it.
+ * stays until the new one arrives, so that the layout does not jump.
+ *
+ * @param params Returns the query parameters, or null to skip the query.
+ * @param again The query is repeated whenever the value returned by this getter changes.
  */
 export function useTraceQuery<Q extends QueryName>(
   query: Q,

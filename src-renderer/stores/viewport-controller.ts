@@ -57,9 +57,9 @@ export interface ViewportController {
    */
   place(): void;
   /**
-   * Call this when the timeline is shown. The first time, it sets the initial viewport unless a range was
-   * already chosen. Later, it keeps the previous range if that still contains the cursor or was requested
-   * while the timeline was hidden.
+   * Call this when the timeline becomes visible. The first time, it sets the initial viewport unless a time
+   * range was already chosen. After that, it keeps the previous range if that range still contains the
+   * cursor, or if it was requested while the timeline was hidden.
    */
   appear(): void;
   /** Call this when the timeline is hidden. */
@@ -179,7 +179,8 @@ export function createViewportController(run: ViewedRun, cursor: ViewedCursor): 
     () => cursor.atNs,
     (atNs, before) => {
       if (cursor.atEdge || follow.value === 'whole') return;
-      // While following live, the view lags at the last drawn position, so it must jump to the cursor.
+      // Scroll to the cursor if it jumped. Also do so when playback starts from the live position, because
+      // the view may still be at the last drawn position.
       if (!cursor.playing || follow.value === 'edge')
         view.value = keepInView(view.value, atNs, atNs >= before, run.endNs);
       // During playback, scroll only if the cursor is visible. A user who has panned away is not pulled back.
@@ -198,7 +199,8 @@ export function createViewportController(run: ViewedRun, cursor: ViewedCursor): 
   watch(
     () => run.live,
     (live) => {
-      // A view of the whole run stays one: the last events come in after the cluster has stopped.
+      // Stop following the live position when the run ends. Keep the `whole` mode, because the last events
+      // arrive after the cluster has stopped and the view must grow to include them.
       if (!live && follow.value === 'edge') follow.value = 'none';
     },
   );

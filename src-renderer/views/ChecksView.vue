@@ -93,7 +93,8 @@ onUnmounted(dispose);
     </template>
 
     <div class="@container h-full overflow-y-auto" tabindex="0" role="region" aria-label="Rules and findings">
-      <!-- Findings come first in the document. In the two-column layout, the rules are still on the left. -->
+      <!-- The findings come first in DOM order. In the two-column layout the order is reversed, so that
+           the rules appear on the left. -->
       <div
         class="flex @min-[76rem]:h-full @min-[76rem]:flex-row-reverse"
         :class="checks.findings.length > 0 ? 'flex-col' : 'flex-col-reverse'"

@@ -36,7 +36,7 @@ const run = useRunStore();
 const faults = useFaultsStore();
 const exercises = useExercisesStore();
 const asTable = ref(false);
-/** True to show the logs below the cluster instead of the operations strip. */
+/** True to show the nodes' logs below the cluster instead of the throughput chart. */
 const hasLogs = ref(false);
 watch(
   () => exercises.attempt?.logs === true,

@@ -23,7 +23,7 @@ import { useRunStore } from '../stores/run.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
 
-/** The Compare view: two runs, one above the other, aligned at a chosen point in each. */
+/** The Compare view: the timelines of two runs, one above the other, aligned on a chosen event in each. */
 const run = useRunStore();
 const runs = useRunsStore();
 const compare = useCompareStore();
@@ -45,7 +45,10 @@ const startedAt = (side: ComparisonSide): string => both.value?.[side].info.star
 const gaps = computed(() => both.value !== null && both.value.a.info.gaps + both.value.b.info.gaps > 0);
 const warning = computed(() => both.value && setupWarning(both.value.a.info, both.value.b.info));
 
-/** Both sides, once they are mounted and their alignment points have loaded. */
+/**
+ * The stores of both compared runs, once their components are mounted and their data has loaded. Null until
+ * then.
+ */
 const linked = computed(() => {
   const { a, b } = compare.shown;
   return a && b && both.value ? { a, b } : null;
@@ -54,8 +57,8 @@ const linked = computed(() => {
 const BEFORE_NS = 0.6e9;
 const AFTER_NS = 1.8e9;
 /**
- * Set the initial viewport, unless the URL already did: around the alignment points, or the whole run if they
- * are at the start.
+ * Set the initial viewport, unless the URL already did. Show the time around the events that the runs are
+ * aligned on, or the whole run if they are aligned at the start.
  */
 watch(
   both,

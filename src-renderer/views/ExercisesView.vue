@@ -64,8 +64,8 @@ const PAGES = [
           <span class="min-w-0 flex-1">
             <span class="font-semibold">{{ exercise.title }}</span>
             <span class="text-t2"> · {{ exercise.minutes }} minutes</span>
-            <!-- Show the goal only once the exercise is solved, because it would give away the first
-                 question. -->
+            <!-- Show the exercise's learning goal only once it is solved, because the goal would give
+                 away the answer to the first question. -->
             <span class="block text-t2">{{ exercise.solved ? exercise.goal : exercise.group }}</span>
           </span>
           <button

@@ -18,7 +18,10 @@ import OutcomePage from '../features/experiments/OutcomePage.vue';
 import ResultsTable from '../features/experiments/ResultsTable.vue';
 import RunExperimentForm from '../features/experiments/RunExperimentForm.vue';
 
-/** The Experiments view: results measured over many trials, and the verdicts on the article's claims. */
+/**
+ * The Experiments view: results measured over many trials, and whether they confirm a set of well-known
+ * claims about Raft and Paxos.
+ */
 const experiments = useExperimentsStore();
 const store = useOutcomeStore();
 onUnmounted(experiments.look());

@@ -34,7 +34,10 @@ const filter = useTimelineFilterStore();
 const checks = useChecksStore();
 const plotPx = ref(0);
 const { data: asked, error } = useTimelineData(useTimelineScope(), plotPx);
-/** Prefer the findings of a full check, which may include more than the trace has stored. */
+/**
+ * Prefer the violations found by checking the whole trace, which may include more than were recorded during
+ * the run.
+ */
 const data = computed(() =>
   asked.value === null || checks.check === null ? asked.value : { ...asked.value, findings: checks.findings },
 );
@@ -51,7 +54,7 @@ function toggleLogs(): void {
   settings.sizes[LOGS_CLOSED] = logsOpen.value ? 1 : 0;
 }
 
-/** A note on what is not drawn in full detail. */
+/** A note that tells the user which events or messages are not drawn in full detail. */
 const left = computed(() => {
   const { fromNs, toNs } = timeline.view;
   if (run.info?.forgotten.some((one) => one.fromNs < toNs && one.toNs > fromNs))

@@ -1,4 +1,4 @@
-/** Describes basic Paxos ballots: which ballot preempted which, what was chosen, and why. Pure. */
+/** Describes basic Paxos ballots: which ballot preempted which, what was chosen, and why. */
 import type { BallotRow, NodeBallot, NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { formatDuration, formatMilliseconds } from '../../src-main/api/index.ts';
 import { pluralize } from './format.ts';
@@ -55,7 +55,7 @@ export interface SlotContest {
 }
 
 /**
- * Groups ballots by slot, in time order. Each contest lasts from the slot's first ballot until a value is
+ * Groups ballots by log slot, in time order. Each group lasts from the slot's first ballot until a value is
  * chosen.
  */
 export function groupBallotsBySlot(ballots: readonly BallotRow[]): SlotContest[] {
@@ -79,7 +79,10 @@ export function groupBallotsBySlot(ballots: readonly BallotRow[]): SlotContest[]
     .sort((a, b) => a.fromNs - b.fromNs);
 }
 
-/** Returns alternative titles for a contest, longest first. Callers use the longest one that fits. */
+/**
+ * Returns alternative titles for the ballots of one log slot, longest first. Callers use the longest one that
+ * fits.
+ */
 export function slotContestTitles(
   { slot, chosen, outbid }: SlotContest,
   { number }: ProtocolVocabulary,
@@ -115,7 +118,10 @@ export function describeBallotStage({ stage, by }: NodeBallot, { number }: Proto
   }
 }
 
-/** Like {@link describeBallotStage}, but names a chosen slot, because a node's box shows only the ballot. */
+/**
+ * Like {@link describeBallotStage}, but includes the slot number once a value is chosen, because the node's
+ * box in the Cluster view does not show the slot otherwise.
+ */
 export function describeOwnBallot(own: NodeBallot, words: ProtocolVocabulary): string {
   return own.stage === 'chosen' ? `slot ${own.slot} chosen` : describeBallotStage(own, words);
 }

@@ -67,7 +67,7 @@ export function formatClaimValue({ value, unit }: Pick<ClaimMetric, 'value' | 'u
   return unit === 'times' ? `${number}×` : `${number} ${unit}`;
 }
 
-/** Formats the condition that a claim expects: `should be at most 1,500 ms`. */
+/** Formats the range that a metric must be in for a claim to hold: `should be at most 1,500 ms`. */
 export function formatClaimExpectation(wanted: string): string {
   const text = wanted.replace(/\d{4,}/g, (digits) => formatInteger(Number(digits)));
   return `should be ${text.replace(/ times$/, '×')}`;
@@ -95,7 +95,8 @@ export function countClaimVerdicts(
 }
 
 /**
- * Picks the one metric to show in a table row: the first that failed, or else the first with an expectation.
+ * Picks the metric that represents a claim in the table: the first that is outside its required range, or
+ * else the first that has a required range.
  */
 export function pickHeadlineMetric({ measured }: ClaimReport): ClaimMetric | undefined {
   return (

@@ -1,6 +1,6 @@
 /**
  * Formats the durations of an election. Every view uses these functions, so that they all show the same
- * numbers. Pure.
+ * numbers.
  */
 import {
   measureCertainty,
@@ -65,9 +65,10 @@ export function formatElectionBreakdown(
 }
 
 /**
- * Returns the time from the election to the first commit, or the reason why there is none.
+ * Returns the text for the time from the election to the first commit, or the reason why there is no such
+ * time.
  *
- * @param time That time, already formatted.
+ * @param time The formatted duration, which is returned if it applies.
  */
 export function formatFirstCommit(
   election: ElectionRow,

@@ -1,4 +1,4 @@
-/** Lists an event's fields as names and values for the inspector. Pure. */
+/** Lists an event's fields as names and values for the inspector. */
 import {
   describeMembers,
   formatDuration,
@@ -16,12 +16,12 @@ import type {
 import type { LabelledValue } from './message-fields.ts';
 
 const HEAD = new Set(['source', 'incarnation', 'seq', 'atNs', 'step', 'cause', 'kind']);
-/** Describes how an imported event was obtained. */
+/** Describes where an imported event came from: read from a log line, or inferred. */
 const VIA_LABELS: Readonly<Record<EventDerivation, string>> = {
   log: 'the node’s log',
   derived: 'inferred from other events',
 };
-/** Long fields, which the message inspector shows instead. */
+/** Fields that are too long to list here. The message inspector shows them instead. */
 const LONG = new Set(['body', 'entries', 'log']);
 
 /** Hashes, internal ids and raw commands, which are shown only in the details view. */

@@ -1,6 +1,6 @@
 import type { TextFormat, FileTransfer } from '../../src-main/api/index.ts';
 
-/** The ways to export a run. `other` means one of the formats below. */
+/** The ways to export a run. `other` means one of the formats in `EXPORT_FORMAT_DESCRIPTIONS`. */
 export type ExportMethod = 'qlab' | 'report' | 'link' | 'other';
 
 /** The export options, each with what is needed to open the result. The first is the default. */

@@ -38,7 +38,7 @@ export function isClusterFrozen(
   );
 }
 
-/** True if the fault holds all message types. A hold on specific types is a separate fault. */
+/** True if the fault holds back all messages, rather than only those of specific types. */
 function holdsAll({ type, parameters }: Pick<ActiveFault, 'type' | 'parameters'>): boolean {
   return type === 'hold' && !('messages' in parameters);
 }
@@ -80,7 +80,7 @@ export function listActiveProblems(
       remedy: { title: 'Resume the cluster', command: { kind: 'stepping', on: false } },
     });
   for (const fault of faults) {
-    // Skip the faults that implement step-by-step mode.
+    // Do not list the clock freezes and message holds that implement step-by-step mode as separate faults.
     if (frozen && (fault.type === 'clock-freeze' || holdsAll(fault))) continue;
     if (BY_STATUS.has(fault.type) && fault.targets.every((target) => mentioned.has(target))) continue;
     list.push({
@@ -116,7 +116,8 @@ type FaultSummary = Pick<FaultRow, 'type' | 'targets' | 'parameters'>;
  */
 export function faultTitle(fault: FaultSummary): string {
   const what = describeFaultEffect(fault);
-  // A partition's shape shows which nodes are separated more clearly than its links do.
+  // For a partition, the description already lists the groups of nodes, which is clearer than listing the
+  // blocked links.
   if (fault.type === 'partition' && what !== 'partition') return what;
   return `${what} ${formatFaultTargets(fault.targets)}`.trim();
 }

@@ -27,7 +27,7 @@ export interface LaneRow {
   readonly centerPx: number;
   readonly leaderPx: number;
   readonly followerPx: number;
-  /** The vertical centre of the log strip. */
+  /** The vertical centre of the thin band that shows the node's log activity. */
   readonly stripPx: number;
 }
 
@@ -64,7 +64,8 @@ export function layoutTimeline(size: {
   const count = Math.max(size.nodes.length, 1);
   const free = size.heightPx - lanesPx - CLIENTS_PX - BOTTOM_PX;
   const pitchPx = Math.floor(Math.min(Math.max(free / count, LANE_PITCH_MIN), LANE_PITCH_MAX));
-  // Reserve space for the log strip and its margins first. A leader's bar is twice as tall as a follower's.
+  // Reserve space for the log activity band and its margins first. A leader's bar is twice as tall as a
+  // follower's.
   const leaderPx = 2 * Math.floor(Math.min(pitchPx - 16, Math.max(44, pitchPx / 2)) / 2);
   const followerPx = Math.max(14, leaderPx / 2);
   const lanes = size.nodes.map((node, position) => {

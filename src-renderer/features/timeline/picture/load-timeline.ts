@@ -55,7 +55,10 @@ export interface FilterMatchCounts {
   readonly total: number;
   /** The number of matching messages that are drawn. If there are too many, they are sampled evenly. */
   readonly drawn: number;
-  /** The range that was searched. It may be incomplete, because searching a whole run can take too long. */
+  /**
+   * The time range that was searched. It may be shorter than the view, because searching a whole run can take
+   * too long.
+   */
   readonly searched: Viewport;
 }
 
@@ -80,12 +83,12 @@ export interface TimelineData extends RunWideData {
   readonly operations: readonly OperationRow[] | null;
   readonly marks: readonly LaneMark[];
   /**
-   * The individual ballots of basic Paxos. If there are too many, `crowds` has their counts by outcome
-   * instead.
+   * The individual ballots of basic Paxos. If there are too many, this is empty and `crowds` holds their
+   * counts per time bucket instead.
    */
   readonly ballots: readonly BallotRow[];
   readonly crowds: readonly BallotBucket[];
-  /** The slots that those ballots competed for. */
+  /** The log slots that the ballots competed for, each with a summary of its ballots. */
   readonly contests: readonly SlotContest[];
   readonly logs: LogActivity;
 }
@@ -104,20 +107,27 @@ export interface TimelineRequest {
   /** True for leader-based protocols, for which ballots are not loaded. */
   readonly isLed: boolean;
   /**
-   * Limits the messages to those that match. They are then always drawn as arrows, sampled evenly if there
-   * are too many.
+   * Loads only the messages that match this filter. They are always drawn as arrows instead of a heat map,
+   * and are sampled evenly if there are too many.
    */
   readonly filter?: TimelineFilter | undefined;
 }
 
-/** The bucket width, in columns, for the bars of the clients row and for lane markers. */
+/**
+ * The width of the time buckets for client operations and lane markers, as a multiple of the smallest time
+ * bucket (a column).
+ */
 const BAR_COLUMNS = 3;
 /**
- * Operations are drawn individually only if both the view's width and their number are within these limits.
+ * Client operations are drawn individually only if the view spans at most `OPERATIONS_NS_MAX` and contains at
+ * most `OPERATIONS_MAX` of them.
  */
 const OPERATIONS_NS_MAX = 1_000_000_000;
 const OPERATIONS_MAX = 500;
-/** The maximum number of individual ballots across three viewports, which leaves a few pixels for each. */
+/**
+ * The maximum number of individual ballots to load. The loaded range is three screens wide, so this leaves a
+ * few pixels for each ballot.
+ */
 const BALLOTS_MAX = 900;
 const NO_BALLOTS = { ballots: [], crowds: [] } as const;
 
@@ -138,7 +148,7 @@ export async function loadRunWideData(query: TraceQueryFunction): Promise<RunWid
   };
 }
 
-/** Far more commands than a manually controlled run has. */
+/** The maximum number of user commands to load. It is far more than a manually controlled run contains. */
 const COMMANDS_MAX = 2_000;
 
 async function loadRejectedCommands(query: TraceQueryFunction): Promise<EventDetail[]> {
@@ -152,8 +162,8 @@ async function loadRejectedCommands(query: TraceQueryFunction): Promise<EventDet
 }
 
 /**
- * Loads the data for a view.
- * @throws The reader's error if a query fails.
+ * Loads the data needed to draw the visible time range.
+ * @throws The trace reader's error if a query fails.
  */
 export async function loadTimelineData(
   query: TraceQueryFunction,

@@ -1,6 +1,7 @@
 /**
- * Decides which time ranges a timeline loads and caches. Each range is three viewports wide at one zoom
- * level, so that panning has data to show before the next response, and zooming back is instant.
+ * Decides which time ranges a timeline loads and caches. Each range is three times as wide as the view, so
+ * that there is data to show immediately when the user pans. Ranges are cached per zoom level, so that
+ * returning to an earlier zoom level is instant.
  */
 import { TICK_INTERVALS_NS } from '../../../drawing/ticks.ts';
 import type { Viewport } from '../../../drawing/viewport.ts';
@@ -8,28 +9,39 @@ import { viewportSpan } from '../../../drawing/viewport.ts';
 
 /** The time range and resolution of one load. */
 export interface LoadedRange {
-  /** Three viewports wide, clipped to the recording and aligned to column boundaries. */
+  /**
+   * The loaded time range: three times as wide as the view, clipped to the recording and aligned to time
+   * buckets.
+   */
   readonly window: Viewport;
-  /** The duration of one column. It is a round number, so that columns stay fixed while the view moves. */
+  /**
+   * The duration of one time bucket, which is drawn as one column. It is a round number, so that bucket
+   * boundaries stay fixed while the view moves.
+   */
   readonly columnNs: number;
   /** The end of the recording at the time of the load. */
   readonly edgeNs: number;
 }
 
-/** The minimum column width in pixels. Rounding can make a column up to 2.5 times as wide. */
+/**
+ * The minimum width of a time bucket, in pixels. Rounding its duration can make it up to 2.5 times as wide.
+ */
 const COLUMN_PX_MIN = 1.5;
 const COLUMNS_MAX = 1_990;
-/** Panning loads more data when less than this fraction of a viewport remains loaded beside the view. */
+/**
+ * More data is loaded when the user pans so far that the loaded range extends beyond the view by less than
+ * this fraction of the view's width.
+ */
 const MARGIN = 0.35;
 
-/** Returns the round column duration for the current zoom level. */
+/** Returns the duration of one time bucket at the current zoom level, rounded up to a round number. */
 export function columnDurationFor(view: Viewport, plotPx: number): number {
   const span = viewportSpan(view);
   const least = Math.max((span / Math.max(plotPx, 1)) * COLUMN_PX_MIN, (span * 3.1) / COLUMNS_MAX, 1);
   return TICK_INTERVALS_NS.find((step) => step >= least) ?? Math.ceil(least / 86_400e9) * 86_400e9;
 }
 
-/** Returns the range to load around a view, in whole columns and within the recording. */
+/** Returns the time range to load around a view, aligned to time buckets and clipped to the recording. */
 export function rangeToLoad(
   view: Viewport,
   columnNs: number,

@@ -1,5 +1,6 @@
 /**
- * The data for the log strip below each lane: when the node's log grew and when its commit index advanced.
+ * The data for the log activity band below each node's bar: when its log grew and when its commit index
+ * advanced.
  */
 import type { LogIndex, NodeId, QueryResult } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';

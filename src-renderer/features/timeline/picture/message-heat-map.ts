@@ -1,6 +1,6 @@
 /**
- * Shows messages that are too dense for arrows as a heat map (the haze). Between two lanes, the opacity of
- * each column reflects the number of messages that crossed there.
+ * Shows messages as a heat map when there are too many to draw as arrows. In the gap between two nodes'
+ * lanes, the opacity at each time reflects the number of messages that crossed that gap.
  */
 import type { MessageClass, NodeId, QueryResult } from '../../../../src-main/api/index.ts';
 import type { TimelineAxis } from '../../../drawing/axis.ts';
@@ -14,7 +14,7 @@ export interface HeatMapGroup {
   readonly class: MessageClass | 'lost';
   /** The intensity, from 1 to `LEVELS`. */
   readonly level: number;
-  /** Parallel arrays with the column of each cell and the index of the lane above it. */
+  /** Parallel arrays that locate each cell: its time bucket, and the index of the lane above it. */
   readonly columns: Uint16Array;
   readonly gaps: Uint8Array;
 }
@@ -69,8 +69,8 @@ function add(weights: Float64Array, at: number, count: number): void {
 }
 
 /**
- * Groups cells by intensity on a log scale, because a burst has about a thousand times the traffic of
- * heartbeats.
+ * Groups cells by intensity. The scale is logarithmic, because a burst of traffic has about a thousand times
+ * as many messages as heartbeats alone.
  */
 function grouped(of: HeatMapGroup['class'], weight: Float64Array, gaps: number): HeatMapGroup[] {
   let most = 0;
@@ -102,7 +102,8 @@ export function drawMessageHeatMap(
   const ratio = context.getTransform().a;
   const gaps = layout.lanes.length - 1;
   if (gaps < 1) return 0;
-  // The first half of the rows holds the traffic of each gap, and the second half its losses.
+  // Use two rows of pixels for each gap between lanes: the first `gaps` rows show traffic, and the rest show
+  // lost messages.
   const rows = getClearedPixelRows(Math.ceil(layout.plotPx * ratio), 2 * gaps);
   const originPx = axis.x(haze.fromNs) * ratio;
   const columnPx = axis.x(haze.fromNs + haze.columnNs) * ratio - originPx;

@@ -43,7 +43,10 @@ export interface TimelinePicture {
   readonly view: Viewport;
   readonly axis: TimelineAxis;
   readonly data: TimelineData | null;
-  /** Where unfinished items end: the end of the loaded data, which may lag behind the recording. */
+  /**
+   * The time at which to end items that are still in progress. This is the end of the loaded data, which may
+   * lag behind a live recording.
+   */
   readonly edgeNs: number;
   readonly ticks: readonly PlacedTick[];
   readonly bars: readonly LaneRect[];
@@ -57,7 +60,10 @@ export interface TimelinePicture {
   readonly names?: readonly PlacedLabel[];
 }
 
-/** The opacity of message arrows while ballots are shown, since the ballots matter more. */
+/**
+ * The opacity of message arrows when ballots are also drawn. The arrows are faded so that the ballots stand
+ * out.
+ */
 const BEHIND_BALLOTS = 0.35;
 /** A time beyond the end of any recording. */
 const FAR_NS = 1e16;
@@ -77,7 +83,10 @@ export interface PictureInput {
   readonly data: TimelineData | null;
   readonly edgeNs: number;
   readonly scale: TimeScale;
-  /** If set, the axis is in causal order, with steps counted from the scale's zero or from `cursorNs`. */
+  /**
+   * If set, the x axis shows logical time (causal order) instead of real time. Steps are counted from the
+   * ruler's zero or from `cursorNs`.
+   */
   readonly clocks: LogicalClocks | null;
   readonly cursorNs: number;
   readonly faults: readonly StackedFault[];
@@ -105,8 +114,9 @@ export function layOutPicture(given: PictureInput): TimelinePicture {
 }
 
 /**
- * Extends the lane segments beyond both ends of the loaded range. In causal order, one lane can be far ahead
- * of or behind the others, and an idle node keeps its state.
+ * Extends each lane's first and last segments beyond the loaded time range. In causal order the lanes are
+ * shifted relative to each other, so the view can show parts of a lane outside that range, where the node is
+ * assumed to keep its state.
  */
 function unclipped(data: TimelineData | null): LaneSegment[] {
   if (!data) return [];
@@ -119,8 +129,8 @@ function unclipped(data: TimelineData | null): LaneSegment[] {
 }
 
 /**
- * Paints everything except the gutter. `context` must be cleared and use drawing pixels, with the origin at
- * the top left.
+ * Paints everything except the column of row labels. `context` must be cleared and scaled to logical pixels,
+ * with the origin at the top left.
  */
 export function paintTimeline(
   context: CanvasRenderingContext2D,

@@ -16,7 +16,7 @@ export interface LaneRect {
   readonly width: number;
   readonly y: number;
   readonly height: number;
-  /** True if the segment starts inside the view. Only then is a crash marked with a cross. */
+  /** True if the segment starts inside the view. The cross that marks a crash is drawn only in that case. */
   readonly startsHere: boolean;
 }
 
@@ -47,7 +47,7 @@ export function segmentLabel(segment: LaneSegment, words: ProtocolVocabulary = R
   return `${form === 'paused' ? form : words.roles[form]} · ${term}`;
 }
 
-/** Describes a segment for the tooltip. */
+/** Describes a node's role and status during one segment of its lane, for the tooltip. */
 export function describeSegment(segment: LaneSegment, words: ProtocolVocabulary = RAFT_VOCABULARY): string {
   const term = `${words.named(segment.term)}`;
   const form = getLaneShape(segment);
