@@ -326,7 +326,8 @@ function configureDurability(database: SqliteDatabase, file: string): void {
   const journal: unknown = database.pragma('journal_mode = WAL', { simple: true });
   enableFullSync(database);
   database.pragma('wal_autocheckpoint = 0');
-  // Overwrite deleted rows with zeros, so that free space in the file holds no stale copies of rows.
+  // Overwrite deleted rows with zeros. Otherwise, free space in the file would hold stale copies of rows, and
+  // a flipped byte in one of those would look like damage although no live row changed.
   database.pragma('secure_delete = FAST');
   const synchronous: unknown = database.pragma('synchronous', { simple: true });
   if (journal !== 'wal' || synchronous !== 2) {
