@@ -35,7 +35,7 @@ export interface ChildLimits {
 const STDERR_BYTES_KEPT = 8_192;
 /**
  * How long a child process may take to report that it is ready. The limit is generous because a slow machine
- * may be starting nine nodes at once.
+ * may have to start nine nodes.
  */
 export const READY_MS_MAX = 30_000;
 
