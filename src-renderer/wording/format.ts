@@ -1,4 +1,7 @@
-/** Formats numbers for the UI, with their units and a stable width for their magnitude. */
+/**
+ * Formats numbers for the UI, with their units. Numbers of similar magnitude get the same number of digits,
+ * so that text does not jump as values change.
+ */
 export { capitalize, formatSize as bytes } from '../../src-main/api/index.ts';
 
 const plain = new Intl.NumberFormat('en');

@@ -1,4 +1,4 @@
-/** Predicts what a held message would do to its receiver if it were delivered now. Pure. */
+/** Predicts what a message that a fault is holding back would do to its receiver if it were delivered now. */
 import { hasBallots, getVocabulary } from '../../src-main/api/index.ts';
 import type { MessageDetail, NodeState, Term } from '../../src-main/api/index.ts';
 import { formatCount } from './format.ts';

@@ -33,7 +33,10 @@ interface LegendItem {
 export interface LegendSymbol extends LegendItem {
   readonly tone: string;
   readonly path: string;
-  /** The command that produces this mark, which not every protocol supports. */
+  /**
+   * The command that causes this symbol to appear. The symbol is hidden for protocols that do not support the
+   * command.
+   */
   readonly command?: Command['kind'];
 }
 

@@ -1,6 +1,6 @@
 /**
  * Describes the Raft messages that are not in Figure 2 of the paper: PreVote, TimeoutNow, InstallSnapshot,
- * ReadIndex and their replies. Pure.
+ * ReadIndex and their replies.
  */
 import { describeMembers } from '../../src-main/api/index.ts';
 import type { Configuration, EventDetail, MessageDetail } from '../../src-main/api/index.ts';
@@ -8,7 +8,10 @@ import { bytes as size, formatCount } from './format.ts';
 import { readBooleanField, readNumberField, formatLogPosition, readStringField } from './message-fields.ts';
 import type { MessageExplanation, LabelledValue, MessageBodyFields } from './message-fields.ts';
 
-/** Returns the labelled fields of an extension message, or undefined for any other type. */
+/**
+ * Returns the labelled fields of a message that belongs to a Raft extension, such as PreVote. Returns
+ * undefined for any other type.
+ */
 export function extensionMessageFacts({ type, body }: MessageDetail): LabelledValue[] | undefined {
   switch (type) {
     case 'PreVote':
@@ -88,7 +91,10 @@ function formatCountField(body: object, field: string): string {
   return value === undefined ? 'unknown' : formatCount(value);
 }
 
-/** Explains an extension message and its reply. Returns undefined for any other type. */
+/**
+ * Explains a message that belongs to a Raft extension, such as PreVote, and its reply. Returns undefined for
+ * any other type.
+ */
 export function explainExtensionMessage(
   message: MessageDetail,
   effects: readonly EventDetail[],

@@ -1,4 +1,4 @@
-/** Reads fields from a message body, which comes from a trace and is untrusted. Pure. */
+/** Reads fields from a message body, which comes from a trace and is untrusted. */
 import { RAFT_VOCABULARY } from '../../src-main/api/index.ts';
 import type { ProtocolVocabulary } from '../../src-main/api/index.ts';
 

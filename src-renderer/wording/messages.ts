@@ -1,6 +1,6 @@
 /**
  * Explains a message and its reply, citing the relevant section of the paper. The messages in Figure 2 of the
- * Raft paper are handled here. Pure.
+ * Raft paper are handled here.
  */
 import { hasBallots, protocolName, formatFieldValue, getVocabulary } from '../../src-main/api/index.ts';
 import type { EventDetail, MessageDetail } from '../../src-main/api/index.ts';
@@ -51,7 +51,10 @@ export function messageBodyFacts(message: MessageDetail, protocol = 'raft'): Lab
   }
 }
 
-/** Returns the heartbeat round, which confirms reads and renews the leader's lease. */
+/**
+ * Returns the message's heartbeat round number as a labelled field, if it has one. The leader uses it to
+ * confirm reads and renew its lease.
+ */
 function roundFact(body: object): LabelledValue[] {
   const round = readNumberField(body, 'round');
   return round === undefined ? [] : [{ name: 'round', value: String(round) }];

@@ -9,7 +9,7 @@ import type { NodeState, ProtocolVocabulary } from '../../src-main/api/index.ts'
 import { describeBallotStage } from './ballots.ts';
 import { formatCount } from './format.ts';
 
-/** Lists a node's process, vote, log and disk state at a point in time, as pairs of label and value. */
+/** Lists a node's process, vote, log and disk state at a given time, as pairs of label and value. */
 export function nodeFacts(
   node: NodeState,
   atNs: number,

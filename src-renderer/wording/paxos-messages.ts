@@ -1,4 +1,4 @@
-/** Explains a Paxos message and its effect, citing the relevant section of Paxos Made Simple. Pure. */
+/** Explains a Paxos message and its effect, citing the relevant section of Paxos Made Simple. */
 import type { EventDetail, MessageDetail, ProtocolVocabulary } from '../../src-main/api/index.ts';
 import { bytes as size, formatCount } from './format.ts';
 import { readBooleanField, readNumberField, readStringField } from './message-fields.ts';

@@ -1,6 +1,6 @@
-/** Formats the values that clients write. Pure. */
+/** Formats the values that clients write. */
 
-/** Removes the trailing dots with which the lab's clients pad values to the requested length. */
+/** Removes the trailing dots that the generated workload appends to pad values to the requested length. */
 export function stripPadding(text: string): string {
   return text.replace(/(?<=.)\.{2,}…?$/, '');
 }

@@ -1,4 +1,4 @@
-/** Describes the progress and result of verifying an external trace. */
+/** Describes the progress and result of the integrity check of an imported trace file. */
 import type { Verification } from '../../src-main/api/index.ts';
 import { bytes } from './format.ts';
 
